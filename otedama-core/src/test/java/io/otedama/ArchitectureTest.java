@@ -70,10 +70,11 @@ class ArchitectureTest {
             Set.of(FACADES));
 
     /** The domain logic packages: they receive time and randomness as parameters, and do no I/O. */
-    private static final Set<String> RULES = Set.of("chain", "pow", "share", "ledger", "payout", "accounting");
+    private static final Set<String> DOMAIN_PACKAGES =
+            Set.of("chain", "pow", "share", "ledger", "payout", "accounting");
 
     /** Packages that handle money, targets and credited work, and so must not use floating point. */
-    private static final Set<String> EXACT = Set.of(
+    private static final Set<String> NO_FLOATING_POINT = Set.of(
             "chain", "pow", "spi", "job", "ledger", "share", "block", "payout", "accounting", "merged", "payment");
 
     /** Classes that create an unbounded queue, each with the reason why it stays short. */
@@ -100,12 +101,12 @@ class ArchitectureTest {
         Set<String> found = new TreeSet<>();
         CLASSES.forEach(type -> found.add(packageOf(type)));
         assertThat(found).containsExactlyInAnyOrderElementsOf(packages().toList());
-        assertThat(found).containsAll(RULES).containsAll(EXACT);
+        assertThat(found).containsAll(DOMAIN_PACKAGES).containsAll(NO_FLOATING_POINT);
     }
 
     @ParameterizedTest(name = "io.otedama.{0}")
     @MethodSource("packages")
-    void aPackageSeesLowerRanksOnly(String name) {
+    void packagesDependOnlyOnLowerRanks(String name) {
         Set<String> visible = new HashSet<>(Set.of(name));
         RANKS.stream().takeWhile(rank -> !rank.contains(name)).forEach(visible::addAll);
         noClasses()
@@ -113,7 +114,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(describe(
                         "are of the core and not in " + visible,
-                        type -> isOurs(type)
+                        type -> isCoreClass(type)
                                 && !visible.contains(packageOf(type))
                                 && !(name.equals("event") && ENUMS_OF_EVENTS.test(type))))
                 .check(CLASSES);
@@ -155,7 +156,7 @@ class ArchitectureTest {
         SliceAssignment byTopLevelClass = new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
-                return isOurs(type) && packageOf(type).equals(name)
+                return isCoreClass(type) && packageOf(type).equals(name)
                         ? SliceIdentifier.of(topLevel(type).getSimpleName())
                         : SliceIdentifier.ignore();
             }
@@ -169,16 +170,16 @@ class ArchitectureTest {
     }
 
     @Test
-    void theRulesKnowNoClockAndNoChance() {
+    void domainLogicUsesNoClockOrRandomness() {
         noClasses()
-                .that(areIn(RULES))
+                .that(areIn(DOMAIN_PACKAGES))
                 .should()
                 .accessTargetWhere(ArchitectureTest.<JavaAccess<?>>describe(
-                        "read a clock or draw a random number", access -> isClockOrChance(access.getTarget())))
+                        "read a clock or draw a random number", access -> usesClockOrRandom(access.getTarget())))
                 .check(CLASSES);
     }
 
-    private static boolean isClockOrChance(AccessTarget target) {
+    private static boolean usesClockOrRandom(AccessTarget target) {
         String owner = target.getOwner().getName();
         String member = target.getName();
         return switch (owner) {
@@ -195,9 +196,9 @@ class ArchitectureTest {
     }
 
     @Test
-    void theRulesKnowNothingOfTheWorld() {
+    void domainLogicUsesNoIoLoggingOrFrameworks() {
         noClasses()
-                .that(areIn(RULES))
+                .that(areIn(DOMAIN_PACKAGES))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
@@ -222,7 +223,7 @@ class ArchitectureTest {
     void exactNumbersAreNeverFloatingPoint() {
         List<String> found = new ArrayList<>();
         for (JavaClass type : CLASSES) {
-            if (EXACT.contains(packageOf(type))) {
+            if (NO_FLOATING_POINT.contains(packageOf(type))) {
                 type.getFields().stream()
                         .filter(f -> isFloating(f.getRawType()))
                         .map(JavaField::getFullName)
@@ -255,14 +256,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void signaturesOfPortsSpeakJdkAndChainOnly() {
+    void spiSignaturesUseOnlyJdkChainAndErrorTypes() {
         Set<String> foreign = new TreeSet<>();
         for (JavaClass type : CLASSES) {
             if (packageOf(type).equals("spi")) {
                 signatureTypes(type)
                         .flatMap(t -> t.getAllInvolvedRawTypes().stream())
                         .map(JavaClass::getBaseComponentType)
-                        .filter(t -> !isPortLanguage(t))
+                        .filter(t -> !isAllowedInSpi(t))
                         .forEach(t -> foreign.add(type.getName() + " names " + t.getName()));
             }
         }
@@ -270,7 +271,7 @@ class ArchitectureTest {
     }
 
     private static Stream<JavaType> signatureTypes(JavaClass type) {
-        Stream<JavaType> above = Stream.concat(type.getSuperclass().stream(), type.getInterfaces().stream());
+        Stream<JavaType> supertypes = Stream.concat(type.getSuperclass().stream(), type.getInterfaces().stream());
         Stream<JavaType> fields = type.getFields().stream().map(JavaField::getType);
         Stream<JavaType> calls = type.getCodeUnits().stream()
                 .flatMap(c -> Stream.of(
@@ -278,22 +279,22 @@ class ArchitectureTest {
                                 Stream.of(c.getReturnType()),
                                 c.getExceptionTypes().stream())
                         .flatMap(t -> t));
-        return Stream.of(above, fields, calls).flatMap(s -> s);
+        return Stream.of(supertypes, fields, calls).flatMap(s -> s);
     }
 
-    private static boolean isPortLanguage(JavaClass type) {
+    private static boolean isAllowedInSpi(JavaClass type) {
         return type.isPrimitive()
                 || type.getPackageName().startsWith("java.")
-                || (isOurs(type) && Set.of("chain", "error", "spi").contains(packageOf(type)));
+                || (isCoreClass(type) && Set.of("chain", "error", "spi").contains(packageOf(type)));
     }
 
     @Test
-    void namesSayTheRole() {
+    void classNamesFollowNamingRules() {
         assertThat(HouseRules.badlyNamed(CLASSES)).isEmpty();
     }
 
     @Test
-    void queuesHaveALimit() {
+    void queuesAreBounded() {
         assertThat(HouseRules.offenders(CLASSES, HouseRules.makesUnboundedQueue()))
                 .as("classes with an unbounded queue; an entry that is no longer needed leaves the list")
                 .isEqualTo(new TreeSet<>(UNBOUNDED_ALLOWED.keySet()));
@@ -306,14 +307,14 @@ class ArchitectureTest {
 
     private static DescribedPredicate<JavaClass> areIn(Set<String> names) {
         String readable = names.stream().sorted().collect(Collectors.joining(", ", "are in ", ""));
-        return describe(readable, type -> isOurs(type) && names.contains(packageOf(type)));
+        return describe(readable, type -> isCoreClass(type) && names.contains(packageOf(type)));
     }
 
     private static <T> DescribedPredicate<T> describe(String text, Predicate<T> test) {
         return DescribedPredicate.describe(text, test);
     }
 
-    private static boolean isOurs(JavaClass type) {
+    private static boolean isCoreClass(JavaClass type) {
         String name = type.getPackageName();
         return name.equals(ROOT) || name.startsWith(ROOT + ".");
     }

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
 /** Tests that a running pool turns suspicious activity into alarms. */
 class AttackAlarmsIT {
     private static final Difficulty EASY = Difficulty.of("0.000001");
-    private static final DetectionConfig OFTEN = DetectionConfig.DEFAULT.withSampleMs(5);
+    private static final DetectionConfig FAST_SAMPLING = DetectionConfig.DEFAULT.withSampleMs(5);
 
     private final FakeFrontEnd frontEnd = new FakeFrontEnd();
     private final List<PoolEvent.Alarm> events = new CopyOnWriteArrayList<>();
-    private Pool pool = builder().detection(OFTEN).build();
+    private Pool pool = builder().detection(FAST_SAMPLING).build();
 
     private PoolBuilder builder() {
         return PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), frontEnd)
@@ -50,7 +50,7 @@ class AttackAlarmsIT {
     }
 
     @Test
-    void aDuplicateStormIsAnAlarmAnEventAndACountAndNoBan() throws Exception {
+    void duplicateStormRaisesAlarmEventAndCounterWithoutBan() throws Exception {
         pool.start();
         FakeMiner miner = new FakeMiner(frontEnd, "again", "x");
         miner.session.assign(frontEnd.ingress().currentJob());
@@ -72,9 +72,9 @@ class AttackAlarmsIT {
     }
 
     @Test
-    void manyAccountsFromOneAddressThatFailAreAnAlarm() {
+    void failedLoginsToManyAccountsFromOneAddressRaiseAlarm() {
         pool = builder()
-                .detection(OFTEN)
+                .detection(FAST_SAMPLING)
                 .authenticator((user, password) -> new Admission.Refused("no such account"))
                 .build();
         pool.start();
@@ -87,7 +87,7 @@ class AttackAlarmsIT {
     }
 
     @Test
-    void detectionThatIsOffSeesNothing() {
+    void disabledDetectionRaisesNoAlarms() {
         pool = builder()
                 .detection(DetectionConfig.off().withSampleMs(5))
                 .authenticator((user, password) -> new Admission.Refused("no such account"))

@@ -46,7 +46,7 @@ class BestSharesTest {
         pool = PlainPool.builder(new FakeNode(HARD_BITS), frontEnd)
                 .clock(clock)
                 .journal(journal)
-                .ledgerStore(new InMemoryLedgerStore(snapshots.kept))
+                .ledgerStore(new InMemoryLedgerStore(snapshots.snapshots))
                 .build();
         pool.start();
         job = frontEnd.ingress().currentJob();
@@ -88,7 +88,7 @@ class BestSharesTest {
         });
     }
 
-    static int records(JournalSource journal) {
+    static int countBestShareRecords(JournalSource journal) {
         int count = 0;
         try (JournalCursor cursor = journal.readFrom(1)) {
             while (cursor.next()) {
@@ -99,30 +99,32 @@ class BestSharesTest {
     }
 
     @Test
-    void theBestOfTodayAndOfAllTimeOutliveARestartFromASnapshot() throws InterruptedException {
+    void dailyAndAllTimeBestSharesSurviveRestartFromSnapshot() throws InterruptedException {
         start();
         List<Share> s = shares(6);
         submit(s.get(3), s.get(2), s.get(5), s.get(4));
         assertBest(s.get(5), s.get(5));
-        assertThat(records(journal)).isEqualTo(2);
+        assertThat(countBestShareRecords(journal)).isEqualTo(2);
 
-        clock.set(Duration.ofDays(1));
+        clock.shiftWallClock(Duration.ofDays(1));
         assertThat(pool.snapshot().workers().get(0).bestShares().today(clock.epochMillis()))
                 .isZero();
         submit(s.get(1), s.get(0));
         assertBest(s.get(1), s.get(5));
-        assertThat(records(journal)).isEqualTo(3);
+        assertThat(countBestShareRecords(journal)).isEqualTo(3);
 
         pool.close();
-        assertThat(snapshots.kept).isNotEmpty();
+        assertThat(snapshots.snapshots).isNotEmpty();
         start();
         assertBest(s.get(1), s.get(5));
         submit(shares(400).get(0));
-        assertThat(records(journal)).as("a start knows what is no new best").isEqualTo(3);
+        assertThat(countBestShareRecords(journal))
+                .as("a start knows what is no new best")
+                .isEqualTo(3);
     }
 
     @Test
-    void aShareThatTheJournalRefusedIsNoBestUntilItComesAgain() throws InterruptedException {
+    void shareRejectedByJournalIsNotBestUntilResubmitted() throws InterruptedException {
         start();
         List<Share> s = shares(3);
         submit(s.get(0));
@@ -136,17 +138,17 @@ class BestSharesTest {
     }
 
     @Test
-    void aMinerThatSortsItsSharesWritesFewRecords() throws InterruptedException {
+    void sharesInAscendingDifficultyWriteFewRecords() throws InterruptedException {
         start();
         submit(shares(400).toArray(Share[]::new));
-        assertThat(records(journal)).isBetween(64, 100);
+        assertThat(countBestShareRecords(journal)).isBetween(64, 100);
     }
 
     @Test
-    void noneIsWrittenWhileAnOlderVersionSharesTheJournal() throws InterruptedException {
+    void writesNoBestShareWhileOlderVersionSharesJournal() throws InterruptedException {
         journal.bootFormat = 3;
         start();
         submit(shares(1).get(0));
-        assertThat(records(journal)).isZero();
+        assertThat(countBestShareRecords(journal)).isZero();
     }
 }

@@ -66,7 +66,7 @@ class CorrectionsTest {
     private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
     /** An account from a time when any user name could log in. */
-    private static final String OLD = "old.farm";
+    private static final String LEGACY_ACCOUNT = "old.farm";
 
     private static final String RESERVE = "pool:reserve";
     private static final long FUNDS = 1_000;
@@ -79,13 +79,13 @@ class CorrectionsTest {
     @BeforeEach
     void fund() {
         append(new BootRecord().encode(bytes, 0, 1, CHAIN.genesis(), "rig"));
-        for (String account : List.of(RESERVE, ALICE, OLD)) {
+        for (String account : List.of(RESERVE, ALICE, LEGACY_ACCOUNT)) {
             append(new CorrectionRecord().encode(bytes, 0, FUNDS, "chain", account, "test"));
         }
     }
 
     @AfterEach
-    void sumsNeverChange() {
+    void checkLedgerInvariant() {
         replay().ledger().checkInvariant();
     }
 
@@ -95,40 +95,40 @@ class CorrectionsTest {
     }
 
     private Accounting replay() {
-        Accounting books = new Accounting(journal);
+        Accounting accounting = new Accounting(journal);
         try (JournalCursor records = journal.readFrom(1)) {
             while (records.next()) {
-                books.apply(records.record());
+                accounting.apply(records.record());
             }
         }
-        return books;
+        return accounting;
     }
 
     private long payable(String account) {
-        Accounting books = replay();
-        int id = books.accounts().find(account);
-        return id < 0 ? 0 : books.ledger().balance(id, Bucket.PAYABLE);
+        Accounting accounting = replay();
+        int id = accounting.accounts().find(account);
+        return id < 0 ? 0 : accounting.ledger().balance(id, Bucket.PAYABLE);
     }
 
-    private static Correction wish(String from, String to, @Nullable Long amount) {
+    private static Correction correction(String from, String to, @Nullable Long amount) {
         return new Correction(from, to, amount, "an invoice");
     }
 
-    private CorrectionReport write(Correction wish) {
-        return new OfflineCorrections(null, sequence -> {}, note -> {}).write(journal, wish);
+    private CorrectionReport write(Correction correction) {
+        return new OfflineCorrections(null, sequence -> {}, note -> {}).write(journal, correction);
     }
 
     @Test
     @SuppressWarnings("deprecation")
-    void theOwnCoinIsMeantByItsChainAndByNullInTheOldForms() {
+    void primaryCoinIsSelectedByChainOrByNullInLegacyOverloads() {
         OfflineCorrections corrections = new OfflineCorrections(null, sequence -> {}, note -> {});
-        Correction wish = wish(RESERVE, BOB, 100L);
+        Correction correction = correction(RESERVE, BOB, 100L);
 
-        assertThat(corrections.preview(CHAIN, journal, wish))
-                .isEqualTo(corrections.preview(journal, null, wish))
-                .isEqualTo(corrections.preview(journal, wish));
-        corrections.write(CHAIN, journal, wish);
-        corrections.write(journal, null, wish);
+        assertThat(corrections.preview(CHAIN, journal, correction))
+                .isEqualTo(corrections.preview(journal, null, correction))
+                .isEqualTo(corrections.preview(journal, correction));
+        corrections.write(CHAIN, journal, correction);
+        corrections.write(journal, null, correction);
         assertThat(payable(BOB)).isEqualTo(200);
 
         OfflineHandPayments hand = new OfflineHandPayments(null, sequence -> {});
@@ -138,17 +138,18 @@ class CorrectionsTest {
     }
 
     @Test
-    void aPreviewSaysWhatTheCorrectionDoesAndWritesNothing() {
-        Correction wish = wish(RESERVE, BOB, 300L);
+    void previewMatchesCorrectionAndWritesNothing() {
+        Correction correction = correction(RESERVE, BOB, 300L);
         long before = journal.appends();
-        CorrectionReport preview = new OfflineCorrections(null, sequence -> {}, note -> {}).preview(journal, wish);
+        CorrectionReport preview =
+                new OfflineCorrections(null, sequence -> {}, note -> {}).preview(journal, correction);
 
         assertThat(journal.appends()).isEqualTo(before);
         assertThat(preview.record()).isZero();
         assertThat(preview.from()).isEqualTo(new CorrectionReport.Side(RESERVE, FUNDS, FUNDS - 300, 0));
         assertThat(preview.to()).isEqualTo(new CorrectionReport.Side(BOB, 0, 300, 0));
 
-        CorrectionReport done = write(wish);
+        CorrectionReport done = write(correction);
         assertThat(done)
                 .isEqualTo(new CorrectionReport(
                         preview.from(), preview.to(), preview.amount(), before + 1, preview.alreadyPaid()));
@@ -157,23 +158,24 @@ class CorrectionsTest {
     }
 
     @Test
-    void anAccountThatCannotBePaidIsEmptied() {
+    void unpayableAccountCanBeEmptied() {
         String typed = BOB.toUpperCase(Locale.ROOT);
-        assertThat(write(wish(OLD, typed, null)).to().account()).isEqualTo(BOB);
-        assertThat(payable(OLD)).isZero();
+        assertThat(write(correction(LEGACY_ACCOUNT, typed, null)).to().account())
+                .isEqualTo(BOB);
+        assertThat(payable(LEGACY_ACCOUNT)).isZero();
         assertThat(payable(BOB)).isEqualTo(FUNDS);
-        assertThatThrownBy(() -> write(wish(OLD, BOB, null)))
+        assertThatThrownBy(() -> write(correction(LEGACY_ACCOUNT, BOB, null)))
                 .isInstanceOf(PoolException.class)
-                .hasMessage(OLD + " has 0 base units that can be moved");
+                .hasMessage(LEGACY_ACCOUNT + " has 0 base units that can be moved");
     }
 
     @Test
-    void anotherSpellingOfAnAddressJoinsItAndNoOther() {
+    void nonCanonicalAddressCanOnlyBeMergedIntoCanonicalOne() {
         String typed = ALICE.toUpperCase(Locale.ROOT);
         append(new CorrectionRecord().encode(bytes, 0, 5, "chain", typed, "test"));
 
-        assertThatThrownBy(() -> write(wish(typed, BOB, null))).isInstanceOf(ConfigurationException.class);
-        write(wish(typed, ALICE, null));
+        assertThatThrownBy(() -> write(correction(typed, BOB, null))).isInstanceOf(ConfigurationException.class);
+        write(correction(typed, ALICE, null));
         assertThat(payable(ALICE)).isEqualTo(FUNDS + 5);
     }
 
@@ -187,67 +189,67 @@ class CorrectionsTest {
         "pool:reserve, pool:reserve, 1, to: is the same account",
         "pool:reserve, BOB, 1001, 'pool:reserve has 1000 base units that can be moved, not 1001'",
     })
-    void whatIsNotAllowedIsRefusedWithItsReason(String from, String to, long amount, String message) {
+    void rejectsInvalidCorrectionWithReason(String from, String to, long amount, String message) {
         long before = journal.appends();
-        assertThatThrownBy(() -> write(wish(named(from), named(to), amount)))
+        assertThatThrownBy(() -> write(correction(withAddresses(from), withAddresses(to), amount)))
                 .isInstanceOf(PoolException.class)
-                .hasMessageContaining(named(message));
+                .hasMessageContaining(withAddresses(message));
         assertThat(journal.appends()).isEqualTo(before);
     }
 
-    private static String named(String text) {
+    private static String withAddresses(String text) {
         return text.replace("ALICE", ALICE).replace("BOB", BOB);
     }
 
     @Test
-    void everyMistakeIsNamedAtOnce() {
+    void reportsAllValidationErrorsAtOnce() {
         assertThatThrownBy(() -> new Correction("", "b\u00fcro", 0L, "two\nlines"))
                 .isInstanceOfSatisfying(
                         ConfigurationException.class,
-                        wrong -> assertThat(wrong.problems())
+                        error -> assertThat(error.problems())
                                 .extracting(problem -> problem.key())
                                 .containsExactly("from", "to", "amount", "reason"));
     }
 
     @Test
-    void anOpenPaymentToTheAccountComesFirst() {
-        int old = replay().accounts().find(OLD);
+    void pendingPaymentToAccountBlocksCorrection() {
+        int old = replay().accounts().find(LEGACY_ACCOUNT);
         Hash256 txid = CHAIN.genesis();
         var output = new PaymentIntentRecord.Output(old, 400, 400);
         var input = new PaymentIntentRecord.Input(txid, 0);
         append(new PaymentIntentRecord().encode(bytes, 0, 7, txid, 0, List.of(input), List.of(output), new byte[] {1}));
 
-        assertThatThrownBy(() -> write(wish(OLD, BOB, 1L)))
+        assertThatThrownBy(() -> write(correction(LEGACY_ACCOUNT, BOB, 1L)))
                 .isInstanceOf(PoolException.class)
-                .hasMessageContaining("payment 7 to " + OLD + " is pending");
+                .hasMessageContaining("payment 7 to " + LEGACY_ACCOUNT + " is pending");
         append(new PaymentStatusRecord().encode(bytes, 0, 7, PaymentStatusRecord.Status.CONFIRMED, 6, txid));
-        write(wish(OLD, BOB, null));
+        write(correction(LEGACY_ACCOUNT, BOB, null));
         assertThat(payable(BOB)).isEqualTo(FUNDS - 400);
     }
 
-    private OperatorLedger operatorLedger(SharePipeline ring) {
-        return new OperatorLedger(
-                new CoinLedger(CHAIN, ring, new OfflineReplay(journal, null), new VirtualClock(1_700_000_000), null));
+    private OperatorLedger operatorLedger(SharePipeline pipeline) {
+        return new OperatorLedger(new CoinLedger(
+                CHAIN, pipeline, new OfflineReplay(journal, null), new VirtualClock(1_700_000_000), null));
     }
 
     @Test
-    void twoAtOnceNeverMoveTheSameMoney() throws Exception {
-        try (SharePipeline ring = ring()) {
-            OperatorLedger live = operatorLedger(ring);
+    void concurrentCorrectionsNeverMoveSameFunds() throws Exception {
+        try (SharePipeline pipeline = startPipeline()) {
+            OperatorLedger live = operatorLedger(pipeline);
             List<CompletableFuture<CorrectionReport>> all = new ArrayList<>();
             ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
             for (int i = 0; i < WRITERS; i++) {
                 all.add(CompletableFuture.supplyAsync(
-                        () -> live.apply(new CorrectionAction(wish(RESERVE, BOB, 300L))), threads));
+                        () -> live.apply(new CorrectionAction(correction(RESERVE, BOB, 300L))), threads));
             }
             threads.shutdown();
             long done = all.stream()
                     .filter(one ->
-                            one.handle((report, refused) -> refused == null).join())
+                            one.handle((report, failure) -> failure == null).join())
                     .count();
 
             assertThat(done).isEqualTo(3);
-            assertThat(live.preview(new CorrectionAction(wish(RESERVE, BOB, null)))
+            assertThat(live.preview(new CorrectionAction(correction(RESERVE, BOB, null)))
                             .amount())
                     .isEqualTo(100);
         }
@@ -256,15 +258,15 @@ class CorrectionsTest {
     }
 
     @Test
-    void whatTheJournalDoesNotTakeIsNotMoved() {
-        try (SharePipeline ring = ring()) {
-            OperatorLedger live = operatorLedger(ring);
+    void failedJournalAppendMovesNothing() {
+        try (SharePipeline pipeline = startPipeline()) {
+            OperatorLedger live = operatorLedger(pipeline);
             journal.failAppend = n -> true;
-            assertThatThrownBy(() -> live.apply(new CorrectionAction(wish(RESERVE, BOB, 300L))))
+            assertThatThrownBy(() -> live.apply(new CorrectionAction(correction(RESERVE, BOB, 300L))))
                     .isInstanceOf(PoolException.class)
                     .hasMessageContainingAll("journal", "nothing was moved");
             journal.failAppend = n -> false;
-            assertThat(live.preview(new CorrectionAction(wish(RESERVE, BOB, null)))
+            assertThat(live.preview(new CorrectionAction(correction(RESERVE, BOB, null)))
                             .amount())
                     .isEqualTo(FUNDS);
         }
@@ -272,12 +274,13 @@ class CorrectionsTest {
 
     /** Something else spent the balance between the balance check and the journal write. */
     @Test
-    void aCorrectionThatComesTooLateMovesNothingAndStopsNobody() {
-        try (SharePipeline ring = ring()) {
-            CorrectionRecord late = new CorrectionRecord().encode(bytes, 0, FUNDS + 1, OLD, BOB, "test");
-            assertThatThrownBy(() -> ring.publish(late, null).get()).hasCauseInstanceOf(JournalException.class);
-            OperatorLedger live = operatorLedger(ring);
-            assertThat(live.apply(new CorrectionAction(wish(OLD, BOB, null))).amount())
+    void staleCorrectionMovesNothingAndPipelineContinues() {
+        try (SharePipeline pipeline = startPipeline()) {
+            CorrectionRecord late = new CorrectionRecord().encode(bytes, 0, FUNDS + 1, LEGACY_ACCOUNT, BOB, "test");
+            assertThatThrownBy(() -> pipeline.publish(late, null).get()).hasCauseInstanceOf(JournalException.class);
+            OperatorLedger live = operatorLedger(pipeline);
+            assertThat(live.apply(new CorrectionAction(correction(LEGACY_ACCOUNT, BOB, null)))
+                            .amount())
                     .isEqualTo(FUNDS);
         }
         assertThat(payable(BOB)).isEqualTo(FUNDS);
@@ -285,7 +288,7 @@ class CorrectionsTest {
 
     /** The query store skips the records that the ledger skips. */
     @Test
-    void aPaymentThatTheBooksRefuseIsNoRowOfTheStore() {
+    void paymentRejectedByLedgerIsNotProjectedToStore() {
         Hash256 txid = CHAIN.genesis();
         var output = new PaymentIntentRecord.Output(replay().accounts().find(ALICE), FUNDS + 1, FUNDS + 1);
         var input = new PaymentIntentRecord.Input(txid, 0);
@@ -304,9 +307,9 @@ class CorrectionsTest {
                 .containsExactly(FUNDS);
     }
 
-    private SharePipeline ring() {
+    private SharePipeline startPipeline() {
         PipelineConfig small = PipelineConfig.forCores(1).withRingSize(64).withDuplicates(64, 64);
-        SharePipeline ring = new SharePipeline(
+        SharePipeline pipeline = new SharePipeline(
                 small,
                 new Sha256dProofOfWork(),
                 journal,
@@ -315,13 +318,13 @@ class CorrectionsTest {
                 new VirtualClock(1_700_000_000),
                 new InMemoryMetrics(),
                 (where, error, fatal) -> {});
-        ring.start();
-        return ring;
+        pipeline.start();
+        return pipeline;
     }
 
     /** Share earnings are credited with the chain's next block. */
     @Test
-    void whatSharesHaveEarnedStaysInTheReserve() {
+    void uncreditedShareEarningsStayInReserve() {
         int bits = NetworkBits.ofWork(1_000);
         append(new ConfigRecord().encodeKeeping(bytes, 0, "pps", "", 0, 0, ""));
         append(new JobRecord().encode(bytes, 0, new PlainJob(1, Hash256.ZERO, bits), 1_000, 1_000, 0));
@@ -329,9 +332,9 @@ class CorrectionsTest {
         ShareTarget target = new ShareTarget(Difficulty.ONE, Target.MAX, Work.of(BigInteger.valueOf(300)));
         append(new ShareRecord().encode(bytes, 0, 1, 1, 0, Hash256.ZERO.toBytes(), target, bits));
 
-        assertThatThrownBy(() -> write(wish(RESERVE, ALICE, FUNDS)))
+        assertThatThrownBy(() -> write(correction(RESERVE, ALICE, FUNDS)))
                 .hasMessageContainingAll("has 700", "shares have earned another 300");
-        CorrectionReport all = write(wish(RESERVE, ALICE, null));
+        CorrectionReport all = write(correction(RESERVE, ALICE, null));
         assertThat(all.amount()).isEqualTo(700);
         assertThat(payable(BOB)).isEqualTo(300);
         assertThat(payable(RESERVE)).isZero().isEqualTo(all.from().after());

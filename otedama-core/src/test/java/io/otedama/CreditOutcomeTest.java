@@ -33,30 +33,30 @@ class CreditOutcomeTest {
     }
 
     @Test
-    void sharesThatAFullDiskRejectsFailTheCheckUntilTheyAreCreditedAgain() {
+    void checkFailsOnFullDiskUntilSharesAreCreditedAgain() {
         rig.start(builder -> builder.errorHandler((where, error, fatal) -> {}));
         FakeMiner alice = rig.miner(ALICE);
-        rig.minutes(5, () -> rig.mine(alice, 5));
+        rig.runMinutes(5, () -> rig.mine(alice, 5));
         rig.assertPasses();
 
         rig.journal.failAppend = number -> true;
-        rig.minutes(3, () -> rig.mine(alice, 5));
+        rig.runMinutes(3, () -> rig.mine(alice, 5));
         rig.assertPasses();
-        rig.minutes(1, () -> rig.mine(alice, 5));
+        rig.runMinutes(1, () -> rig.mine(alice, 5));
         rig.assertFails("credit", "rejects valid shares", ALICE);
         assertThat(rig.check("credit").detail()).contains("100%", "BTC", ALICE);
 
         rig.journal.failAppend = number -> false;
-        rig.minutes(25, () -> rig.mine(alice, 5));
+        rig.runMinutes(25, () -> rig.mine(alice, 5));
         rig.assertPasses();
         assertThat(rig.issues()).isEmpty();
     }
 
     @Test
-    void sharesThatAnExhaustedReserveRejectsFailTheCheck() {
+    void checkFailsWhenExhaustedReserveRejectsShares() {
         rig.start(builder -> builder.payout(PayoutTerms.parse("pps:reserve=1")).manualPayments(true));
         FakeMiner alice = rig.miner(ALICE);
-        rig.minutes(6, () -> rig.mine(alice, 5));
+        rig.runMinutes(6, () -> rig.mine(alice, 5));
         rig.assertFails("credit", "rejects valid shares", ALICE);
     }
 
@@ -65,7 +65,7 @@ class CreditOutcomeTest {
         rig.start(builder -> builder);
         FakeMiner alice = rig.miner(ALICE);
         FakeMiner bob = rig.miner(BOB);
-        rig.minutes(10, () -> {
+        rig.runMinutes(10, () -> {
             rig.mine(alice, 5);
             rig.mine(bob, 2);
             for (int i = 0; i < 4; i++) {
@@ -83,7 +83,7 @@ class CreditOutcomeTest {
         rig.start(builder -> builder);
         FakeMiner alice = rig.miner(ALICE);
         FakeMiner bob = rig.miner(BOB + ".rig");
-        rig.minutes(10, () -> {
+        rig.runMinutes(10, () -> {
             rig.mine(alice, 20);
             bob.session.assign(rig.newestJob());
             for (int i = 0; i < 4; i++) {
@@ -98,11 +98,11 @@ class CreditOutcomeTest {
     }
 
     @Test
-    void garbageDuplicatesAndDeliberatelyStaleSharesAreNoEvidence() {
+    void garbageDuplicateAndDeliberatelyStaleSharesDoNotFailCheck() {
         rig.start(builder -> builder);
         FakeMiner alice = rig.miner(ALICE);
         FakeMiner hostile = rig.miner(BOB);
-        rig.minutes(30, () -> {
+        rig.runMinutes(30, () -> {
             rig.mine(alice, 2);
             ShareSubmission valid = rig.solve(hostile);
             rig.submit(hostile, valid);
@@ -124,25 +124,25 @@ class CreditOutcomeTest {
     }
 
     @Test
-    void workAfterASchemeWasRemovedFailsTheCheckUnlessThatIsConfirmed() {
+    void miningAfterSchemeRemovalFailsCheckUnlessConfirmed() {
         rig.start(builder -> builder.payout(PayoutTerms.parse("solo")));
         rig.start(builder -> builder);
         FakeMiner alice = rig.miner(ALICE);
-        rig.minutes(5, () -> rig.mine(alice, 5));
+        rig.runMinutes(5, () -> rig.mine(alice, 5));
         rig.assertFails("credit", "no payout scheme", ALICE);
 
         rig.start(PoolBuilder::noPayout);
         FakeMiner again = rig.miner(ALICE);
-        rig.minutes(5, () -> rig.mine(again, 5));
+        rig.runMinutes(5, () -> rig.mine(again, 5));
         rig.assertPasses();
     }
 
     @Test
-    void aSmallMinerWhoseCreditAnUpstreamCapsFailsTheCheckBesideALargeOne() {
+    void upstreamCappingSmallMinersCreditFailsCheckDespiteLargeMiner() {
         startBehindUpstream();
         FakeMiner large = rig.miner(ALICE);
         FakeMiner small = new FakeMiner(rig.frontEnd, BOB, "md=" + HARDER);
-        rig.minutes(16, () -> {
+        rig.runMinutes(16, () -> {
             rig.mine(large, 200);
             rig.mine(small, 1);
         });
@@ -156,7 +156,7 @@ class CreditOutcomeTest {
         startBehindUpstream();
         FakeMiner large = rig.miner(ALICE);
         FakeMiner small = new FakeMiner(rig.frontEnd, BOB, "md=" + SHARE.scaledBy(BigDecimal.valueOf(2)));
-        rig.minutes(45, () -> {
+        rig.runMinutes(45, () -> {
             rig.mine(large, 150);
             rig.mine(small, 1);
         });
@@ -166,14 +166,14 @@ class CreditOutcomeTest {
 
     /** At a share every few minutes, most of a Stratum V2 batch times out before the acknowledgement that covers it. */
     @Test
-    void sharesThatTimeOutBeforeTheirBatchIsAcknowledgedAreNoLoss() {
+    void sharesTimingOutBeforeBatchAcknowledgementDoNotCountAsLost() {
         ScriptedUpstream upstream = startBehindUpstream();
         FakeMiner alice = rig.miner(ALICE);
         for (int batch = 0; batch < 6; batch++) {
             upstream.respondWith(UpstreamVerdict.UNCONFIRMED);
-            rig.minutes(7, () -> rig.mine(alice, 1));
+            rig.runMinutes(7, () -> rig.mine(alice, 1));
             upstream.respondWith(UpstreamVerdict.ACCEPTED);
-            rig.minutes(1, () -> rig.mine(alice, 3));
+            rig.runMinutes(1, () -> rig.mine(alice, 3));
             rig.assertPasses();
         }
     }
@@ -183,16 +183,16 @@ class CreditOutcomeTest {
     void anUpstreamThatConfirmsNoSharesFailsTheCheck() {
         ScriptedUpstream upstream = startBehindUpstream();
         FakeMiner alice = rig.miner(ALICE);
-        rig.minutes(10, () -> rig.mine(alice, 5));
+        rig.runMinutes(10, () -> rig.mine(alice, 5));
         rig.assertPasses();
 
         upstream.respondWith(UpstreamVerdict.UNCONFIRMED);
-        rig.minutes(7, () -> rig.mine(alice, 20));
+        rig.runMinutes(7, () -> rig.mine(alice, 20));
         rig.assertFails("credit", "upstream accepts less", ALICE);
     }
 
     private ScriptedUpstream startBehindUpstream() {
-        ScriptedUpstream upstream = new ScriptedUpstream(rig.clock, 1).at(SHARE, OutcomeRig.NETWORK_BITS);
+        ScriptedUpstream upstream = new ScriptedUpstream(rig.clock, 1).withDifficulty(SHARE, OutcomeRig.NETWORK_BITS);
         rig.start(builder -> builder.upstreams(WorkSources.of(WorkSource.of("a", upstream))));
         return upstream;
     }

@@ -14,10 +14,10 @@ import io.otedama.spi.Admission;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.MiningJob;
 import io.otedama.spi.Owner;
-import io.otedama.testkit.CoinbaseText;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.ParsedCoinbase;
 import io.otedama.testkit.PlainPool;
 import java.util.Arrays;
 import java.util.List;
@@ -52,7 +52,7 @@ class CustomerOwnersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"solo", "tides"})
-    void anAddressIsPaid(String scheme) throws Exception {
+    void coinbasePaysOwnerIdentifiedByAddress(String scheme) throws Exception {
         start(scheme);
 
         assertPaid(logIn(Owner.of(ADDRESS)), SCRIPT);
@@ -60,7 +60,7 @@ class CustomerOwnersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"solo", "tides"})
-    void aNameIsPaidToTheScriptOfItsLatestLogin(String scheme) throws Exception {
+    void namedOwnerIsPaidToScriptOfLatestLogin(String scheme) throws Exception {
         start(scheme);
 
         assertPaid(logIn(Owner.of("alice", Hex.decode(SCRIPT))), SCRIPT);
@@ -68,7 +68,7 @@ class CustomerOwnersTest {
     }
 
     @Test
-    void aNameThatIsOfflineAfterARestartIsStillPaid() throws Exception {
+    void namedOwnerOfflineAfterRestartIsStillPaid() throws Exception {
         start("tides:window=100");
         assertPaid(logIn(Owner.of("alice", Hex.decode(SCRIPT))), SCRIPT);
         assertPaid(logIn(Owner.of("alice", Hex.decode(OTHER_SCRIPT))), OTHER_SCRIPT);
@@ -86,7 +86,7 @@ class CustomerOwnersTest {
     }
 
     @Test
-    void aScriptOfOneByteStopsNoJobs() throws Exception {
+    void oneByteScriptDoesNotStopJobs() throws Exception {
         start("tides");
         FakeMiner miner = logIn(Owner.of("alice", new byte[] {0x51}));
 
@@ -106,8 +106,8 @@ class CustomerOwnersTest {
         pool.start();
     }
 
-    private FakeMiner logIn(Owner as) {
-        owner = as;
+    private FakeMiner logIn(Owner loginOwner) {
+        owner = loginOwner;
         FakeMiner miner = new FakeMiner(frontEnd, "alice.rig", "x");
         assertThat(miner.session.refusal()).isEmpty();
         return miner;
@@ -126,11 +126,11 @@ class CustomerOwnersTest {
         Hash256 previous = node.pushBlock(++height, 1).previousBlock();
         await().until(() -> frontEnd.ingress().currentJob().previousBlock().equals(previous));
         MiningJob job = frontEnd.ingress().currentJob();
-        int known = node.submitted.size();
+        int submittedBefore = node.submitted.size();
         miner.session.assign(job);
         assertThat(miner.submit(miner.solve(job, 1, job.networkTarget(), null))).isEqualTo(ShareVerdict.ACCEPTED);
-        await().until(() -> node.submitted.size() > known);
-        byte[] raw = node.submitted.get(known);
-        return new CoinbaseText(Arrays.copyOfRange(raw, HEADER_AND_COUNT, raw.length)).scripts;
+        await().until(() -> node.submitted.size() > submittedBefore);
+        byte[] raw = node.submitted.get(submittedBefore);
+        return new ParsedCoinbase(Arrays.copyOfRange(raw, HEADER_AND_COUNT, raw.length)).scripts;
     }
 }

@@ -67,10 +67,10 @@ class EasyChainIT {
     }
 
     @Test
-    void theChainGrowsByOneBlockAtEachHeightAndTheBooksHaveEachOnce() throws Exception {
-        long began = System.nanoTime();
+    void chainAndLedgerHaveExactlyOneBlockPerHeight() throws Exception {
+        long startNanos = System.nanoTime();
         mineTo(HEIGHTS);
-        double seconds = (System.nanoTime() - began) / 1e9;
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
         System.out.printf("%d solutions, %d blocks in %.1f s%n", solutions, HEIGHTS, seconds);
 
         assertThat(node.submissions()).as("at most a few siblings go out").isLessThan(HEIGHTS * 3 / 2);
@@ -81,14 +81,14 @@ class EasyChainIT {
                         .extracting(BlockBook.Entry::height)
                         .containsExactlyInAnyOrderElementsOf(
                                 IntStream.rangeClosed(1, height).boxed().toList()));
-        try (Stream<Path> kept = Files.list(data.resolve("blocks"))) {
-            assertThat(kept).hasSizeLessThan(100);
+        try (Stream<Path> blockFiles = Files.list(data.resolve("blocks"))) {
+            assertThat(blockFiles).hasSizeLessThan(100);
         }
         assertThat(errors).isEmpty();
     }
 
     @Test
-    void aChainThatGoesBackIsMinedOn() throws Exception {
+    void miningContinuesAfterTipIsInvalidated() throws Exception {
         mineTo(5);
         node.invalidateTip();
         mineTo(9);

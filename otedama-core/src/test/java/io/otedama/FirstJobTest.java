@@ -18,10 +18,10 @@ import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
-import io.otedama.testkit.CoinbaseText;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.ParsedCoinbase;
 import io.otedama.testkit.PlainPool;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +34,7 @@ class FirstJobTest {
     private static final int HARD = 0x1f00ffff; // Four times the work of EASY.
     private static final int EASY = 0x1f03fffc;
     private static final int CHANGES = 6;
-    private static final int MAX_LATE = 20;
+    private static final int MAX_RETRIES = 20;
     private static final int EXTRANONCE_BYTES = 12;
 
     private final FakeFrontEnd frontEnd = new FakeFrontEnd();
@@ -42,15 +42,15 @@ class FirstJobTest {
     private int height = 10;
 
     @Test
-    void itsCoinbasePaysByTheWindowOfItsOwnDifficulty() throws Exception {
+    void firstJobCoinbaseUsesWindowOfItsOwnDifficulty() throws Exception {
         try (Pool pool = PlainPool.builder(node, frontEnd)
                 .payoutAddress("bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080")
                 .fixedDifficulty(Difficulty.ofTarget(Target.ofCompact(EASY), 1))
                 .payout(PayoutTerms.parse("tides:window=0.9"))
                 .build()) {
             pool.start();
-            share(new FakeMiner(frontEnd, OLD + ".rig", "x"));
-            share(new FakeMiner(frontEnd, NEW + ".rig", "x"));
+            submitShare(new FakeMiner(frontEnd, OLD + ".rig", "x"));
+            submitShare(new FakeMiner(frontEnd, NEW + ".rig", "x"));
             for (int change = 0; change < CHANGES; change++) {
                 node.bits = change % 2 == 0 ? EASY : HARD;
                 assertThat(payees(firstJob()))
@@ -61,7 +61,7 @@ class FirstJobTest {
     }
 
     @Test
-    void aFinderWhoIsPaidAloneHasHisBlockAtEachDifficulty() throws Exception {
+    void soloFinderIsPaidAtEveryDifficulty() throws Exception {
         InMemoryJournal journal = new InMemoryJournal();
         journal.retain(1);
         try (Pool pool = PlainPool.builder(node, frontEnd)
@@ -83,7 +83,7 @@ class FirstJobTest {
                 int blocks = change + 1;
                 await().until(() -> node.submitted.size() == blocks);
                 // Do this at once: the pool polls every second at first, and rarely after that.
-                node.submittedHashes().forEach(hash -> node.place(hash, BlockPosition.inChain(200)));
+                node.submittedHashes().forEach(hash -> node.setPosition(hash, BlockPosition.inChain(200)));
             }
             await().until(() -> pool.snapshot().blocks().stream().allMatch(block -> block.status() == Status.MATURE));
         }
@@ -94,7 +94,7 @@ class FirstJobTest {
     }
 
     /** Submits a share worth a quarter of the larger window, and all of the smaller one. */
-    private void share(FakeMiner miner) throws Exception {
+    private void submitShare(FakeMiner miner) throws Exception {
         MiningJob job = frontEnd.ingress().currentJob();
         miner.session.assign(job);
         assertThat(miner.submit(miner.solve(job, 1, Target.ofCompact(EASY), job.networkTarget())))
@@ -110,11 +110,11 @@ class FirstJobTest {
      * the next block's first job is then used instead.
      */
     private JobVariant firstJob() {
-        JobVariant made = nextJob();
-        for (int late = 0; late < MAX_LATE && made.splitId() == CoinbaseSplitSource.POOL_SPLIT; late++) {
-            made = nextJob();
+        JobVariant variant = nextJob();
+        for (int retry = 0; retry < MAX_RETRIES && variant.splitId() == CoinbaseSplitSource.POOL_SPLIT; retry++) {
+            variant = nextJob();
         }
-        return made;
+        return variant;
     }
 
     private JobVariant nextJob() {
@@ -124,7 +124,7 @@ class FirstJobTest {
     }
 
     private static List<String> payees(JobVariant variant) {
-        return new CoinbaseText(CoinbaseText.bytes(variant, new byte[EXTRANONCE_BYTES]))
+        return new ParsedCoinbase(ParsedCoinbase.bytes(variant, new byte[EXTRANONCE_BYTES]))
                 .scripts.stream()
                         .filter(script -> !script.startsWith("6a"))
                         .sorted(Comparator.comparing(script -> script.equals(script(OLD)) ? 1 : 0))

@@ -70,7 +70,7 @@ class FlightRecordingTest {
     }
 
     @Test
-    void aRecordingThatAsksSeesStagesFlushesAndBlocks() throws Exception {
+    void enabledRecordingCapturesStagesFlushesAndBlocks() throws Exception {
         try (Recording recording = new Recording()) {
             recording.enable(PipelineStageEvent.class);
             recording.enable(JournalFlushEvent.class);
@@ -95,7 +95,7 @@ class FlightRecordingTest {
     }
 
     @Test
-    void aRecordingThatDoesNotAskSeesNothing() throws Exception {
+    void poolEventsAreDisabledByDefault() throws Exception {
         try (Recording recording = new Recording()) {
             recording.start();
             mine();
@@ -104,7 +104,7 @@ class FlightRecordingTest {
     }
 
     @Test
-    void sessionsAreCountedByWhatTheirClientsSayTheyAre() {
+    void sessionsAreCountedByReportedClientClass() {
         try (Pool pool = PlainPool.builder(node, frontEnd).build()) {
             pool.start();
             FakeMiner antminer = new FakeMiner(frontEnd, "alice", "x");

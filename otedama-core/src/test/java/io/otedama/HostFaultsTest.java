@@ -59,7 +59,7 @@ class HostFaultsTest {
     }
 
     @Test
-    void aMetricsSinkThatThrowsCostsNoShareNoBlockAndNoCleanEnd() throws Exception {
+    void throwingMetricsSinkDoesNotAffectSharesBlocksOrShutdown() throws Exception {
         Pool pool = builder().metrics(new ClosedMetrics()).build();
         pool.start();
         FakeMiner miner = new FakeMiner(frontEnd, "alice", "x");
@@ -78,8 +78,8 @@ class HostFaultsTest {
     }
 
     @Test
-    void aLedgerStoreThatThrowsWhatItLikesSaysNothingAboutTheBooks() {
-        InMemoryLedgerStore away = new InMemoryLedgerStore() {
+    void uncheckedLedgerStoreExceptionIsReportedAsSnapshotFailure() {
+        InMemoryLedgerStore failingStore = new InMemoryLedgerStore() {
             @Override
             public List<Long> sequences() {
                 throw new IllegalStateException("connection pool shut down");
@@ -90,7 +90,7 @@ class HostFaultsTest {
                 throw new IllegalStateException("connection pool shut down");
             }
         };
-        Pool pool = builder().ledgerStore(away).build();
+        Pool pool = builder().ledgerStore(failingStore).build();
         pool.start();
         pool.close(); // Closing attempts a snapshot.
         assertThat(pool.health().toString())
@@ -99,7 +99,7 @@ class HostFaultsTest {
     }
 
     @Test
-    void anAuthenticatorThatThrowsTurnsAwayWithoutBlame() {
+    void throwingAuthenticatorRejectsLoginWithoutCountingFailure() {
         MinerAuthenticator broken =
                 (user, password) -> user.equals("bob") ? null : Admission.admitted(Owner.of("caf\u00e9"));
         try (Pool pool = builder().authenticator(broken).build()) {

@@ -18,133 +18,135 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A block that is reported late is distributed as it would have been when it was found. */
-class LateBlockTest extends TwoMachines {
+class LateBlockTest extends TwoHostFixture {
     @ParameterizedTest
     @ValueSource(strings = {"prop", "pplns:fee=1000", "pps:reserve=900000000000", "solo:direct=no"})
-    void whoCameLaterGetsNothingOfItWhateverTheTermsAreNow(String now) throws Exception {
+    void laterMinersGetNothingRegardlessOfCurrentScheme(String now) throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
         start("b", now);
         shares(CAROL, 4);
-        tell(late);
+        reportBlock(late);
         mature(late.block().hash());
-        assertThat(owed(books(), ALICE, BOB, "pool:fee")).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
+        assertThat(owed(auditedLedger(), ALICE, BOB, "pool:fee")).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
     }
 
     @Test
-    void aWindowEndsWhereTheBlockWasFound() throws Exception {
+    void pplnsWindowEndsWhereBlockWasFound() throws Exception {
         BlockClaim late = roundOfAliceAndBob("pplns");
         start("b", "pplns");
         shares(CAROL, 4);
-        tell(late);
+        reportBlock(late);
         mature(late.block().hash());
-        List<Long> owed = owed(books(), ALICE, BOB, CAROL);
+        List<Long> owed = owed(auditedLedger(), ALICE, BOB, CAROL);
         assertThat(owed.get(2)).isZero();
         assertThat(owed.get(1)).isPositive();
         assertThat(owed.get(0) - 3 * owed.get(1)).isBetween(-3L, 3L);
     }
 
     @Test
-    void aBlockOfPpsFillsTheReserveUnderLaterTermsToo() throws Exception {
+    void latePpsBlockFundsReserveAfterSchemeChange() throws Exception {
         BlockClaim late = roundOfAliceAndBob("pps:reserve=900000000000");
         start("b", "prop");
         shares(CAROL, 4);
-        tell(late);
+        reportBlock(late);
         mature(late.block().hash());
-        assertThat(owed(books(), CAROL)).containsExactly(0L);
+        assertThat(owed(auditedLedger(), CAROL)).containsExactly(0L);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void itsRoundIsNotPaidAgainByTheNextBlock(boolean isNextFoundBefore) throws Exception {
+    void nextBlockDoesNotPayLateBlocksRoundAgain(boolean isNextFoundBefore) throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
         start("b", "prop");
         shares(CAROL, 2);
         if (!isNextFoundBefore) {
-            tell(late);
+            reportBlock(late);
             start("b", "prop"); // This start restores a snapshot.
         }
         Hash256 next = block(CAROL);
-        judge(next, Status.IN_CHAIN);
+        recordStatus(next, Status.IN_CHAIN);
         start("b", "prop", next);
         shares(BOB, 1);
-        tell(late);
+        reportBlock(late);
         mature(late.block().hash(), next);
-        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, BLOCK);
+        assertThat(owed(auditedLedger(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, BLOCK);
     }
 
     @Test
-    void norByTheNextBlockOfAnotherScheme() throws Exception {
+    void nextBlockUnderAnotherSchemeDoesNotPayRoundAgain() throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
         start("b", "solo:direct=no");
         Hash256 next = block(CAROL);
-        tell(older(late));
+        reportBlock(legacyClaim(late));
         mature(late.block().hash(), next);
-        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, BLOCK);
+        assertThat(owed(auditedLedger(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, BLOCK);
     }
 
     @Test
-    void asAnOrphanItLeavesItsRoundToTheBlockThatCameNext() throws Exception {
+    void orphanedLateBlockPassesItsRoundToNextBlock() throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
         start("b", "prop");
         shares(CAROL, 3);
         Hash256 next = block(CAROL);
-        tell(late);
-        judge(late.block().hash(), Status.IN_CHAIN);
-        judge(late.block().hash(), Status.ORPHANED);
+        reportBlock(late);
+        recordStatus(late.block().hash(), Status.IN_CHAIN);
+        recordStatus(late.block().hash(), Status.ORPHANED);
         mature(next);
-        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 8 * 3, BLOCK / 8, BLOCK / 2);
+        assertThat(owed(auditedLedger(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 8 * 3, BLOCK / 8, BLOCK / 2);
     }
 
     @Test
-    void whatAMatureBlockHasPaidStays() throws Exception {
+    void lateBlockDoesNotUndoMatureBlocksCredits() throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
         start("b", "prop");
         shares(CAROL, 3);
         mature(block(CAROL));
         start("b", "prop");
         shares(ALICE, 1);
-        tell(late);
+        reportBlock(late);
         mature(late.block().hash(), block(CAROL));
-        assertThat(owed(books(), ALICE, BOB, CAROL))
+        assertThat(owed(auditedLedger(), ALICE, BOB, CAROL))
                 .containsExactly(BLOCK / 8 * 3 + BLOCK / 4 * 3 + BLOCK / 2, BLOCK / 8 + BLOCK / 4, BLOCK);
     }
 
     @Test
-    void ofTwoBlocksInOneMomentTheRoundCountsOnce() throws Exception {
+    void twoSimultaneousBlocksCountRoundOnce() throws Exception {
         BlockClaim first = roundOfAliceAndBob("prop");
         nextJob();
-        BlockClaim second = lastMoment(BOB);
+        BlockClaim second = findUnjournaledBlock(BOB);
         start("b", "prop");
-        tell(first);
-        tell(second);
+        reportBlock(first);
+        reportBlock(second);
         mature(first.block().hash(), second.block().hash(), block(CAROL));
-        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4 + BLOCK, BLOCK);
+        assertThat(owed(auditedLedger(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4 + BLOCK, BLOCK);
     }
 
     @Test
-    void aPoolAloneTakesItUpByTheTermsOfThen() throws Exception {
+    void standalonePoolRecoversBlockUnderOriginalScheme() throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
         start("a", "prop:fee=5000");
-        until(() -> !pool.snapshot().blocks().isEmpty());
+        waitUntil(() -> !pool.snapshot().blocks().isEmpty());
         mature(late.block().hash());
-        assertThat(owed(books(), ALICE, BOB, "pool:fee")).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
+        assertThat(owed(auditedLedger(), ALICE, BOB, "pool:fee")).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
     }
 
     @Test
-    void booksAndListenersGetTheTimeOfFinding() throws Exception {
+    void ledgerAndListenersGetOriginalFoundTime() throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
         start("b", "prop");
         events.clear();
-        tell(late);
+        reportBlock(late);
         long found = late.finding().epochMillis();
         assertThat(pool.snapshot().blocks()).hasSize(1).allMatch(block -> block.foundMillis() == found);
-        until(() -> events.stream().anyMatch(PoolEvent.BlockFound.class::isInstance));
+        waitUntil(() -> events.stream().anyMatch(PoolEvent.BlockFound.class::isInstance));
         assertThat(events)
                 .filteredOn(PoolEvent.BlockFound.class::isInstance)
                 .extracting(PoolEvent::epochMillis)
                 .containsExactly(found);
         mature(late.block().hash());
-        assertThat(books().blocks()).extracting(BlockBook.Entry::foundMillis).containsExactly(found);
+        assertThat(auditedLedger().blocks())
+                .extracting(BlockBook.Entry::foundMillis)
+                .containsExactly(found);
         start("b", "prop");
         start("b", "prop"); // This start restores a snapshot.
         assertThat(pool.snapshot().blocks())
@@ -154,155 +156,156 @@ class LateBlockTest extends TwoMachines {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void anEndBetweenItsRecordsChangesNothing(int written) throws Exception {
+    void crashBetweenLateBlockRecordsDoesNotChangeCredits(int written) throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
         start("b", "prop");
         shares(CAROL, 2);
 
-        tellUntil(late, written); // The records are WEIGHING and BLOCK.
+        reportWithRecordLimit(late, written); // The records are WEIGHING and BLOCK.
         start("b", "prop");
         Hash256 next = block(CAROL);
-        judge(next, Status.IN_CHAIN);
+        recordStatus(next, Status.IN_CHAIN);
         start("b", "prop", next);
-        tell(late);
-        tell(late);
+        reportBlock(late);
+        reportBlock(late);
         mature(late.block().hash(), next);
 
-        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, BLOCK);
+        assertThat(owed(auditedLedger(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, BLOCK);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void norWhereItsCoinbaseHasPaid(int written) throws Exception {
+    void crashBetweenRecordsDoesNotChangeCoinbasePayouts(int written) throws Exception {
         BlockClaim late = coinbaseThatPaysAlice();
         start("b", "pplns");
         shares(CAROL, 2);
 
-        tellUntil(late, written); // The records are SPLIT, WEIGHING and BLOCK.
+        reportWithRecordLimit(late, written); // The records are SPLIT, WEIGHING and BLOCK.
         start("b", "pplns");
-        tell(late);
+        reportBlock(late);
         mature(late.block().hash());
 
-        OfflineLedger books = books();
-        assertThat(paid(books, ALICE)).isEqualTo(BLOCK / 100 * 99);
-        assertThat(owed(books, ALICE, CAROL, "pool:fee", UNSHARED)).containsExactly(0L, 0L, BLOCK / 100, 0L);
+        OfflineLedger ledger = auditedLedger();
+        assertThat(paid(ledger, ALICE)).isEqualTo(BLOCK / 100 * 99);
+        assertThat(owed(ledger, ALICE, CAROL, "pool:fee", UNDISTRIBUTED)).containsExactly(0L, 0L, BLOCK / 100, 0L);
     }
 
     /**
      * Reports the block while the journal accepts only the given number of records. No caller may see success, because
      * it would then delete the block's claim.
      */
-    private void tellUntil(BlockClaim late, int records) {
+    private void reportWithRecordLimit(BlockClaim late, int records) {
         assertThat(pool.snapshot().blocks()).as("the ring is empty").isEmpty();
         long last = journal.appends() + records;
-        long refused = journal.refused();
+        long rejectedBefore = journal.failedAppends();
         journal.failAppend = n -> n > last;
         PoolCoin coin = pool.coins().get(0);
 
         CompletableFuture<?> first = coin.recover(late);
-        until(() -> journal.refused() > refused);
+        waitUntil(() -> journal.failedAppends() > rejectedBefore);
 
         assertThat(List.of(first, coin.recover(late)))
-                .noneMatch(told -> told.isDone() && !told.isCompletedExceptionally());
+                .noneMatch(result -> result.isDone() && !result.isCompletedExceptionally());
     }
 
     @Test
-    void whoTellsItAgainHearsWhenTheJournalHasItAfterAll() throws Exception {
+    void repeatedReportSucceedsOnceJournalRecovers() throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
         start("b", "prop");
-        tellUntil(late, 1);
+        reportWithRecordLimit(late, 1);
 
         journal.failAppend = n -> false;
         nextJob(); // Pending records are written before the job.
 
-        until(() -> pool.coins()
+        waitUntil(() -> pool.coins()
                 .get(0)
                 .recover(late)
-                .handle((kept, lost) -> lost == null)
+                .handle((value, failure) -> failure == null)
                 .join());
         mature(late.block().hash());
-        assertThat(owed(books(), ALICE, BOB)).containsExactly(BLOCK / 4 * 3, BLOCK / 4);
+        assertThat(owed(auditedLedger(), ALICE, BOB)).containsExactly(BLOCK / 4 * 3, BLOCK / 4);
     }
 
     /** Bob's name never reached the journal, and Carol now has his ID. */
     @Test
-    void itsFinderIsKnownByName() throws Exception {
+    void finderIsIdentifiedByNameNotId() throws Exception {
         start("a", "solo:fee=100");
-        BlockClaim late = lastMoment(BOB);
+        BlockClaim late = findUnjournaledBlock(BOB);
         start("b", "solo:fee=3000");
         shares(CAROL, 1);
-        tell(late);
+        reportBlock(late);
         mature(late.block().hash());
-        OfflineLedger books = books();
-        assertThat(paid(books, BOB)).isEqualTo(BLOCK / 100 * 99);
-        assertThat(owed(books, BOB, CAROL, "pool:fee")).containsExactly(0L, 0L, BLOCK / 100);
+        OfflineLedger ledger = auditedLedger();
+        assertThat(paid(ledger, BOB)).isEqualTo(BLOCK / 100 * 99);
+        assertThat(owed(ledger, BOB, CAROL, "pool:fee")).containsExactly(0L, 0L, BLOCK / 100);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void whatItsCoinbaseHasPaidIsNotOwedAgain(boolean isOlder) throws Exception {
+    void amountPaidByCoinbaseIsNotOwedAgain(boolean isOlder) throws Exception {
         BlockClaim late = coinbaseThatPaysAlice();
-        forgetSplits();
+        evictSplits();
         start("b", "tides:fee=100");
         shares(CAROL, 3);
-        tell(isOlder ? older(late) : late);
+        reportBlock(isOlder ? legacyClaim(late) : late);
         mature(late.block().hash());
-        OfflineLedger books = books();
-        assertThat(paid(books, ALICE)).isPositive();
-        assertThat(owed(books, ALICE, CAROL, "pool:fee", UNSHARED)).containsExactly(0L, 0L, BLOCK / 100, 0L);
+        OfflineLedger ledger = auditedLedger();
+        assertThat(paid(ledger, ALICE)).isPositive();
+        assertThat(owed(ledger, ALICE, CAROL, "pool:fee", UNDISTRIBUTED)).containsExactly(0L, 0L, BLOCK / 100, 0L);
     }
 
     @Test
-    void aDebtThatItsCoinbaseHasPaidIsNotOwedAgain() throws Exception {
+    void debtPaidByCoinbaseIsNotOwedAgain() throws Exception {
         start("a", "solo:direct=no");
         mature(block(ALICE));
         start("a", "solo:fee=5000");
         awaitJobThatPays(ALICE, BOB);
-        BlockClaim late = lastMoment(BOB);
-        forgetSplits();
+        BlockClaim late = findUnjournaledBlock(BOB);
+        evictSplits();
         start("b", "solo:direct=no");
-        tell(late);
+        reportBlock(late);
         mature(late.block().hash());
-        OfflineLedger books = books();
-        assertThat(List.of(paid(books, ALICE), paid(books, BOB))).containsExactly(BLOCK / 2, BLOCK / 2);
-        assertThat(owed(books, ALICE, BOB)).containsExactly(BLOCK / 2, 0L);
+        OfflineLedger ledger = auditedLedger();
+        assertThat(List.of(paid(ledger, ALICE), paid(ledger, BOB))).containsExactly(BLOCK / 2, BLOCK / 2);
+        assertThat(owed(ledger, ALICE, BOB)).containsExactly(BLOCK / 2, 0L);
     }
 
     @Test
-    void withoutTheRecordsOfItsTimeItIsSharedByNobodyAndThePoolSaysSo() throws Exception {
+    void blockWithPrunedRecordsIsUndistributedAndReported() throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
-        dropTheBeginning("prop");
+        pruneJournal("prop");
         shares(CAROL, 4);
-        tell(late);
-        assertThat(troubles()).anyMatch(detail -> detail.contains(late.block().hash() + " is not credited to miners"));
+        reportBlock(late);
+        assertThat(healthIssues())
+                .anyMatch(detail -> detail.contains(late.block().hash() + " is not credited to miners"));
         mature(late.block().hash());
-        assertThat(owed(books(), ALICE, BOB, CAROL, UNSHARED)).containsExactly(0L, 0L, 0L, BLOCK);
+        assertThat(owed(auditedLedger(), ALICE, BOB, CAROL, UNDISTRIBUTED)).containsExactly(0L, 0L, 0L, BLOCK);
         assertThat(audit().late()).extracting(LateBlock::fault).containsExactly(Fault.NOT_SHARED);
     }
 
     @Test
-    void whereOldRecordsGoTheSnapshotBeforeASuddenEndStays() throws Exception {
+    void pruningKeepsLastSnapshotBeforeCrash() throws Exception {
         start("a", "prop");
-        dropTheBeginning("prop");
+        pruneJournal("prop");
         BlockClaim late = roundOfAliceAndBob("prop");
         for (int starts = 0; starts < 4; starts++) {
             start("b", "prop");
             shares(CAROL, 1);
         }
         assertThat(snapshots).hasSize(3);
-        tell(late);
+        reportBlock(late);
         mature(late.block().hash());
-        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
+        assertThat(owed(auditedLedger(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 4})
-    void theAuditNamesABlockThatWasSharedWithThoseWhoCameLater(int laterShares) throws Exception {
+    void auditFlagsBlockDistributedToLaterMiners(int laterShares) throws Exception {
         journal.bootFormat = OLDER_RULES;
         BlockClaim late = roundOfAliceAndBob("prop");
         start("b", "prop");
         shares(CAROL, laterShares);
-        tellBare(late);
+        recordWithoutWeights(late);
         assertThat(owed(audit().ledger(), CAROL)).containsExactly(BLOCK / 8 * laterShares);
         assertThat(audit().late())
                 .hasSize(laterShares / 4)
@@ -311,87 +314,88 @@ class LateBlockTest extends TwoMachines {
 
     @ParameterizedTest
     @ValueSource(strings = {"solo:direct=no", "pps:reserve=900000000000"})
-    void theAuditNamesNoBlockOfASchemeThatWeighsNoShares(String terms) throws Exception {
+    void auditIgnoresBlocksOfSchemesThatDoNotWeightShares(String terms) throws Exception {
         journal.bootFormat = OLDER_RULES;
         BlockClaim late = roundOfAliceAndBob(terms);
         start("b", terms);
         shares(CAROL, 4);
-        tellBare(late);
+        recordWithoutWeights(late);
         assertThat(audit().ledger().blocks()).hasSize(1);
         assertThat(audit().late()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {OLDER_RULES, OLDER_RULES + 1})
-    void aForgottenSplitIsOwedAgainOnlyWhereAnOlderVersionDidSo(int rules) throws Exception {
+    void lostSplitIsOwedAgainOnlyUnderOlderJournalRules(int rules) throws Exception {
         journal.bootFormat = rules;
         BlockClaim late = coinbaseThatPaysAlice();
-        forgetSplits();
-        tellBare(late);
-        assertThat(owed(audit().ledger(), UNSHARED)).containsExactly(rules == OLDER_RULES ? 0 : BLOCK);
+        evictSplits();
+        recordWithoutWeights(late);
+        assertThat(owed(audit().ledger(), UNDISTRIBUTED)).containsExactly(rules == OLDER_RULES ? 0 : BLOCK);
         assertThat(audit().late()).extracting(LateBlock::fault).containsExactly(Fault.SPLIT_FORGOTTEN);
     }
 
     /** Simulates a power loss that destroyed records that were considered durable. */
     @Test
-    void aNumberThatWasGivenOutAgainIsNotItsMoment() throws Exception {
+    void reusedSequenceNumberIsNotTakenAsBlockPosition() throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
         start("b", "prop");
         shares(CAROL, 4);
-        Finding then = late.finding();
-        Finding further = new Finding(then.epochMillis(), then.boot(), journal.durableSequence(), List.of());
-        tell(new BlockClaim(late.block(), late.workerName(), late.account(), further));
+        Finding original = late.finding();
+        Finding further = new Finding(original.epochMillis(), original.boot(), journal.durableSequence(), List.of());
+        reportBlock(new BlockClaim(late.block(), late.workerName(), late.account(), further));
         mature(late.block().hash());
-        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
+        assertThat(owed(auditedLedger(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void withoutThemItsClaimStillSaysWhatTheCoinbasePaid(boolean isOlder) throws Exception {
+    void claimPreservesCoinbasePayoutsAfterPruning(boolean isOlder) throws Exception {
         BlockClaim late = coinbaseThatPaysAlice();
-        forgetSplits();
-        dropTheBeginning("tides:fee=100");
-        tell(isOlder ? older(late) : late);
+        evictSplits();
+        pruneJournal("tides:fee=100");
+        reportBlock(isOlder ? legacyClaim(late) : late);
         mature(late.block().hash());
-        OfflineLedger books = books();
-        assertThat(paid(books, ALICE) == 0).isEqualTo(isOlder);
-        assertThat(owed(books, ALICE, UNSHARED)).containsExactly(0L, BLOCK - paid(books, ALICE));
+        OfflineLedger ledger = auditedLedger();
+        assertThat(paid(ledger, ALICE) == 0).isEqualTo(isOlder);
+        assertThat(owed(ledger, ALICE, UNDISTRIBUTED)).containsExactly(0L, BLOCK - paid(ledger, ALICE));
     }
 
     @Test
-    void itWaitsWhileAMemberCouldNotReadItsWeights() throws Exception {
+    void lateBlockWaitsUntilAllClusterNodesCanReadItsWeights() throws Exception {
         journal.bootFormat = OLDER_RULES;
         BlockClaim late = roundOfAliceAndBob("prop");
         start("b", "prop");
         shares(CAROL, 4);
-        CompletableFuture<?> told = pool.coins().get(0).recover(late);
-        until(() -> told.isDone() || troubles().toString().contains(late.block().hash() + " cannot be recorded yet"));
+        CompletableFuture<?> result = pool.coins().get(0).recover(late);
+        waitUntil(() -> result.isDone()
+                || healthIssues().toString().contains(late.block().hash() + " cannot be recorded yet"));
         assertThat(pool.snapshot().blocks()).isEmpty();
 
         journal.bootFormat = OLDER_RULES + 1;
         start("b", "prop");
-        tell(late);
+        reportBlock(late);
         mature(late.block().hash());
-        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
+        assertThat(owed(auditedLedger(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
     }
 
     @Test
-    void aBlockOfAMergedChainIsSharedByItsOwnMoment() throws Exception {
+    void lateMergedBlockIsDistributedAsOfWhenItWasFound() throws Exception {
         isMerged = true;
         start("a", "prop");
         shares(ALICE, 3);
         shares(BOB, 1);
         journal.failAppend = n -> true;
         block(ALICE);
-        until(() -> !left("merged/1", ".block").isEmpty());
+        waitUntil(() -> !listFiles("merged/1", ".block").isEmpty());
         start("b", "prop");
         shares(CAROL, 4);
-        String proof = left("merged/1", ".block").get(0).getFileName().toString();
+        String proof = listFiles("merged/1", ".block").get(0).getFileName().toString();
         mergedChain.add(Hash256.ofDisplay(proof.substring(proof.indexOf('-') + 1, proof.indexOf('.'))));
         start("a", "prop");
-        until(() -> pool.merged().get(0).blocks().stream().anyMatch(one -> one.status() == Status.MATURE));
+        waitUntil(() -> pool.merged().get(0).blocks().stream().anyMatch(one -> one.status() == Status.MATURE));
         pool.close();
-        OfflineLedger books = OfflineLedger.replay(OfflineCoin.of(NAMECOIN).journal(journal), at -> {});
-        assertThat(owed(books, ALICE, BOB, CAROL)).containsExactly(750L, 250L, 0L);
+        OfflineLedger ledger = OfflineLedger.replay(OfflineCoin.of(NAMECOIN).journal(journal), at -> {});
+        assertThat(owed(ledger, ALICE, BOB, CAROL)).containsExactly(750L, 250L, 0L);
     }
 }

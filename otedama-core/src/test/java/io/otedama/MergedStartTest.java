@@ -65,7 +65,7 @@ class MergedStartTest {
     /**
      * Writes the proof file that a pool leaves behind if it crashes before journaling the block, or before cleaning up.
      */
-    private void leaveProof(Hash256 block) throws Exception {
+    private void writeLeftoverProof(Hash256 block) throws Exception {
         TrackedBlock found = new TrackedBlock(block, 7, 3, 40, 5_000, 0);
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         file.writeBytes(Vectors.of("merged_block.txt").bytes("auxpow"));
@@ -77,10 +77,10 @@ class MergedStartTest {
     }
 
     @Test
-    void aBlockThatTheJournalHasMissedIsBookedOnceForItsFinder() throws Exception {
+    void unjournaledMergedBlockIsRecordedOnceForItsFinder() throws Exception {
         Hash256 block = Hash256.ofDisplay("11".repeat(Hash256.BYTES));
         for (int start = 0; start < 2; start++) {
-            leaveProof(block);
+            writeLeftoverProof(block);
             try (Pool pool = pool(NAMECOIN, 1)) {
                 pool.start();
                 // Startup does not wait until the block is in the ledger.
@@ -89,12 +89,12 @@ class MergedStartTest {
                         .containsExactly(tuple(block, Status.FOUND, 5_000L)));
             }
         }
-        OfflineLedger books = OfflineLedger.replay(OfflineCoin.of(NAMECOIN).journal(journal), at -> {});
-        assertThat(books.balance("N1")).as("the finder has his account").isPresent();
+        OfflineLedger ledger = OfflineLedger.replay(OfflineCoin.of(NAMECOIN).journal(journal), at -> {});
+        assertThat(ledger.balance("N1")).as("the finder has his account").isPresent();
     }
 
     @Test
-    void moneyIsMovedByHandInTheBooksOfTheCoinThatIsNamed() {
+    void correctionAppliesToLedgerOfSpecifiedCoin() {
         String miner = Address.ofScript(Hex.decode("76a914" + "22".repeat(20) + "88ac"), NAMECOIN)
                 .orElseThrow()
                 .canonical();
@@ -102,12 +102,12 @@ class MergedStartTest {
         journal.append(MergedRecord.of(
                 NAMECOIN.name(), new CorrectionRecord().encode(bytes, 1, 10, "pool:fee", "pool:reserve", "test")));
         journal.flush();
-        Correction wish = new Correction("pool:reserve", miner, 5L, "a gift");
+        Correction correction = new Correction("pool:reserve", miner, 5L, "a gift");
         try (Pool pool = pool(NAMECOIN, 1)) {
             pool.start();
-            pool.coin("nmc").orElseThrow().corrections().write(wish);
+            pool.coin("nmc").orElseThrow().corrections().write(correction);
         }
-        new OfflineCorrections(null, at -> {}, note -> {}).write(NAMECOIN, journal, wish);
+        new OfflineCorrections(null, at -> {}, note -> {}).write(NAMECOIN, journal, correction);
         assertThat(OfflineLedger.replay(OfflineCoin.of(NAMECOIN).journal(journal), at -> {})
                         .balance(miner))
                 .hasValueSatisfying(balance -> assertThat(balance.payable()).isEqualTo(10));
@@ -115,7 +115,7 @@ class MergedStartTest {
     }
 
     @Test
-    void aCoinOfAnotherAlgorithmIsNamed() {
+    void rejectsMergedCoinWithDifferentAlgorithm() {
         try (Pool pool = pool(Network.named("dogecoin").orElseThrow(), 98)) {
             assertThatThrownBy(pool::start)
                     .isInstanceOf(ConfigurationException.class)
@@ -124,29 +124,29 @@ class MergedStartTest {
     }
 
     @Test
-    void recordsOfACoinKeepTheJournalWhole() {
-        List<Long> told = new ArrayList<>();
+    void mergedCoinRecordsBlockJournalPruning() {
+        List<Long> retained = new ArrayList<>();
         FaultyJournal watched = new FaultyJournal();
         ConfigRecord record = new ConfigRecord()
                 .encodeKeeping(ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN), 1, "prop", "", 0, 0, "");
-        watched.onRetain = told::add;
-        MergedRetention past = new MergedRetention(watched, () -> false);
+        watched.onRetain = retained::add;
+        MergedRetention retention = new MergedRetention(watched, () -> false);
         watched.append(record);
         watched.append(record);
         watched.flush();
-        past.accept(1);
-        past.accept(2);
+        retention.accept(1);
+        retention.accept(2);
         watched.append(MergedRecord.of("namecoin", record));
         watched.flush();
-        past.accept(2);
-        past.accept(3);
-        assertThat(told).containsExactly(1L, 2L);
+        retention.accept(2);
+        retention.accept(3);
+        assertThat(retained).containsExactly(1L, 2L);
     }
 
     /** This must hold even if no snapshot contains the coin's ledger yet. */
     @ParameterizedTest
     @ValueSource(longs = {0, 150_000_000})
-    void whatIsOwedOfACoinThatWasTakenOutIsSaidAtOnce(long owed) {
+    void unpaidBalanceOfRemovedCoinIsReportedAtStartup(long owed) {
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
         journal.append(MergedRecord.of(
                 NAMECOIN.name(), new CorrectionRecord().encode(bytes, 1, owed, "pool:fee", "N1", "test")));
@@ -155,15 +155,15 @@ class MergedStartTest {
         for (int start = 0; start < 2; start++) {
             try (Pool pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), new FakeFrontEnd())
                     .journal(journal)
-                    .ledgerStore(new InMemoryLedgerStore(snapshots.kept))
+                    .ledgerStore(new InMemoryLedgerStore(snapshots.snapshots))
                     .build()) {
                 pool.start();
                 assertThat(pool.health().troubles())
-                        .filteredOn(trouble -> trouble.component().equals("payments NMC"))
+                        .filteredOn(issue -> issue.component().equals("payments NMC"))
                         .hasSize(owed > 0 ? 1 : 0)
-                        .allSatisfy(trouble -> {
-                            assertThat(trouble.detail()).contains("1.50000000 NMC");
-                            assertThat(trouble.remedy()).contains("merged", "--coin");
+                        .allSatisfy(issue -> {
+                            assertThat(issue.detail()).contains("1.50000000 NMC");
+                            assertThat(issue.remedy()).contains("merged", "--coin");
                         });
             }
         }

@@ -48,7 +48,7 @@ class MergedStatusTest {
     @BeforeEach
     void start() {
         pool.start();
-        soon(() -> coin().height() == 1);
+        awaitCondition(() -> coin().height() == 1);
     }
 
     @AfterEach
@@ -56,8 +56,8 @@ class MergedStatusTest {
         pool.close();
     }
 
-    private static void soon(Callable<Boolean> event) {
-        await().atMost(Duration.ofMinutes(2)).until(event);
+    private static void awaitCondition(Callable<Boolean> condition) {
+        await().atMost(Duration.ofMinutes(2)).until(condition);
     }
 
     private MergedCoinStatus coin() {
@@ -65,25 +65,25 @@ class MergedStatusTest {
     }
 
     @Test
-    void withoutItsDaemonThereIsNoWorkAndAReason() {
+    void unreachableDaemonReportsNoWorkAndAnError() {
         assertThat(coin().lastError()).isNull();
-        daemon.away(true);
-        soon(() -> "fake merged node is away".equals(coin().lastError()));
+        daemon.setUnreachable(true);
+        awaitCondition(() -> "fake merged node is away".equals(coin().lastError()));
         assertThat(coin().height()).isZero();
         assertThat(coin().workMillis()).as("of the last work").isPositive();
-        daemon.away(false);
-        soon(() -> coin().height() == 1);
+        daemon.setUnreachable(false);
+        awaitCondition(() -> coin().height() == 1);
         assertThat(coin().lastError()).isNull();
     }
 
     @Test
-    void aRefusalIsToldUntilABlockIsTaken() {
+    void rejectionIsReportedUntilABlockIsAccepted() {
         Logger logger = (Logger) LoggerFactory.getLogger("io.otedama.merged");
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         logger.addAppender(lines);
         FakeMiner miner = new FakeMiner(frontEnd, PlainPool.ADDRESS + ".rig", "x");
-        daemon.answer = new SubmitResult(Outcome.REJECTED, "block hash unknown");
+        daemon.submitResult = new SubmitResult(Outcome.REJECTED, "block hash unknown");
         mineUntil(miner, () -> coin().lastError() != null);
         assertThat(coin().lastError()).endsWith("was rejected: block hash unknown");
         logger.detachAppender(lines);
@@ -93,18 +93,18 @@ class MergedStatusTest {
                 .singleElement()
                 .asString()
                 .matches(".*namecoin block [0-9a-f]{64} at height 1 was rejected: block hash unknown");
-        daemon.answer = SubmitResult.ACCEPTED;
-        daemon.grow();
+        daemon.submitResult = SubmitResult.ACCEPTED;
+        daemon.advanceTip();
         mineUntil(miner, () -> coin().lastError() == null);
     }
 
-    private void mineUntil(FakeMiner miner, Callable<Boolean> event) {
+    private void mineUntil(FakeMiner miner, Callable<Boolean> condition) {
         int[] shares = {0};
-        soon(() -> {
+        awaitCondition(() -> {
             MiningJob job = frontEnd.ingress().currentJob();
             miner.session.assign(job);
             miner.submit(miner.solve(job, shares[0]++, EASY, job.networkTarget()));
-            return event.call();
+            return condition.call();
         });
     }
 }

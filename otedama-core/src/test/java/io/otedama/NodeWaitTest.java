@@ -20,19 +20,19 @@ import org.junit.jupiter.api.Test;
  * starting.
  */
 class NodeWaitTest {
-    private static final int TIMES = 3;
+    private static final int STARTING_RESPONSES = 3;
 
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger networkCalls = new AtomicInteger();
 
     private final CoinNode node = (CoinNode) Proxy.newProxyInstance(
             CoinNode.class.getClassLoader(), new Class<?>[] {CoinNode.class}, (p, method, args) -> {
-                if (method.getName().equals("network") && asked.incrementAndGet() <= TIMES) {
+                if (method.getName().equals("network") && networkCalls.incrementAndGet() <= STARTING_RESPONSES) {
                     throw new StartingNode();
                 }
                 return method.invoke(new FakeNode(FakeNode.HARD_BITS), args);
             });
 
-    private final NodeWait patience = new NodeWait(node, Duration.ofNanos(1));
+    private final NodeWait nodeWait = new NodeWait(node, Duration.ofNanos(1));
 
     private static final class StartingNode extends NodeException {
         private static final long serialVersionUID = 1L;
@@ -48,20 +48,20 @@ class NodeWaitTest {
     }
 
     @Test
-    void aNodeThatSaysThatItStartsIsWaitedFor() {
-        assertThat(patience.awaitNetwork()).isEqualTo(Network.BITCOIN_REGTEST);
-        assertThat(asked).hasValue(TIMES + 1);
+    void waitsForNodeThatReportsItIsStarting() {
+        assertThat(nodeWait.awaitNetwork()).isEqualTo(Network.BITCOIN_REGTEST);
+        assertThat(networkCalls).hasValue(STARTING_RESPONSES + 1);
     }
 
     @Test
-    void aNodeMayHaveAllTheTimeOfTheWorld() {
+    void acceptsInfiniteTimeout() {
         NodeWait endless = new NodeWait(node, ChronoUnit.FOREVER.getDuration());
         assertThat(endless.awaitNetwork()).isEqualTo(Network.BITCOIN_REGTEST);
     }
 
     @Test
-    void theTimeForTheFirstWorkBeginsWhenItHasStarted() {
-        assertThatThrownBy(() -> patience.awaitFirstJob(new JobTable())).hasMessageContaining("no block template");
-        assertThat(asked).hasValue(TIMES + 1);
+    void firstJobTimeoutBeginsAfterNodeHasStarted() {
+        assertThatThrownBy(() -> nodeWait.awaitFirstJob(new JobTable())).hasMessageContaining("no block template");
+        assertThat(networkCalls).hasValue(STARTING_RESPONSES + 1);
     }
 }

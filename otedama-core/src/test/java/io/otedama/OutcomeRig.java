@@ -58,11 +58,11 @@ final class OutcomeRig implements AutoCloseable {
     }
 
     /** Credits a payable balance. Call it while the pool runs. */
-    void owe(String account, long amount) {
-        owe(pool.coins().get(0), account, amount);
+    void credit(String account, long amount) {
+        credit(pool.coins().get(0), account, amount);
     }
 
-    void owe(PoolCoin coin, String account, long amount) {
+    void credit(PoolCoin coin, String account, long amount) {
         coin.accounting()
                 .gate()
                 .write(new CorrectionRecord()
@@ -116,15 +116,15 @@ final class OutcomeRig implements AutoCloseable {
     }
 
     /** Repeats {@code count} times: runs the action, then advances the clock by a minute. */
-    void minutes(int count, Runnable action) {
+    void runMinutes(int count, Runnable action) {
         for (int i = 0; i < count; i++) {
             action.run();
-            pass(Duration.ofMinutes(1));
+            advance(Duration.ofMinutes(1));
         }
     }
 
     /** Advances the clock, and then evaluates the checks once. */
-    void pass(Duration time) {
+    void advance(Duration time) {
         clock.advance(time);
         pool.evaluateOutcomes();
     }
@@ -139,7 +139,7 @@ final class OutcomeRig implements AutoCloseable {
 
     private static ComponentHealth named(List<ComponentHealth> components, String name) {
         return components.stream()
-                .filter(one -> one.component().equals(name))
+                .filter(component -> component.component().equals(name))
                 .findFirst()
                 .orElseThrow();
     }

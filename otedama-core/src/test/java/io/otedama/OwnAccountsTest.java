@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the restrictions on what an application's authenticator may admit. */
 class OwnAccountsTest {
-    private final MinerAuthenticator names = new OwnAccounts(MinerAuthenticator.everybody());
+    private final MinerAuthenticator authenticator = new OwnAccounts(MinerAuthenticator.everybody());
 
     @ParameterizedTest
     @ValueSource(
@@ -27,29 +27,29 @@ class OwnAccountsTest {
                 "bob.NMC=chain",
                 "bob.DOGE=a.NMC=pool:fee.rig"
             })
-    void nobodyMinesForThePoolsOwnAccounts(String user) {
-        assertThat(names.admit(user, ""))
+    void rejectsLoginToReservedPoolAccounts(String user) {
+        assertThat(authenticator.admit(user, ""))
                 .isInstanceOfSatisfying(
                         Admission.Refused.class,
-                        refused -> assertThat(refused.reason()).contains("reserved account"));
+                        rejection -> assertThat(rejection.reason()).contains("reserved account"));
     }
 
     @Test
-    void theAddressThatAnUpstreamPaysToIsReserved() {
-        MinerAuthenticator pool = new OwnAccounts(MinerAuthenticator.everybody(), List.of("BCRT1QPAYSTO"));
+    void upstreamPayoutAddressIsReserved() {
+        MinerAuthenticator withUpstream = new OwnAccounts(MinerAuthenticator.everybody(), List.of("BCRT1QPAYSTO"));
 
-        assertThat(pool.admit("bcrt1qpaysto.rig", "x")).isNotInstanceOf(Admission.Admitted.class);
-        assertThat(pool.admit("bcrt1qminer.rig", "x")).isInstanceOf(Admission.Admitted.class);
+        assertThat(withUpstream.admit("bcrt1qpaysto.rig", "x")).isNotInstanceOf(Admission.Admitted.class);
+        assertThat(withUpstream.admit("bcrt1qminer.rig", "x")).isInstanceOf(Admission.Admitted.class);
     }
 
     @Test
-    void everybodyElseIsAsked() {
-        assertThat(names.admit("chains.rig1", "")).isEqualTo(Admission.admitted(Owner.of("chains")));
+    void otherLoginsAreDelegated() {
+        assertThat(authenticator.admit("chains.rig1", "")).isEqualTo(Admission.admitted(Owner.of("chains")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "\uD83D\uDD25rig1", "M\u00fcller", "a\nb"})
-    void aWorkersNameIsOneThatJournalsCanKeep(String name) {
+    void workerNameMustBePrintableAscii(String name) {
         assertThatThrownBy(() -> Admission.admitted(Owner.of("alice"), name))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("printable ASCII");

@@ -15,10 +15,10 @@ import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.MiningJob;
-import io.otedama.testkit.CoinbaseText;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.ParsedCoinbase;
 import io.otedama.testkit.PlainPool;
 import java.util.Arrays;
 import java.util.Collections;
@@ -75,7 +75,7 @@ class OwnCoinbaseTest {
     }
 
     @Test
-    void theBlockOfAnOwnerPaysHim() throws Exception {
+    void blockCoinbasePaysItsFinder() throws Exception {
         FakeNode node = new FakeNode(FakeNode.EASY_BITS);
         start(node, new Fee(1, true));
         FakeMiner miner = miner(MINER + ".rig", "whatsminer/v1.0");
@@ -83,14 +83,14 @@ class OwnCoinbaseTest {
         assertThat(miner.submit(block)).isEqualTo(ShareVerdict.ACCEPTED);
         await().until(() -> !node.submitted.isEmpty());
         byte[] raw = node.submitted.get(0);
-        CoinbaseText coinbase = new CoinbaseText(Arrays.copyOfRange(raw, HEADER_AND_COUNT, raw.length));
+        ParsedCoinbase coinbase = new ParsedCoinbase(Arrays.copyOfRange(raw, HEADER_AND_COUNT, raw.length));
         assertThat(coinbase.scripts).containsExactly(MINER_SCRIPT, FEE_SCRIPT);
         assertThat(coinbase.values).containsExactly(4_950_000_000L, 50_000_000L);
         assertThat(pool.snapshot().blocks()).hasSize(1);
     }
 
     @Test
-    void aShareOnSomebodyElsesCoinbaseIsNoShare() throws Exception {
+    void rejectsShareSolvedOnAnotherOwnersCoinbase() throws Exception {
         start(new FakeNode(FakeNode.HARD_BITS), new Fee(1, true));
         FakeMiner miner = miner(MINER, "");
         FakeMiner other = miner(PlainPool.ADDRESS, "");
@@ -102,7 +102,7 @@ class OwnCoinbaseTest {
     }
 
     @Test
-    void rule12_everyClassIsJudgedByItsOwnCoinbase() throws Exception {
+    void rule12_eachClientClassIsValidatedAgainstItsOwnCoinbase() throws Exception {
         start(new FakeNode(FakeNode.HARD_BITS), new Fee(1_000, false));
         assertThat(job().variants()).as("one for each size").hasSize((int) ClientClass.all().stream()
                 .mapToInt(ClientClass::maxCoinbaseBytes)

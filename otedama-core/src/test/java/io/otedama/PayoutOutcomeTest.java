@@ -58,29 +58,29 @@ class PayoutOutcomeTest {
     }
 
     @Test
-    void workInARoundIsUnpayableUntilAWalletOrManualPaymentsAreSet() {
+    void roundWorkIsUnpayableUntilWalletOrManualPaymentsAreConfigured() {
         rig.start(payout("prop"));
-        rig.minutes(1, () -> {});
+        rig.runMinutes(1, () -> {});
         rig.assertPasses();
-        rig.minutes(1, () -> rig.mine(rig.miner(ALICE), 1));
+        rig.runMinutes(1, () -> rig.mine(rig.miner(ALICE), 1));
         rig.assertFails("payability", "no wallet", ALICE);
         assertThat(rig.check("payability").detail()).contains("50.00000000 BTC");
 
         rig.start(builder -> payout("prop").apply(builder).manualPayments(true));
-        rig.minutes(1, () -> {});
+        rig.runMinutes(1, () -> {});
         rig.assertPasses();
         rig.start(paying(HOURLY));
-        rig.minutes(1, () -> {});
+        rig.runMinutes(1, () -> {});
         rig.assertPasses();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"tides", "pplns", "prop"})
-    void workOfARemovedSchemeIsUnpayableUnlessThatIsConfirmed(String scheme) {
+    void workUnderRemovedSchemeIsUnpayableUnlessRemovalIsConfirmed(String scheme) {
         rig.start(payout(scheme));
         rig.mine(rig.miner(ALICE), 50);
         rig.start(builder -> builder);
-        rig.minutes(1, () -> {});
+        rig.runMinutes(1, () -> {});
         // The PPLNS window is far from full, so the work is worth less than the minimum payout.
         if (scheme.equals("pplns")) {
             rig.assertPasses();
@@ -88,13 +88,13 @@ class PayoutOutcomeTest {
             rig.assertFails("payability", "no payout scheme", ALICE);
         }
         rig.start(PoolBuilder::noPayout);
-        rig.minutes(1, () -> {});
+        rig.runMinutes(1, () -> {});
         rig.assertPasses();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {10, 40})
-    void minersForWhomTheCoinbaseHasNoRoomAreUnpayableBeforeAnyBlock(int count) {
+    void minersLeftOutOfCoinbaseAreUnpayableBeforeAnyBlock(int count) {
         rig.start(payout("tides"));
         List<FakeMiner> miners = IntStream.range(0, count)
                 .mapToObj(i -> rig.miner(FakeAddresses.of(i)))
@@ -102,7 +102,7 @@ class PayoutOutcomeTest {
         miners.forEach(miner -> miner.session.identify("Antminer S19"));
         miners.forEach(miner -> rig.mine(miner, 1));
         rig.nextBlock();
-        rig.minutes(15, () -> {});
+        rig.runMinutes(15, () -> {});
 
         long splitId = rig.newestJob().variant(ClientClass.ANTMINER).splitId();
         List<String> paid = rig
@@ -129,12 +129,12 @@ class PayoutOutcomeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 200})
-    void aDebtIsPayableByCoinbaseOnlyFromAPoolOutput(int feeBasisPoints) {
+    void coinbaseCanPayDebtOnlyIfPoolHasAnOutput(int feeBasisPoints) {
         rig.start(builder -> builder.payout(PayoutTerms.parse("tides").withFee(feeBasisPoints)));
         rig.mine(rig.miner(ALICE), 1);
-        rig.owe(BOB, DUE);
+        rig.credit(BOB, DUE);
         rig.nextBlock();
-        rig.minutes(15, () -> {});
+        rig.runMinutes(15, () -> {});
         if (feeBasisPoints == 0) {
             rig.assertFails("payability", "coinbase cannot pay", BOB);
         } else {
@@ -143,30 +143,30 @@ class PayoutOutcomeTest {
     }
 
     @Test
-    void aBalanceWithoutAnAddressIsUnpayableFromTheMinimumPayoutOn() {
+    void balanceWithoutAddressIsUnpayableOnceItReachesMinimumPayout() {
         rig.start(paying(HOURLY));
-        rig.owe(ALICE, DUE);
-        rig.owe("carol", DUE - 1);
-        rig.minutes(1, () -> {});
+        rig.credit(ALICE, DUE);
+        rig.credit("carol", DUE - 1);
+        rig.runMinutes(1, () -> {});
         rig.assertPasses();
-        rig.owe("carol", 1);
-        rig.minutes(1, () -> {});
+        rig.credit("carol", 1);
+        rig.runMinutes(1, () -> {});
         rig.assertFails("payability", "no address", "carol");
     }
 
     @Test
-    void aWalletThatCannotSignIsNoWayToPay() {
+    void payabilityFailsWhenWalletCannotSign() {
         startWithSigningCheck(() -> {
             throw new ConfigurationException("wallet", "is view-only", "Use another");
         });
         awaitWalletRejected();
-        rig.minutes(1, () -> rig.mine(rig.miner(ALICE), 1));
+        rig.runMinutes(1, () -> rig.mine(rig.miner(ALICE), 1));
         rig.assertFails("payability", "cannot sign", ALICE);
     }
 
     /** {@code monero-wallet-rpc} does not respond while it scans the chain. */
     @Test
-    void aWalletThatRespondsLateDelaysNoStartAndIsStillChecked() {
+    void slowWalletDoesNotDelayStartAndIsStillChecked() {
         CompletableFuture<Void> scanned = new CompletableFuture<>();
         try {
             startWithSigningCheck(() -> {
@@ -174,13 +174,13 @@ class PayoutOutcomeTest {
                 throw new ConfigurationException("wallet", "is view-only", "Use another");
             });
             assertThat(scanned).isNotDone();
-            rig.minutes(1, () -> rig.mine(rig.miner(ALICE), 1));
+            rig.runMinutes(1, () -> rig.mine(rig.miner(ALICE), 1));
             rig.assertPasses();
         } finally {
             scanned.complete(null);
         }
         awaitWalletRejected();
-        rig.minutes(1, () -> {});
+        rig.runMinutes(1, () -> {});
         rig.assertFails("payability", "cannot sign", ALICE);
     }
 
@@ -201,7 +201,7 @@ class PayoutOutcomeTest {
     }
 
     @Test
-    void aMergedCoinHasItsOwnChecksAlsoAfterItWasRemoved() {
+    void mergedCoinKeepsItsOwnChecksAfterRemoval() {
         Network namecoin = Network.named("namecoin").orElseThrow();
         String owner = Address.ofScript(Hex.decode("76a914" + "11".repeat(20) + "88ac"), namecoin)
                 .orElseThrow()
@@ -210,37 +210,37 @@ class PayoutOutcomeTest {
         UnaryOperator<PoolBuilder> withSnapshots =
                 builder -> paying(HOURLY).apply(builder).ledgerStore(new InMemoryLedgerStore());
         rig.start(builder -> withSnapshots.apply(builder).merge(coin));
-        rig.owe(rig.pool.coins().get(1), owner, 100 * DUE);
-        rig.minutes(1, () -> {});
+        rig.credit(rig.pool.coins().get(1), owner, 100 * DUE);
+        rig.runMinutes(1, () -> {});
         assertThat(rig.check("payability").status()).isEqualTo(ComponentHealth.Status.UP);
         assertThat(rig.check("payability NMC").cause()).contains("no wallet");
         assertThat(rig.pool.accountIssues("NMC")).containsOnlyKeys(owner);
         assertThat(rig.issues()).isEmpty();
 
         rig.start(withSnapshots);
-        rig.minutes(1, () -> {});
+        rig.runMinutes(1, () -> {});
         assertThat(rig.check("payability NMC").cause()).contains("no longer pays");
     }
 
     @Test
-    void aDueBalanceIsLateAfterThreeIntervalsUntilItIsPaid() {
+    void dueBalanceIsOverdueAfterThreeIntervalsUntilPaid() {
         rig.start(paying(HOURLY));
-        rig.owe(ALICE, DUE);
-        rig.owe(BOB, DUE - 1);
-        rig.minutes(1, () -> {});
-        rig.pass(Duration.ofMinutes(178));
+        rig.credit(ALICE, DUE);
+        rig.credit(BOB, DUE - 1);
+        rig.runMinutes(1, () -> {});
+        rig.advance(Duration.ofMinutes(178));
         rig.assertPasses();
-        rig.pass(Duration.ofMinutes(3));
+        rig.advance(Duration.ofMinutes(3));
         rig.assertFails("payment", "not been paid", ALICE);
 
         wallet.fund(10 * DUE);
         rig.pool.payouts().orElseThrow().runNow().join();
-        rig.minutes(1, () -> {});
+        rig.runMinutes(1, () -> {});
         rig.assertPasses();
     }
 
     @Test
-    void aWedgedPaymentThreadDoesNotSilenceTheCheck() throws InterruptedException {
+    void hungPaymentThreadDoesNotSuppressCheck() throws InterruptedException {
         CountDownLatch wedged = new CountDownLatch(1);
         wallet.before = call -> {
             wedged.countDown();
@@ -248,32 +248,32 @@ class PayoutOutcomeTest {
             throw FakeWallet.unreachable(call);
         };
         rig.start(paying(HOURLY));
-        rig.owe(ALICE, DUE);
+        rig.credit(ALICE, DUE);
         var unused = rig.pool.payouts().orElseThrow().runNow();
         wedged.await();
-        rig.minutes(1, () -> {});
-        rig.pass(Duration.ofHours(4));
+        rig.runMinutes(1, () -> {});
+        rig.advance(Duration.ofHours(4));
         rig.assertFails("payment", "not been paid", ALICE);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theWaitOfABalanceThatKeepsGrowingSurvivesRestarts(boolean hasStore) {
+    void waitingTimeOfGrowingBalanceSurvivesRestarts(boolean hasStore) {
         InMemoryQueryStore store = new InMemoryQueryStore();
         UnaryOperator<PoolBuilder> settings = builder -> hasStore
                 ? paying(HOURLY).apply(builder).store(store)
                 : paying(HOURLY).apply(builder);
         rig.start(settings);
-        rig.owe(BOB, DUE - 4);
+        rig.credit(BOB, DUE - 4);
         for (int run = 0; run < 4; run++) {
             rig.assertPasses();
-            rig.owe(ALICE, DUE);
+            rig.credit(ALICE, DUE);
             rig.clock.advance(Duration.ofMinutes(50));
-            rig.owe(BOB, 1); // The balance becomes due only after the last of these credits.
+            rig.credit(BOB, 1); // The balance becomes due only after the last of these credits.
             rig.start(settings);
             long started = rig.journal.durableSequence();
             OutcomeRig.awaitThat(() -> !hasStore || store.position().sequence() >= started);
-            rig.minutes(2, () -> {});
+            rig.runMinutes(2, () -> {});
         }
         rig.assertFails("payment", "not been paid", ALICE);
     }
@@ -281,43 +281,43 @@ class PayoutOutcomeTest {
     @Test
     void downtimeDoesNotCountAsWaiting() {
         rig.start(paying(HOURLY));
-        rig.owe(ALICE, DUE);
+        rig.credit(ALICE, DUE);
         rig.close();
         rig.clock.advance(Duration.ofDays(3));
         rig.start(paying(HOURLY));
-        rig.minutes(5, () -> {});
+        rig.runMinutes(5, () -> {});
         rig.assertPasses();
-        rig.pass(Duration.ofHours(3));
+        rig.advance(Duration.ofHours(3));
         rig.assertFails("payment", "not been paid", ALICE);
     }
 
     @Test
-    void aRunThatNobodyApprovesIsLate() {
+    void unapprovedPaymentRunBecomesOverdue() {
         wallet.fund(10 * DUE);
         rig.start(paying(HOURLY.withApproval(Approval.HELD)));
-        rig.owe(ALICE, DUE);
-        rig.minutes(1, () -> {});
-        rig.pass(Duration.ofHours(4));
+        rig.credit(ALICE, DUE);
+        rig.runMinutes(1, () -> {});
+        rig.advance(Duration.ofHours(4));
         rig.assertFails("payment", "approval", ALICE);
 
         rig.pool.payouts().orElseThrow().approve().join();
-        rig.minutes(1, () -> {});
+        rig.runMinutes(1, () -> {});
         rig.assertPasses();
     }
 
     @Test
-    void onRequestNoBalanceIsLateButAPaymentThatNeverConfirmsIs() {
+    void onRequestScheduleFlagsUnconfirmedPaymentsButNotBalances() {
         wallet.fund(10 * DUE);
         rig.start(paying(HOURLY.withSchedule(PaymentPolicy.ON_REQUEST, HOURLY.checkInterval())));
-        rig.owe(ALICE, DUE);
-        rig.minutes(1, () -> {});
-        rig.pass(Duration.ofDays(60));
+        rig.credit(ALICE, DUE);
+        rig.runMinutes(1, () -> {});
+        rig.advance(Duration.ofDays(60));
         rig.assertPasses();
 
         rig.pool.payouts().orElseThrow().runNow().join();
-        rig.pass(Duration.ofDays(3));
+        rig.advance(Duration.ofDays(3));
         rig.assertPasses();
-        rig.pass(Duration.ofDays(1));
+        rig.advance(Duration.ofDays(1));
         rig.assertFails("payment", "unconfirmed", ALICE);
     }
 }

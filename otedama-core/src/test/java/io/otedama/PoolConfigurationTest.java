@@ -56,7 +56,7 @@ class PoolConfigurationTest {
     }
 
     @Test
-    void allMistakesAreListedAtOnce() {
+    void reportsAllConfigurationErrorsAtOnce() {
         ConfigurationException e = catchThrowableOfType(
                 ConfigurationException.class,
                 () -> Pool.builder()
@@ -83,8 +83,8 @@ class PoolConfigurationTest {
     }
 
     @Test
-    void aNullThatCannotBeUsedIsRefusedByName() throws ReflectiveOperationException {
-        List<String> refused = new ArrayList<>();
+    void rejectsNullForRequiredSettingsByName() throws ReflectiveOperationException {
+        List<String> rejected = new ArrayList<>();
         for (Method setter : PoolBuilder.class.getMethods()) {
             if (setter.getReturnType() == PoolBuilder.class
                     && setter.getParameterCount() == 1
@@ -95,18 +95,18 @@ class PoolConfigurationTest {
                     assertThat(e.getCause())
                             .isInstanceOf(NullPointerException.class)
                             .hasMessage(setter.getName());
-                    refused.add(setter.getName());
+                    rejected.add(setter.getName());
                 }
             }
         }
-        assertThat(refused)
+        assertThat(rejected)
                 .contains("clock", "frontEnd", "listener", "merge", "vardiff", "name", "coinbaseTag")
                 .contains("startTimeout", "journal", "pipeline", "guard", "metrics")
                 .doesNotContain("network", "algorithm", "payout", "dataDirectory", "store", "authenticator", "relay");
     }
 
     @Test
-    void aBrokenClockLetsThePoolEnd() {
+    void poolTerminatesWhenClockThrows() {
         PoolClock broken = (PoolClock) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {PoolClock.class}, (proxy, method, arguments) -> {
                     throw new IllegalStateException("no time");
@@ -119,7 +119,7 @@ class PoolConfigurationTest {
     }
 
     @Test
-    void theStartListsEverythingThatDoesNotFitTheChain() {
+    void startListsEverySettingThatDoesNotMatchChain() {
         try (Pool pool = builder()
                 .payoutAddress(MAINNET)
                 .payout(PayoutTerms.parse("prop:donation=5,donation-to=" + MAINNET))
@@ -132,7 +132,7 @@ class PoolConfigurationTest {
     }
 
     @Test
-    void anAlgorithmOfAnotherChainIsRefusedWhereThatIsAskedFor() {
+    void strictModeRejectsAlgorithmOfAnotherChain() {
         PoolConfig lenient = RecordCopy.with(
                 PoolConfig.defaults(), Map.of("payoutAddress", MAINNET, "algorithm", new ScryptProofOfWork()));
         PoolConfig strict = RecordCopy.with(lenient, Map.of("strictAlgorithm", true));
@@ -147,8 +147,8 @@ class PoolConfigurationTest {
     }
 
     @Test
-    void aPolicyThatWaitsForTheChainIsJudgedBeforeTheWalletIsOpened() {
-        List<Network> asked = new ArrayList<>();
+    void perChainPolicyIsValidatedBeforeWalletIsOpened() {
+        List<Network> requestedChains = new ArrayList<>();
         PoolBuilder late = builder()
                 .payout(PayoutTerms.of("prop"))
                 .paymentsByChain(
@@ -156,15 +156,15 @@ class PoolConfigurationTest {
                             throw new AssertionError("opened");
                         },
                         chain -> {
-                            asked.add(chain);
+                            requestedChains.add(chain);
                             return PaymentPolicy.defaults(chain).withConfirmations(0);
                         });
-        failsToStart(late, ConfigurationException.class, "payments.confirmations");
-        assertThat(asked).containsExactly(Network.BITCOIN_REGTEST);
+        assertStartFails(late, ConfigurationException.class, "payments.confirmations");
+        assertThat(requestedChains).containsExactly(Network.BITCOIN_REGTEST);
     }
 
     @Test
-    void tagsUpToTheLimitAreTaken() {
+    void acceptsCoinbaseTagsUpToLengthLimit() {
         builder().coinbaseTag("x".repeat(40)).build().close();
         assertThatThrownBy(() -> builder().coinbaseTag("x".repeat(41)).build())
                 .isInstanceOf(ConfigurationException.class);
@@ -172,19 +172,19 @@ class PoolConfigurationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 0x1fffe000, 0x1fffffe0, 0x18000000, 0x00002000})
-    void rule01_masksWithoutHolesAreTaken(int mask) {
+    void rule01_acceptsContiguousVersionMasks(int mask) {
         assertThat(SessionTerms.isUsableMask(mask)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0x14000000, 0x20000000, 0xffffffff, 0x0000001f, 0x1fffe010, 0x10000020})
-    void rule01_masksWithHolesOrWithTheNetworksBitsAreNot(int mask) {
+    void rule01_rejectsVersionMasksWithGapsOrNetworkBits(int mask) {
         assertThat(SessionTerms.isUsableMask(mask)).isFalse();
         assertThatThrownBy(() -> builder().versionMask(mask).build()).hasMessageContaining("versionMask");
     }
 
     @Test
-    void anAddressOfAnotherNetworkIsRefusedAtOnceWhenTheNetworkIsKnown() {
+    void buildRejectsAddressOfAnotherNetworkWhenNetworkIsSet() {
         assertThatThrownBy(() -> builder()
                         .payoutAddress(MAINNET)
                         .network(Network.BITCOIN_REGTEST)
@@ -194,31 +194,31 @@ class PoolConfigurationTest {
     }
 
     @Test
-    void anAddressOfAnotherNetworkFoundAtStartLeavesNothingRunning() {
-        failsToStart(builder().payoutAddress(MAINNET), ConfigurationException.class, "payoutAddress");
+    void wrongNetworkAddressDetectedAtStartLeavesNothingRunning() {
+        assertStartFails(builder().payoutAddress(MAINNET), ConfigurationException.class, "payoutAddress");
     }
 
     @Test
-    void aNodeThatCannotBeReachedIsSaidAfterTheTimeOut() {
+    void startFailsAfterTimeoutWhenNodeIsUnreachable() {
         node.unreachable = true;
-        failsToStart(builder(), NodeException.class, "unreachable");
+        assertStartFails(builder(), NodeException.class, "unreachable");
     }
 
     @Test
-    void aNodeWithoutATemplateIsSaidAfterTheTimeOut() {
-        node.silent = true;
-        failsToStart(builder(), NodeException.class, "no block template");
+    void startFailsAfterTimeoutWhenNodeHasNoTemplate() {
+        node.noInitialTemplate = true;
+        assertStartFails(builder(), NodeException.class, "no block template");
         assertThat(node.closed).isTrue();
     }
 
     @Test
-    void aJournalThatTakesNoBootRecordIsSaid() {
+    void startFailsWhenJournalRejectsBootRecord() {
         FaultyJournal journal = new FaultyJournal();
         journal.failAppend = n -> true;
-        failsToStart(builder().journal(journal), PoolException.class, "boot record");
+        assertStartFails(builder().journal(journal), PoolException.class, "boot record");
     }
 
-    private void failsToStart(PoolBuilder settings, Class<? extends Exception> type, String text) {
+    private void assertStartFails(PoolBuilder settings, Class<? extends Exception> type, String text) {
         threads.run(() -> {
             Pool pool = settings.errorHandler((where, error, fatal) -> {}).build();
             assertThatThrownBy(pool::start).isInstanceOf(type).hasMessageContaining(text);
@@ -233,16 +233,16 @@ class PoolConfigurationTest {
     }
 
     @Test
-    void aPoolThatNeverStartedClosesWhatItWasGiven() {
+    void unstartedPoolClosesSuppliedComponents() {
         List<Class<?>> closed = new ArrayList<>();
         Pool pool = builder()
-                .journal(part(ShareJournal.class, closed))
-                .store(part(QueryStore.class, closed))
-                .sessionStore(part(SessionStore.class, closed))
-                .guardStore(part(GuardStore.class, closed))
-                .ledgerStore(part(LedgerStore.class, closed))
+                .journal(closeOnlyStub(ShareJournal.class, closed))
+                .store(closeOnlyStub(QueryStore.class, closed))
+                .sessionStore(closeOnlyStub(SessionStore.class, closed))
+                .guardStore(closeOnlyStub(GuardStore.class, closed))
+                .ledgerStore(closeOnlyStub(LedgerStore.class, closed))
                 .payout(PayoutTerms.parse("pplns"))
-                .payments(part(Wallet.class, closed), PaymentPolicy.defaults())
+                .payments(closeOnlyStub(Wallet.class, closed), PaymentPolicy.defaults())
                 .build();
         pool.close();
         assertThat(frontEnd.closed).isTrue();
@@ -260,7 +260,7 @@ class PoolConfigurationTest {
     }
 
     /** Returns a stub that supports only {@code close()}, and records that call. */
-    private static <T> T part(Class<T> port, List<Class<?>> closed) {
+    private static <T> T closeOnlyStub(Class<T> port, List<Class<?>> closed) {
         return port.cast(Proxy.newProxyInstance(
                 port.getClassLoader(), new Class<?>[] {port, AutoCloseable.class}, (proxy, method, arguments) -> {
                     assertThat(method.getName()).isEqualTo("close");
@@ -270,7 +270,7 @@ class PoolConfigurationTest {
     }
 
     @Test
-    void aSetterCalledAfterBuildChangesNothing() {
+    void setterCalledAfterBuildHasNoEffect() {
         FakeFrontEnd late = new FakeFrontEnd();
         PoolBuilder builder = builder().startTimeout(Duration.ofMinutes(1));
         try (Pool pool = builder.build()) {
@@ -287,7 +287,7 @@ class PoolConfigurationTest {
     }
 
     @Test
-    void aBuilderMakesOnePool() {
+    void builderBuildsOnlyOnePool() {
         PoolBuilder builder = builder().maturity(0);
         assertThatThrownBy(builder::build).isInstanceOf(ConfigurationException.class);
         try (Pool pool = builder.maturity(1).build()) {
@@ -299,7 +299,7 @@ class PoolConfigurationTest {
     }
 
     @Test
-    void thePoolsOwnChainUnderMergedIsAWarning() {
+    void warnsWhenPrimaryChainIsListedAsMerged() {
         Network dogecoin = Network.named("dogecoin-regtest").orElseThrow();
         List<PoolConfig.Merged> merged = List.of(new PoolConfig.Merged("merged[0]", dogecoin, "", false));
 

@@ -62,7 +62,7 @@ class PoolEngineIT {
     }
 
     @Test
-    void aShareIsCreditedItsDifficultyExactlyOnce() throws Exception {
+    void shareIsCreditedItsDifficultyExactlyOnce() throws Exception {
         pool.start();
         FakeMiner miner = miner("alice.rig1");
         ShareSubmission share = miner.solve(currentJob(), 7, SHARE.target(), null);
@@ -80,7 +80,7 @@ class PoolEngineIT {
     }
 
     @Test
-    void rule06_theTargetBelongsToTheJobAsSent() throws Exception {
+    void rule06_shareIsValidatedAgainstTargetSentWithItsJob() throws Exception {
         pool.start();
         FakeMiner miner = miner("bob");
         MiningJob first = currentJob();
@@ -101,7 +101,7 @@ class PoolEngineIT {
     }
 
     @Test
-    void rule05_oldJobsOfTheSamePreviousBlockStayValidAndOthersAreStale() throws Exception {
+    void rule05_oldJobsOnSameTipStayValidAndOthersAreStale() throws Exception {
         pool.start();
         FakeMiner miner = miner("carol");
         MiningJob first = currentJob();
@@ -118,7 +118,7 @@ class PoolEngineIT {
     }
 
     @Test
-    void rule13_aLateAndUnauthorizedBlockIsStillSubmittedOnce() throws Exception {
+    void rule13_staleUnauthorizedBlockIsStillSubmittedOnce() throws Exception {
         node.bits = FakeNode.EASY_BITS;
         pool = builder().build();
         node.push(node.template(1, Hash256.ZERO), false);
@@ -140,7 +140,7 @@ class PoolEngineIT {
     }
 
     @Test
-    void rule13_theBlockOfABannedWorkerIsSubmittedAndNobodys() throws Exception {
+    void rule13_bannedWorkersBlockIsSubmittedButNotCredited() throws Exception {
         node.bits = FakeNode.EASY_BITS;
         pool = builder().build();
         pool.start();
@@ -154,7 +154,7 @@ class PoolEngineIT {
     }
 
     @Test
-    void aBlockIsFollowedToMaturity() throws Exception {
+    void blockIsTrackedToMaturity() throws Exception {
         pool.start();
         node.bits = FakeNode.EASY_BITS;
         MiningJob job = awaitJob(node.pushBlock(2, 3).previousBlock());
@@ -162,11 +162,11 @@ class PoolEngineIT {
         ShareSubmission block = miner.solve(job, 1, job.networkTarget(), null);
         assertThat(miner.submit(block)).isIn(ShareVerdict.ACCEPTED, ShareVerdict.LOW_DIFFICULTY);
         Hash256 hash = miner.header(job, block).hash();
-        node.place(hash, BlockPosition.inChain(1));
+        node.setPosition(hash, BlockPosition.inChain(1));
         await().until(() -> status(hash) == BlockRecord.Status.IN_CHAIN);
         assertThat(pool.snapshot().earned()).isEqualTo(5_000_000_000L);
         node.pushBlock(103, 4);
-        node.place(hash, BlockPosition.inChain(101));
+        node.setPosition(hash, BlockPosition.inChain(101));
         await().until(() -> status(hash) == BlockRecord.Status.MATURE);
     }
 
@@ -179,7 +179,7 @@ class PoolEngineIT {
     }
 
     @Test
-    void anOrphanThatComesBackAfterARestartIsInTheChainAgain() throws Exception {
+    void orphanReconnectedAfterRestartIsInChainAgain() throws Exception {
         pool.start();
         node.bits = FakeNode.EASY_BITS;
         MiningJob job = awaitJob(node.pushBlock(2, 3).previousBlock());
@@ -191,16 +191,16 @@ class PoolEngineIT {
         await().until(() -> status(hash) == BlockRecord.Status.ORPHANED);
         pool.close();
 
-        FakeNode later = new FakeNode(FakeNode.EASY_BITS);
-        later.place(hash, BlockPosition.inChain(101));
-        pool = PlainPool.builder(later, new FakeFrontEnd()).journal(journal).build();
+        FakeNode laterNode = new FakeNode(FakeNode.EASY_BITS);
+        laterNode.setPosition(hash, BlockPosition.inChain(101));
+        pool = PlainPool.builder(laterNode, new FakeFrontEnd()).journal(journal).build();
         pool.start();
-        later.pushBlock(103, 5);
+        laterNode.pushBlock(103, 5);
         await().until(() -> status(hash) == BlockRecord.Status.MATURE);
     }
 
     @Test
-    void rule14_duplicatesAreRememberedOverARestart() throws Exception {
+    void rule14_duplicatesAreRememberedAcrossRestart() throws Exception {
         pool.start();
         FakeMiner miner = miner("frank");
         ShareSubmission share = miner.solve(currentJob(), 3, SHARE.target(), null);
@@ -209,24 +209,24 @@ class PoolEngineIT {
         pool.close();
 
         FakeFrontEnd second = new FakeFrontEnd();
-        try (Pool again = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), second)
+        try (Pool restarted = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), second)
                 .journal(journal)
                 .fixedDifficulty(EASY)
                 .build()) {
-            again.start();
-            PoolSnapshot snapshot = again.snapshot();
+            restarted.start();
+            PoolSnapshot snapshot = restarted.snapshot();
             assertThat(snapshot.creditedWork()).isEqualTo(before);
             assertThat(snapshot.workers()).extracting(WorkerSnapshot::name).containsExactly("frank");
             // The extranonce is the same, but the coinbase has another boot number, so the work differs.
-            FakeMiner same = new FakeMiner(second, "frank", "x");
-            same.session.assign(second.ingress().currentJob());
-            assertThat(same.header(second.ingress().currentJob(), share).hash())
+            FakeMiner sameMiner = new FakeMiner(second, "frank", "x");
+            sameMiner.session.assign(second.ingress().currentJob());
+            assertThat(sameMiner.header(second.ingress().currentJob(), share).hash())
                     .isNotEqualTo(miner.header(frontEnd.jobs.get(0), share).hash());
         }
     }
 
     @Test
-    void rule13_aBlockThatNoNodeTookIsSubmittedByTheNextStart(@TempDir Path data) throws Exception {
+    void rule13_unsubmittedBlockIsSubmittedAtNextStart(@TempDir Path data) throws Exception {
         node.bits = FakeNode.EASY_BITS;
         pool = builder().dataDirectory(data).build();
         pool.start();
@@ -241,11 +241,12 @@ class PoolEngineIT {
         pool.close();
         assertThat(node.submitted).isEmpty();
 
-        FakeNode back = new FakeNode(FakeNode.HARD_BITS);
-        try (Pool again =
-                PlainPool.builder(back, new FakeFrontEnd()).dataDirectory(data).build()) {
-            again.start();
-            await().until(() -> back.submittedHashes().equals(List.of(hash)));
+        FakeNode recoveredNode = new FakeNode(FakeNode.HARD_BITS);
+        try (Pool restarted = PlainPool.builder(recoveredNode, new FakeFrontEnd())
+                .dataDirectory(data)
+                .build()) {
+            restarted.start();
+            await().until(() -> recoveredNode.submittedHashes().equals(List.of(hash)));
             await().until(() -> Files.exists(data.resolve("blocks").resolve("2-" + hash + ".block.done")));
             assertThat(saved).doesNotExist();
         }
@@ -268,7 +269,7 @@ class PoolEngineIT {
     }
 
     @Test
-    void aBlockThatIsSolvedWhileThePoolClosesStillReachesTheNode() {
+    void blockSolvedDuringShutdownStillReachesNode() {
         node.bits = FakeNode.EASY_BITS;
         pool.start();
         MiningJob job = awaitJob(node.pushBlock(2, 6).previousBlock());

@@ -41,7 +41,7 @@ class PoolGuardTest {
     }
 
     @Test
-    void anOperatorsBanIsOneForAllEdgesAndOutlivesThePool() throws Exception {
+    void operatorBanAppliesToAllFrontEndsAndSurvivesRestart() throws Exception {
         InetAddress stranger = InetAddress.getByName("203.0.113.9");
         FakeFrontEnd first = new FakeFrontEnd();
         Ban ban;

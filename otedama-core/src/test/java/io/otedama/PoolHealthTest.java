@@ -43,9 +43,9 @@ class PoolHealthTest {
 
     private long tokens;
 
-    private PoolBuilder builder(ShareJournal shares) {
+    private PoolBuilder builder(ShareJournal shareJournal) {
         return PlainPool.builder(node, frontEnd)
-                .journal(shares)
+                .journal(shareJournal)
                 .errorHandler((where, error, fatal) -> errors.add(where));
     }
 
@@ -75,7 +75,7 @@ class PoolHealthTest {
     }
 
     @Test
-    void aPoolIsNotStartedThenReadyThenDrainingThenGone() {
+    void healthFollowsLifecycleFromNewToReadyToDrainingToStopped() {
         Pool pool = builder(journal).build();
         PoolHealth fresh = pool.health();
         assertThat(fresh.started()).isFalse();
@@ -99,7 +99,7 @@ class PoolHealthTest {
     }
 
     @Test
-    void aClockThatAgreesWithTheNodesIsUp() {
+    void clockIsUpWhileInSyncWithNode() {
         BlockTemplate template = node.template(1, node.network().genesis());
         VirtualClock clock = new VirtualClock(template.curTime());
         WorkWatch watch = new WorkWatch(new JobTable(), clock);
@@ -113,7 +113,7 @@ class PoolHealthTest {
     }
 
     @Test
-    void rule31_aDeadNodeEndsReadinessAfterAWhileAndNeverLife() {
+    void rule31_deadNodeEventuallyFailsReadinessButNeverLiveness() {
         VirtualClock clock = new VirtualClock(1_700_000_100);
         try (Pool pool = builder(journal).clock(clock).build()) {
             pool.start();
@@ -130,14 +130,14 @@ class PoolHealthTest {
     }
 
     @Test
-    void aDeadNodeIsOneTroubleWithItsBeginAndEndsWorkWhenThePortsClose() {
+    void deadNodeIsOneIssueWithStartTimeAndReportsNoWorkWhenPortsClose() {
         VirtualClock clock = new VirtualClock(1_700_000_100);
         try (Pool pool = builder(journal)
                 .clock(clock)
                 .workTimeout(Duration.ofSeconds(20))
                 .build()) {
             pool.start();
-            long began = clock.epochMillis();
+            long sinceMillis = clock.epochMillis();
             node.health = ComponentHealth.degraded("node", "10.0.0.1 is away").because("no work", "Start it.");
             assertThat(pool.health().hasWork()).isTrue();
 
@@ -145,21 +145,21 @@ class PoolHealthTest {
 
             assertThat(pool.health().hasWork()).isFalse();
             assertThat(pool.health().troubles())
-                    .filteredOn(trouble -> !trouble.component().equals("clock"))
+                    .filteredOn(issue -> !issue.component().equals("clock"))
                     .containsExactly(new Trouble(
                             "node",
                             Status.DOWN,
                             "no work",
                             "Start it.",
                             "node: 10.0.0.1 is away; work: no node has supplied a current template for a long time: the mining ports are closed",
-                            began));
+                            sinceMillis));
         }
     }
 
     @Test
-    void aBlockThatEveryNodeRefusesIsATrouble() throws InterruptedException {
+    void blockRejectedByEveryNodeIsHealthIssue() throws InterruptedException {
         FakeNode easy = new FakeNode(FakeNode.EASY_BITS);
-        easy.answer = new SubmitResult(SubmitResult.Outcome.REJECTED, "bad-cb-amount");
+        easy.submitResult = new SubmitResult(SubmitResult.Outcome.REJECTED, "bad-cb-amount");
         try (Pool pool = builder(journal).node(easy).build()) {
             pool.start();
             FakeMiner miner = miner();
@@ -167,15 +167,15 @@ class PoolHealthTest {
 
             miner.submit(miner.solve(job, 1, job.networkTarget(), null));
 
-            await().untilAsserted(() -> assertThat(pool.health().troubles()).anySatisfy(trouble -> {
-                assertThat(trouble.cause()).contains("rejected a found block");
-                assertThat(trouble.detail()).contains("bad-cb-amount");
+            await().untilAsserted(() -> assertThat(pool.health().troubles()).anySatisfy(issue -> {
+                assertThat(issue.cause()).contains("rejected a found block");
+                assertThat(issue.detail()).contains("bad-cb-amount");
             }));
         }
     }
 
     @Test
-    void minersThatStayOnAnOldBlockHaveNoWork() {
+    void reportsNoWorkWhenMinersStayOnOldTip() {
         VirtualClock clock = new VirtualClock(1_700_000_100);
         try (Pool pool = builder(journal).clock(clock).build()) {
             pool.start();
@@ -191,7 +191,7 @@ class PoolHealthTest {
     }
 
     @Test
-    void aPartInTroubleIsToldUnderTheNameOfItsComponent() {
+    void subcomponentIssueIsReportedUnderItsComponentName() {
         try (Pool pool = builder(journal).build()) {
             pool.addHealth(() -> ComponentHealth.up("mine", "").with(ComponentHealth.down("10.0.0.1", "away")));
             pool.start();
@@ -205,9 +205,9 @@ class PoolHealthTest {
     }
 
     @Test
-    void rule31_aFailingJournalIsSeenInHealthAndMetricsAndThePoolResumes() throws InterruptedException {
-        Remembered host = new Remembered();
-        try (Pool pool = builder(journal).metrics(host).build()) {
+    void rule31_failingJournalShowsInHealthAndMetricsAndPoolResumes() throws InterruptedException {
+        RecordingSink sink = new RecordingSink();
+        try (Pool pool = builder(journal).metrics(sink).build()) {
             pool.start();
             FakeMiner miner = miner();
             submit(miner, 1);
@@ -217,8 +217,8 @@ class PoolHealthTest {
             assertThat(component(pool.health(), "journal").status()).isEqualTo(Status.DOWN);
             assertThat(pool.health().ready()).isFalse();
             assertThat(pool.health().live()).isTrue();
-            await().until(() -> host.memory.snapshot().counters().get("shares.journal_unavailable") == 1);
-            assertThat(host.memory.snapshot().counters()).containsEntry("journal.failures", 1L);
+            await().until(() -> sink.memory.snapshot().counters().get("shares.journal_unavailable") == 1);
+            assertThat(sink.memory.snapshot().counters()).containsEntry("journal.failures", 1L);
             assertThat(pool.snapshot().creditedShares())
                     .as("what was promised is kept")
                     .isEqualTo(1);
@@ -230,18 +230,18 @@ class PoolHealthTest {
             await().until(() -> pool.snapshot().counters().get("shares.accepted") == 2);
             assertThat(pool.snapshot().counters())
                     .as("the host's sink takes nothing away")
-                    .isEqualTo(host.memory.snapshot().counters());
+                    .isEqualTo(sink.memory.snapshot().counters());
             assertThat(pool.snapshot().latencies().get("share.journal.latency").count())
                     .isEqualTo(2);
-            assertThat(host.memory.snapshot().gauges()).containsKeys("pipeline.ring.used", "sessions.open");
+            assertThat(sink.memory.snapshot().gauges()).containsKeys("pipeline.ring.used", "sessions.open");
         }
-        assertThat(host.memory.snapshot().gauges())
+        assertThat(sink.memory.snapshot().gauges())
                 .as("a pool that is gone is asked for nothing")
                 .isEmpty();
     }
 
     @Test
-    void rule31_aSpentReserveIsSeenInHealthUntilABlockFillsIt() throws InterruptedException {
+    void rule31_exhaustedReserveShowsInHealthUntilBlockRefillsIt() throws InterruptedException {
         FakeNode easy = new FakeNode(FakeNode.EASY_BITS);
         try (Pool pool =
                 builder(journal).node(easy).payout(PayoutTerms.of("pps")).build()) {
@@ -257,7 +257,7 @@ class PoolHealthTest {
             MiningJob job = frontEnd.ingress().currentJob();
             miner.session.assign(job);
             ShareSubmission block = miner.solve(job, 1, job.networkTarget(), null);
-            easy.place(miner.header(job, block).hash(), BlockPosition.inChain(1));
+            easy.setPosition(miner.header(job, block).hash(), BlockPosition.inChain(1));
             assertThat(miner.submit(block)).isEqualTo(ShareVerdict.RESERVE_SPENT);
             await().until(() -> pool.health().ready());
             assertThat(component(pool.health(), "reserve").facts()).containsEntry("balance", "5000000000");
@@ -265,7 +265,7 @@ class PoolHealthTest {
     }
 
     @Test
-    void rule31_aFullDuplicateFilterIsSeenUntilTheNextBlock() throws InterruptedException {
+    void rule31_fullDuplicateFilterShowsInHealthUntilNextBlock() throws InterruptedException {
         PipelineConfig one = PipelineConfig.forCores(2).withDuplicates(0, 1);
         try (Pool pool = builder(journal).pipeline(one).build()) {
             pool.start();
@@ -292,7 +292,7 @@ class PoolHealthTest {
     }
 
     @Test
-    void rule31_aDiskThatHangsIsSeenWhileItHangs() throws InterruptedException {
+    void rule31_stalledDiskShowsInHealthWhileStalled() throws InterruptedException {
         VirtualClock clock = new VirtualClock(1_700_000_100);
         CountDownLatch hangs = new CountDownLatch(1);
         try (Pool pool = builder(journal).clock(clock).build()) {
@@ -316,16 +316,16 @@ class PoolHealthTest {
         }
     }
 
-    private static void hang(CountDownLatch until) {
+    private static void hang(CountDownLatch latch) {
         try {
-            assertThat(until.await(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(latch.await(60, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** A metrics sink supplied by the embedding application. */
-    private static final class Remembered implements MetricsSink {
+    private static final class RecordingSink implements MetricsSink {
         private final InMemoryMetrics memory = new InMemoryMetrics();
 
         @Override

@@ -40,7 +40,7 @@ class PoolRelayTest {
     private @Nullable Hash256 awaited;
 
     /** A relay that supplies the blocks that the node needs before it has work. */
-    private final class Helper implements BlockRelay {
+    private final class FakeRelay implements BlockRelay {
         @Override
         public void host(RelayHost pool) {
             host = pool;
@@ -86,12 +86,12 @@ class PoolRelayTest {
     }
 
     @Test
-    void otherPoolsHelpANodeThatHasNoWorkYet() {
-        node.silent = true;
+    void relayBootstrapsNodeThatHasNoWorkYet() {
+        node.noInitialTemplate = true;
         try (Pool pool = PlainPool.builder(node, new FakeFrontEnd())
                 .payout(PayoutTerms.parse("prop:fee=100,donation=200,donation-to=" + PlainPool.ADDRESS))
                 .startTimeout(Duration.ofMinutes(1))
-                .relay(new Helper())
+                .relay(new FakeRelay())
                 .build()) {
             pool.start();
             assertThat(pool.state()).isEqualTo(PoolState.RUNNING);
@@ -101,31 +101,32 @@ class PoolRelayTest {
         }
     }
 
-    private static byte[] block(int parts) {
+    private static byte[] block(int transactionCount) {
         byte[] coinbase = Hex.decode("01000000" + "01" + "00".repeat(32) + "ffffffff" + "0151" + "ffffffff" + "01"
                 + "00f2052a01000000" + "0151" + "00000000");
-        Hash256 root = parts == 1 ? Sha256d.of(coinbase) : Hash256.ZERO;
-        byte[] header =
-                new BlockHeader(4, Network.BITCOIN_REGTEST.genesis(), root, 5, FakeNode.EASY_BITS, parts).toBytes();
+        Hash256 root = transactionCount == 1 ? Sha256d.of(coinbase) : Hash256.ZERO;
+        byte[] header = new BlockHeader(
+                        4, Network.BITCOIN_REGTEST.genesis(), root, 5, FakeNode.EASY_BITS, transactionCount)
+                .toBytes();
         return Hex.decode(Hex.encode(header) + "01" + Hex.encode(coinbase));
     }
 
-    private static Hash256 keep(Path data, int height, byte[] rawBlock) throws IOException {
+    private static Hash256 saveBlockFile(Path data, int height, byte[] rawBlock) throws IOException {
         Hash256 hash = BlockHeader.parse(rawBlock, 0).hash();
         Files.write(Files.createDirectories(data.resolve("blocks")).resolve(height + "-" + hash + ".block"), rawBlock);
         return hash;
     }
 
     @Test
-    void otherPoolsHearOfABlockOfAnEarlierStartBeforeTheNodeHasWork(@TempDir Path data) throws IOException {
-        node.silent = true;
-        keep(data, 3, new byte[90]);
-        keep(data, 4, block(2)); // This block lacks its transactions, which only a Template Provider has.
-        awaited = keep(data, 5, block(1));
+    void savedBlockIsRelayedBeforeNodeHasWork(@TempDir Path data) throws IOException {
+        node.noInitialTemplate = true;
+        saveBlockFile(data, 3, new byte[90]);
+        saveBlockFile(data, 4, block(2)); // This block lacks its transactions, which only a Template Provider has.
+        awaited = saveBlockFile(data, 5, block(1));
         try (Pool pool = PlainPool.builder(node, new FakeFrontEnd())
                 .dataDirectory(data)
                 .startTimeout(Duration.ofMinutes(1))
-                .relay(new Helper())
+                .relay(new FakeRelay())
                 .build()) {
             pool.start();
         }
@@ -133,19 +134,19 @@ class PoolRelayTest {
     }
 
     @Test
-    void otherPoolsHearOfABlockOfAnEarlierStartWhileTheNodeIsAway(@TempDir Path data) throws IOException {
+    void savedBlockIsRelayedWhileNodeIsUnreachable(@TempDir Path data) throws IOException {
         InMemoryJournal journal = new InMemoryJournal();
         try (Pool first =
                 PlainPool.builder(node, new FakeFrontEnd()).journal(journal).build()) {
             first.start();
         }
-        awaited = keep(data, 5, block(1));
+        awaited = saveBlockFile(data, 5, block(1));
         node.unreachable = true; // The node is unreachable until the peers have the block.
         try (Pool pool = PlainPool.builder(node, new FakeFrontEnd())
                 .journal(journal)
                 .dataDirectory(data)
                 .startTimeout(Duration.ofSeconds(5))
-                .relay(new Helper())
+                .relay(new FakeRelay())
                 .build()) {
             pool.start();
         }

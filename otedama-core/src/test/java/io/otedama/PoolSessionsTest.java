@@ -36,29 +36,29 @@ class PoolSessionsTest {
     }
 
     @Test
-    void aReturningWorkerGetsDifficultyAndCountsBack() throws InterruptedException {
+    void returningWorkerRecoversDifficultyAndShareCounts() throws InterruptedException {
         FakeFrontEnd first = new FakeFrontEnd();
         try (Pool pool = pool(first)) {
             pool.start();
             mineOneShare(first);
         }
         assertThat(store.closed).isTrue();
-        assertThat(store.kept).containsOnlyKeys("alice.1");
+        assertThat(store.states).containsOnlyKeys("alice.1");
 
         FakeFrontEnd second = new FakeFrontEnd();
-        try (Pool again = pool(second)) {
-            again.start();
-            FakeMiner back = new FakeMiner(second, "alice.1", "x");
-            back.session.assign(second.ingress().currentJob());
-            assertThat(back.session.currentTarget().difficulty()).isEqualTo(HARD.toPowerOfTwo());
-            assertThat(again.snapshot().workers())
+        try (Pool restarted = pool(second)) {
+            restarted.start();
+            FakeMiner reconnected = new FakeMiner(second, "alice.1", "x");
+            reconnected.session.assign(second.ingress().currentJob());
+            assertThat(reconnected.session.currentTarget().difficulty()).isEqualTo(HARD.toPowerOfTwo());
+            assertThat(restarted.snapshot().workers())
                     .singleElement()
                     .satisfies(w -> assertThat(w.acceptedShares()).isEqualTo(1));
         }
     }
 
     @Test
-    void aStoreThatFailsStopsNoMiningAndIsSeenInTheHealth() throws Exception {
+    void failingStoreDegradesHealthWithoutStoppingMining() throws Exception {
         store.failing = true;
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         try (Pool pool = pool(frontEnd)) {
@@ -76,7 +76,7 @@ class PoolSessionsTest {
     }
 
     @Test
-    void aPoolThatWasNeverStartedClosesItsStoreToo() {
+    void unstartedPoolClosesItsSessionStore() {
         pool(new FakeFrontEnd()).close();
         assertThat(store.closed).isTrue();
     }

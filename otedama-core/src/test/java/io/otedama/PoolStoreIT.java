@@ -57,21 +57,21 @@ class PoolStoreIT {
     private static final class FlakyStore implements QueryStore {
         private final List<StoreBatch> batches = new CopyOnWriteArrayList<>();
         private volatile StorePosition position = StorePosition.NONE;
-        private volatile boolean gone = true;
+        private volatile boolean unavailable = true;
 
         /** If set, the store applies the next batch and then throws this anyway. */
-        private volatile Throwable afterwards;
+        private volatile Throwable failAfterApply;
 
         private volatile boolean closed;
 
         /** Open when the store is not slow. */
-        private volatile CountDownLatch fast = new CountDownLatch(0);
+        private volatile CountDownLatch gate = new CountDownLatch(0);
 
         private final CountDownLatch waiting = new CountDownLatch(1);
 
         @Override
         public StorePosition position() {
-            if (gone) {
+            if (unavailable) {
                 throw new StoreException("the store is gone");
             }
             return position;
@@ -80,24 +80,24 @@ class PoolStoreIT {
         @Override
         public void apply(StoreBatch batch) {
             try {
-                if (fast.getCount() > 0) {
+                if (gate.getCount() > 0) {
                     waiting.countDown();
                 }
-                fast.await();
+                gate.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            if (gone || !batch.after().equals(position)) {
+            if (unavailable || !batch.after().equals(position)) {
                 throw new StoreException("the store is gone or elsewhere");
             }
             batches.add(batch);
             position = batch.position();
-            Throwable now = afterwards;
-            afterwards = null;
-            if (now instanceof Error error) {
+            Throwable failure = failAfterApply;
+            failAfterApply = null;
+            if (failure instanceof Error error) {
                 throw error;
-            } else if (now != null) {
-                throw (StoreException) now;
+            } else if (failure != null) {
+                throw (StoreException) failure;
             }
         }
 
@@ -141,35 +141,35 @@ class PoolStoreIT {
     }
 
     @Test
-    void aStoreThatIsGoneHoldsUpNobodyAndIsCaughtUpWhenItIsBack() throws Exception {
+    void unavailableStoreDoesNotBlockMiningAndCatchesUpLater() throws Exception {
         await().until(() -> storeHealth() == ComponentHealth.Status.DEGRADED);
         mine(1);
         assertThat(store.batches).isEmpty();
-        store.gone = false;
+        store.unavailable = false;
         await().until(() -> store.shares() == 1);
         await().until(() -> storeHealth() == ComponentHealth.Status.UP);
     }
 
     @Test
-    void aStoreThatTakesItsTimeHoldsUpNobody() throws Exception {
-        store.fast = new CountDownLatch(1);
-        store.gone = false;
+    void slowStoreDoesNotBlockMining() throws Exception {
+        store.gate = new CountDownLatch(1);
+        store.unavailable = false;
         assertThat(store.waiting.await(60, TimeUnit.SECONDS)).isTrue();
         for (int nonce = 1; nonce <= 3; nonce++) {
             mine(nonce);
         }
         assertThat(store.batches).isEmpty();
-        store.fast.countDown();
+        store.gate.countDown();
         await().until(() -> store.shares() == 3);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aBatchThatWasWrittenThoughItFailedIsNotAppliedTwice(boolean error) throws Exception {
-        store.gone = false;
+    void batchWrittenDespiteErrorIsNotAppliedTwice(boolean error) throws Exception {
+        store.unavailable = false;
         await().until(() -> store.position.sequence() == journal.durableSequence());
-        String words = "nobody knows whether that was written";
-        store.afterwards = error ? new AssertionError(words) : new StoreException(words);
+        String message = "nobody knows whether that was written";
+        store.failAfterApply = error ? new AssertionError(message) : new StoreException(message);
         mine(1);
         await().until(() -> store.shares() == 1 && storeHealth() == ComponentHealth.Status.UP);
         mine(2);
@@ -178,13 +178,13 @@ class PoolStoreIT {
     }
 
     @Test
-    void questionsGoToTheStore() {
+    void queriesAreDelegatedToStore() {
         assertThatThrownBy(pool::query).isInstanceOf(StoreException.class).hasMessageContaining("no questions");
     }
 
     @Test
-    void aStoreThatIsEmptiedIsFilledAgainThoughNoRecordComes() throws Exception {
-        store.gone = false;
+    void clearedStoreIsRefilledWithoutNewRecords() throws Exception {
+        store.unavailable = false;
         mine(1);
         await().until(() -> store.shares() == 1 && store.position.sequence() == journal.durableSequence());
         store.clear();
@@ -192,8 +192,8 @@ class PoolStoreIT {
     }
 
     @Test
-    void aPoolThatClosesLeavesItsStoreUpToDateAndClosed() throws Exception {
-        store.gone = false;
+    void closeLeavesStoreUpToDateAndClosed() throws Exception {
+        store.unavailable = false;
         await().until(() -> storeHealth() == ComponentHealth.Status.UP && store.position.sequence() > 0);
         mine(1);
         pool.close();

@@ -24,23 +24,23 @@ import org.junit.jupiter.api.Test;
  * pool.
  */
 class PortWatchTest {
-    private final List<String> done = new ArrayList<>();
+    private final List<String> transitions = new ArrayList<>();
     private final List<Throwable> errors = new ArrayList<>();
-    private boolean portsAreTaken;
-    private boolean work = true;
+    private boolean portsInUse;
+    private boolean hasWork = true;
 
     private final FrontEnd frontEnd = new FrontEnd() {
         @Override
         public void suspend() {
-            done.add("closed");
+            transitions.add("closed");
         }
 
         @Override
         public void resume() {
-            if (portsAreTaken) {
+            if (portsInUse) {
                 throw new IllegalStateException("in use");
             }
-            done.add("open");
+            transitions.add("open");
         }
 
         @Override
@@ -64,29 +64,29 @@ class PortWatchTest {
     };
 
     @Test
-    void thePortsFollowTheWork() {
+    void portsCloseWithoutWorkAndReopenWithIt() {
         try (PortWatch watch =
-                new PortWatch(Duration.ofDays(1), patience -> work, (where, e, fatal) -> errors.add(e))) {
+                new PortWatch(Duration.ofDays(1), timeout -> hasWork, (where, e, fatal) -> errors.add(e))) {
             watch.open(List.of(frontEnd));
             watch.check();
-            assertThat(done).isEmpty();
-            work = false;
+            assertThat(transitions).isEmpty();
+            hasWork = false;
             watch.check();
-            assertThat(done).containsExactly("closed");
-            work = true;
-            portsAreTaken = true;
+            assertThat(transitions).containsExactly("closed");
+            hasWork = true;
+            portsInUse = true;
             watch.check();
             watch.check();
             assertThat(errors).as("told once, tried again").hasSize(1);
-            portsAreTaken = false;
+            portsInUse = false;
             watch.check();
             watch.check();
-            assertThat(done).containsExactly("closed", "open");
+            assertThat(transitions).containsExactly("closed", "open");
         }
     }
 
     @Test
-    void workIsValidWhileItIsNewOrItsNodeIsWell() {
+    void workIsFreshWhileRecentOrNodeIsHealthy() {
         VirtualClock clock = new VirtualClock(1_700_000_000);
         JobTable jobs = new JobTable();
         WorkWatch watch = new WorkWatch(jobs, clock);

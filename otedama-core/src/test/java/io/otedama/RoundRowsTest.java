@@ -64,10 +64,10 @@ class RoundRowsTest {
     /** Journals a block share and the block's FOUND record. */
     private void find(int block) {
         share(hash(block), ShareRecord.FLAG_BLOCK);
-        tell(block, Status.FOUND);
+        recordStatus(block, Status.FOUND);
     }
 
-    private void tell(int block, Status status) {
+    private void recordStatus(int block, Status status) {
         millis += 10;
         journal.append(new BlockRecord().encode(bytes, millis, status, block, hash(block), 1, 1, 1, 50, 0));
     }
@@ -85,7 +85,7 @@ class RoundRowsTest {
         return stored;
     }
 
-    private String text() {
+    private String describeRounds() {
         StringBuilder all = new StringBuilder();
         for (StoredRound round : project()) {
             Hash256 block = round.block();
@@ -99,24 +99,24 @@ class RoundRowsTest {
 
     /** In the rounds of a merged coin no share has the block flag. */
     @Test
-    void aRoundWithoutSuchAShareEndsWhenTheBlockIsFound() {
+    void roundWithoutBlockShareEndsWhenBlockIsFound() {
         journal.append(
                 new BootRecord().encode(bytes, millis, 2, Hash256.ZERO, "test").withNewestRules());
         shares(3);
-        tell(1, Status.FOUND);
+        recordStatus(1, Status.FOUND);
         shares(2);
-        tell(1, Status.IN_CHAIN);
-        assertThat(text()).isEqualTo("1:3 open:2");
+        recordStatus(1, Status.IN_CHAIN);
+        assertThat(describeRounds()).isEqualTo("1:3 open:2");
     }
 
     @Test
-    void aRoundEndsWithTheShareThatIsABlockInTheChain() {
+    void roundEndsAtBlockShareOnceBlockIsInChain() {
         shares(3);
         find(1);
         shares(2);
-        assertThat(text()).as("not in the chain yet").isEqualTo("open:6");
-        tell(1, Status.IN_CHAIN);
-        assertThat(text()).isEqualTo("1:4 open:2");
+        assertThat(describeRounds()).as("not in the chain yet").isEqualTo("open:6");
+        recordStatus(1, Status.IN_CHAIN);
+        assertThat(describeRounds()).isEqualTo("1:4 open:2");
         StoredRound first = stored.get(0);
         Work work = SHARE.work().plus(SHARE.work()).plus(SHARE.work()).plus(SHARE.work());
         assertThat(first)
@@ -129,7 +129,7 @@ class RoundRowsTest {
 
     /** Shares carry the network difficulty of the primary chain only. */
     @Test
-    void ofAMergedChainTheJournalSaysHowHardItsBlocksAre() {
+    void mergedChainTakesNetworkWorkFromTargetRecords() {
         RoundRows merged = new RoundRows(false);
         ShareRecord share = new ShareRecord().encode(bytes, 1, 1, 1, 0, new byte[Hash256.BYTES], SHARE, BITS);
         merged.apply(share);
@@ -142,61 +142,61 @@ class RoundRowsTest {
     }
 
     @Test
-    void aRoundThatGoesOnWithoutAShareIsThere() {
-        assertThat(text()).isEqualTo("open:0");
+    void openRoundExistsBeforeFirstShare() {
+        assertThat(describeRounds()).isEqualTo("open:0");
         assertThat(stored.get(0).luckPpm()).isZero();
         assertThat(stored.get(0).lastSequence()).isZero();
     }
 
     @Test
-    void theRoundOfAnOrphanBelongsToTheNextBlockAndComesBackWithIt() {
+    void orphansRoundMergesIntoNextAndIsRestoredOnReconnect() {
         for (int block = 1; block <= 3; block++) {
             shares(block);
             find(block);
-            tell(block, Status.IN_CHAIN);
+            recordStatus(block, Status.IN_CHAIN);
         }
-        assertThat(text()).isEqualTo("1:2 2:3 3:4 open:0");
-        tell(2, Status.ORPHANED);
-        assertThat(text()).isEqualTo("1:2 3:7 open:0");
-        tell(3, Status.ORPHANED);
-        assertThat(text()).isEqualTo("1:2 open:7");
+        assertThat(describeRounds()).isEqualTo("1:2 2:3 3:4 open:0");
+        recordStatus(2, Status.ORPHANED);
+        assertThat(describeRounds()).isEqualTo("1:2 3:7 open:0");
+        recordStatus(3, Status.ORPHANED);
+        assertThat(describeRounds()).isEqualTo("1:2 open:7");
         shares(1);
-        tell(2, Status.IN_CHAIN);
-        assertThat(text()).isEqualTo("1:2 2:3 open:5");
-        tell(3, Status.IN_CHAIN);
-        assertThat(text()).isEqualTo("1:2 2:3 3:4 open:1");
+        recordStatus(2, Status.IN_CHAIN);
+        assertThat(describeRounds()).isEqualTo("1:2 2:3 open:5");
+        recordStatus(3, Status.IN_CHAIN);
+        assertThat(describeRounds()).isEqualTo("1:2 2:3 3:4 open:1");
     }
 
     @Test
-    void aMatureBlockIsFinalAndKeepsWhatWasMinedForTheOrphanBefore() {
+    void matureRoundIsFinalAndIncludesPrecedingOrphansShares() {
         for (int block = 1; block <= 3; block++) {
             shares(block);
             find(block);
         }
-        tell(1, Status.ORPHANED);
-        tell(2, Status.IN_CHAIN);
-        tell(3, Status.IN_CHAIN);
-        tell(2, Status.MATURE);
-        tell(2, Status.ORPHANED);
-        assertThat(text()).isEqualTo("2:5 3:4 open:0");
-        tell(1, Status.ORPHANED);
-        tell(3, Status.ORPHANED);
-        assertThat(text()).isEqualTo("2:5 open:4");
+        recordStatus(1, Status.ORPHANED);
+        recordStatus(2, Status.IN_CHAIN);
+        recordStatus(3, Status.IN_CHAIN);
+        recordStatus(2, Status.MATURE);
+        recordStatus(2, Status.ORPHANED);
+        assertThat(describeRounds()).isEqualTo("2:5 3:4 open:0");
+        recordStatus(1, Status.ORPHANED);
+        recordStatus(3, Status.ORPHANED);
+        assertThat(describeRounds()).isEqualTo("2:5 open:4");
     }
 
     @Test
-    void aBlockWhoseShareWasNotCreditedEndsItsRoundWhenItIsSeenInTheChain() {
+    void blockWithUncreditedShareEndsRoundWhenSeenInChain() {
         shares(2);
-        tell(1, Status.FOUND);
+        recordStatus(1, Status.FOUND);
         shares(1);
-        tell(1, Status.IN_CHAIN);
+        recordStatus(1, Status.IN_CHAIN);
         shares(1);
-        assertThat(text()).isEqualTo("1:3 open:1");
+        assertThat(describeRounds()).isEqualTo("1:3 open:1");
         assertThat(stored.get(0).lastSequence()).isEqualTo(6);
     }
 
     @Test
-    void whatIsProjectedInStepsIsWhatIsProjectedAtOnce() {
+    void incrementalProjectionMatchesFullReplay() {
         long seed = SeededRandom.seedFor(RoundRowsTest.class);
         Random random = new Random(seed);
         int found = 0;
@@ -208,20 +208,20 @@ class RoundRowsTest {
                 find(++found);
             } else if (found > 0) {
                 int block = Math.max(1, found - random.nextInt(20));
-                tell(block, Status.values()[1 + random.nextInt(3)]);
+                recordStatus(block, Status.values()[1 + random.nextInt(3)]);
             }
             if (random.nextInt(7) == 0) {
                 project();
             }
         }
         List<StoredRound> steps = List.copyOf(project());
-        RoundRows again = new RoundRows(true);
+        RoundRows replayed = new RoundRows(true);
         try (JournalCursor all = journal.readFrom(1)) {
             while (all.next()) {
-                again.apply(all.record());
+                replayed.apply(all.record());
             }
         }
-        assertThat(steps).isEqualTo(again.take()).hasSizeGreaterThan(10);
+        assertThat(steps).isEqualTo(replayed.take()).hasSizeGreaterThan(10);
         long shares = 0;
         long next = 1;
         for (StoredRound round : steps) {
@@ -233,16 +233,16 @@ class RoundRowsTest {
     }
 
     @Test
-    void blocksOutsideTheChainAreRememberedUpToALimit() {
+    void blocksOutsideChainAreRememberedUpToLimit() {
         for (int block = 1; block <= RoundRows.MAX_ORPHANS + 1; block++) {
             find(block);
         }
         shares(1);
-        tell(2, Status.IN_CHAIN);
+        recordStatus(2, Status.IN_CHAIN);
         assertThat(project().get(0).shares())
                 .as("with that of the first, which is forgotten")
                 .isEqualTo(2);
-        tell(1, Status.IN_CHAIN);
+        recordStatus(1, Status.IN_CHAIN);
         assertThat(project().get(1).shares()).isEqualTo(RoundRows.MAX_ORPHANS);
     }
 

@@ -12,11 +12,11 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
-import io.otedama.testkit.CoinbaseText;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.ParsedCoinbase;
 import io.otedama.testkit.PlainPool;
 import java.util.Arrays;
 import java.util.List;
@@ -33,7 +33,7 @@ class SplitDurabilityTest {
     private static final String MINER = "2MxFajLApXpYk4VodBSZSt7rw8y4ryABkfA";
     private static final String MINER_SCRIPT = "a91436e9f191e0b75036a77f65e2eaa4752443233fbe87";
     private static final int HEADER_AND_COUNT = 81;
-    private static final int MAX_LATE = 20;
+    private static final int MAX_RETRIES = 20;
 
     private final FakeFrontEnd frontEnd = new FakeFrontEnd();
     private final FakeNode node = new FakeNode(FakeNode.EASY_BITS);
@@ -47,7 +47,7 @@ class SplitDurabilityTest {
     }
 
     @Test
-    void withoutTheJournalTheCoinbasePaysThePoolAlone() throws Exception {
+    void coinbasePaysOnlyPoolWhileJournalFails() throws Exception {
         pool = PlainPool.builder(node, frontEnd)
                 .fixedDifficulty(Difficulty.of("0.000001"))
                 .payout(PayoutTerms.parse("tides"))
@@ -78,7 +78,7 @@ class SplitDurabilityTest {
      */
     private MiningJob jobThatPays(FakeMiner miner) {
         MiningJob job = nextJob();
-        for (int late = 0; late < MAX_LATE && !pays(job, miner); late++) {
+        for (int retry = 0; retry < MAX_RETRIES && !pays(job, miner); retry++) {
             job = nextJob();
         }
         return job;
@@ -91,11 +91,11 @@ class SplitDurabilityTest {
 
     /** Solves a job and returns the scripts that the block pays. */
     private List<String> scripts(FakeMiner miner, MiningJob job) throws Exception {
-        int known = node.submitted.size();
+        int submittedBefore = node.submitted.size();
         miner.session.assign(job);
         assertThat(miner.submit(miner.solve(job, 1, job.networkTarget(), null))).isEqualTo(ShareVerdict.ACCEPTED);
-        await().until(() -> node.submitted.size() > known);
-        byte[] raw = node.submitted.get(known);
-        return new CoinbaseText(Arrays.copyOfRange(raw, HEADER_AND_COUNT, raw.length)).scripts;
+        await().until(() -> node.submitted.size() > submittedBefore);
+        byte[] raw = node.submitted.get(submittedBefore);
+        return new ParsedCoinbase(Arrays.copyOfRange(raw, HEADER_AND_COUNT, raw.length)).scripts;
     }
 }

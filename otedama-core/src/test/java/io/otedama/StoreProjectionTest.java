@@ -46,7 +46,7 @@ class StoreProjectionTest {
     private final ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
 
     @Test
-    void workForAnAccountThatWasJoinedIsInTheHistoryOfTheOther() {
+    void workOfJoinedAccountAppearsInTargetAccountsHistory() {
         InMemoryJournal journal = new InMemoryJournal();
         ShareTarget target = ShareTarget.of(Difficulty.of(16), 1);
         journal.append(new BootRecord().encode(bytes, 1, 1, Hash256.ZERO, "test"));
@@ -67,7 +67,7 @@ class StoreProjectionTest {
     }
 
     @Test
-    void whatTwoSpellingsEarnedAndWerePaidIsThatOfTheAccountThatTheyAreNow() {
+    void creditsAndPaymentsOfTwoSpellingsBelongToJoinedAccount() {
         InMemoryJournal journal = new InMemoryJournal();
         ShareTarget target = ShareTarget.of(Difficulty.of(16), 1);
         journal.append(new BootRecord().encode(bytes, 1, 1, Hash256.ZERO, "test"));
@@ -104,7 +104,7 @@ class StoreProjectionTest {
 
     /** At startup the projector catches up while miners reconnect. */
     @Test
-    void readingUpToTheStoresPositionPausesBesideAPool() {
+    void catchUpToStorePositionPausesWhilePoolRuns() {
         InMemoryJournal journal = new InMemoryJournal();
         for (int i = 1; i <= 2_000; i++) {
             journal.append(new BootRecord().encode(bytes, i, i, Hash256.ZERO, "test"));
@@ -121,44 +121,44 @@ class StoreProjectionTest {
         assertThat(pauses).hasValue(3);
     }
 
-    private static InMemoryJournal starts(long millis, int count) {
-        InMemoryJournal starts = new InMemoryJournal(2);
+    private static InMemoryJournal journalWithBoots(long millis, int count) {
+        InMemoryJournal journal = new InMemoryJournal(2);
         for (int i = 0; i < count; i++) {
-            starts.append(
+            journal.append(
                     new BootRecord().encode(LittleEndian.bytes(256), millis, i + 1, Hash256.ZERO, "x".repeat(30)));
         }
-        return starts;
+        return journal;
     }
 
-    private static StorePosition endOf(InMemoryJournal whole) {
+    private static StorePosition endOf(InMemoryJournal journal) {
         InMemoryQueryStore copy = new InMemoryQueryStore();
-        try (StoreProjector projector = new StoreProjector(whole, copy)) {
+        try (StoreProjector projector = new StoreProjector(journal, copy)) {
             projector.catchUp();
         }
         return copy.position();
     }
 
     @Test
-    void aJournalWithoutItsFirstRecordsKnowsItsStoreFromAnother() {
-        InMemoryJournal cut = starts(2, 1);
+    void prunedJournalDistinguishesItsStoreFromForeignOne() {
+        InMemoryJournal pruned = journalWithBoots(2, 1);
         int count = 1;
-        while (cut.firstSequence() == 1) {
-            cut.append(new BootRecord().encode(LittleEndian.bytes(256), 2, ++count, Hash256.ZERO, "x".repeat(30)));
+        while (pruned.firstSequence() == 1) {
+            pruned.append(new BootRecord().encode(LittleEndian.bytes(256), 2, ++count, Hash256.ZERO, "x".repeat(30)));
         }
         int held = count - 1;
-        StorePosition own = endOf(starts(2, held));
-        StorePosition other = endOf(starts(1, held));
+        StorePosition own = endOf(journalWithBoots(2, held));
+        StorePosition other = endOf(journalWithBoots(1, held));
 
-        assertThat(StoreProjector.isForeign(cut, own)).isFalse();
-        assertThat(StoreProjector.isForeign(cut, StorePosition.NONE)).isFalse();
-        assertThat(StoreProjector.isForeign(cut, other)).isTrue();
-        assertThat(StoreProjector.isForeign(cut, endOf(starts(1, 3))))
+        assertThat(StoreProjector.isForeign(pruned, own)).isFalse();
+        assertThat(StoreProjector.isForeign(pruned, StorePosition.NONE)).isFalse();
+        assertThat(StoreProjector.isForeign(pruned, other)).isTrue();
+        assertThat(StoreProjector.isForeign(pruned, endOf(journalWithBoots(1, 3))))
                 .as("a shorter one")
                 .isTrue();
-        assertThat(StoreProjector.isForeign(cut, new StorePosition(count + 9, own.digest())))
+        assertThat(StoreProjector.isForeign(pruned, new StorePosition(count + 9, own.digest())))
                 .as("a longer one")
                 .isTrue();
-        assertThat(StoreProjector.isForeign(starts(2, 3), other))
+        assertThat(StoreProjector.isForeign(journalWithBoots(2, 3), other))
                 .as("a whole journal fills it again")
                 .isFalse();
     }

@@ -36,25 +36,25 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the payout terms that successive starts write to the journal, and how {@code check} previews them. */
 class TermsAtStartTest {
-    private static final String TYPED = PlainPool.ADDRESS.toUpperCase(Locale.ROOT);
+    private static final String UPPER_CASE_ADDRESS = PlainPool.ADDRESS.toUpperCase(Locale.ROOT);
 
     private final FaultyJournal journal = new FaultyJournal();
 
     /** The accounts of the workers that the last run had restored before any miner connected. */
-    private List<String> remembered = List.of();
+    private List<String> restoredAccounts = List.of();
 
     /** Runs a pool for one share. */
-    private void life(@Nullable String payout) throws Exception {
+    private void runPool(@Nullable String payout) throws Exception {
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         PoolBuilder builder = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), frontEnd)
                 .journal(journal)
                 .fixedDifficulty(Difficulty.of("0.000001"));
         try (Pool pool = (payout == null ? builder : builder.payout(PayoutTerms.parse(payout))).build()) {
             pool.start();
-            remembered = pool.snapshot().workers().stream()
+            restoredAccounts = pool.snapshot().workers().stream()
                     .map(WorkerSnapshot::account)
                     .toList();
-            FakeMiner miner = new FakeMiner(frontEnd, TYPED, "x");
+            FakeMiner miner = new FakeMiner(frontEnd, UPPER_CASE_ADDRESS, "x");
             MiningJob job = frontEnd.ingress().currentJob();
             miner.session.assign(job);
             assertThat(miner.submit(
@@ -88,14 +88,14 @@ class TermsAtStartTest {
     }
 
     @Test
-    void aStartWritesWhatChangesAndCheckSaysItBefore() throws Exception {
-        life(null);
+    void startJournalsChangedTermsAndCheckPreviewsThem() throws Exception {
+        runPool(null);
         assertThat(terms()).isEmpty();
         assertThat(check(null)).isEmpty();
         assertThat(check("prop:fee=100")).isEmpty();
 
-        life("prop:fee=100");
-        life("prop:fee=100");
+        runPool("prop:fee=100");
+        runPool("prop:fee=100");
         assertThat(terms()).containsExactly("prop 100");
         assertThat(check("prop:fee=100")).isEmpty();
         assertThat(check("prop:fee=150"))
@@ -105,32 +105,32 @@ class TermsAtStartTest {
                         assertThat(said).startsWith("prop has unpaid work").endsWith("pplns distributes the rest"));
         assertThat(check(null)).hasValueSatisfying(said -> assertThat(said).startsWith("payouts under prop end"));
 
-        life(null);
-        life(null);
+        runPool(null);
+        runPool(null);
         assertThat(terms()).containsExactly("prop 100", " 0");
         assertThat(OfflineLedger.replay(journal, sequence -> {}).terms()).isEmpty();
         assertThat(check("prop")).contains("payouts under prop resume where they stopped");
 
-        life("tides");
+        runPool("tides");
         assertThat(terms()).containsExactly("prop 100", " 0", "tides 0");
     }
 
     @Test
-    void anAddressThatWasTypedOtherwiseIsOneAccountFromTheFirstStartWithPayouts() throws Exception {
-        life(null);
-        life(null);
-        assertThat(remembered).containsExactly(TYPED);
-        life("prop");
-        assertThat(remembered).containsExactly(PlainPool.ADDRESS);
-        life("prop");
-        assertThat(remembered).containsExactly(PlainPool.ADDRESS, PlainPool.ADDRESS);
+    void addressSpellingsAreJoinedAtFirstStartWithPayouts() throws Exception {
+        runPool(null);
+        runPool(null);
+        assertThat(restoredAccounts).containsExactly(UPPER_CASE_ADDRESS);
+        runPool("prop");
+        assertThat(restoredAccounts).containsExactly(PlainPool.ADDRESS);
+        runPool("prop");
+        assertThat(restoredAccounts).containsExactly(PlainPool.ADDRESS, PlainPool.ADDRESS);
         assertThat(records(RecordType.JOIN, record -> {
                     JoinRecord join = (JoinRecord) new JoinRecord().wrap(record);
                     return join.from() + " " + join.to();
                 }))
-                .containsExactly(TYPED + " " + PlainPool.ADDRESS);
+                .containsExactly(UPPER_CASE_ADDRESS + " " + PlainPool.ADDRESS);
         OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
-        assertThat(ledger.balance(TYPED)).isPresent().isEqualTo(ledger.balance(PlainPool.ADDRESS));
+        assertThat(ledger.balance(UPPER_CASE_ADDRESS)).isPresent().isEqualTo(ledger.balance(PlainPool.ADDRESS));
     }
 
     private static CustomWork paying(long value, CustomJobs pool) {
@@ -145,7 +145,7 @@ class TermsAtStartTest {
 
     /** A Template Provider reports only the total reward. */
     @Test
-    void whereFeesAreUnknownTheyAreNoSubsidy() throws Exception {
+    void unknownFeesAreNotCountedAsSubsidy() throws Exception {
         FakeNode node = new FakeNode(FakeNode.HARD_BITS);
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         try (Pool pool = PlainPool.builder(node, frontEnd).journal(journal).build()) {

@@ -27,31 +27,31 @@ class TipOutcomeTest {
     }
 
     @Test
-    void minersOnATipThatASecondNodeHasPassedFailTheCheckUntilTheyCatchUp() {
+    void checkFailsWhileSecondNodeIsAheadOfMinersTip() {
         rig.start(builder -> builder);
         FakeMiner alice = rig.miner(ALICE);
         rig.node.health = ComponentHealth.up("node", "claims to be well")
                 .with(ComponentHealth.up("backup", "").with("height", 1).with("bestBlock", Sha256d.of(new byte[1])));
-        rig.minutes(3, () -> rig.mine(alice, 2));
+        rig.runMinutes(3, () -> rig.mine(alice, 2));
         rig.assertPasses();
-        rig.minutes(1, () -> rig.mine(alice, 2));
+        rig.runMinutes(1, () -> rig.mine(alice, 2));
         rig.assertFails("tip", "outdated block", ALICE);
         assertThat(rig.check("tip").detail()).contains("backup");
 
         rig.nextBlock();
-        rig.minutes(1, () -> rig.mine(alice, 2));
+        rig.runMinutes(1, () -> rig.mine(alice, 2));
         rig.assertPasses();
     }
 
     @Test
-    void aMinerThatIsNotSentTheNewJobIsTheOnlyOneAffected() {
+    void onlyMinerThatMissedNewJobIsAffected() {
         rig.start(builder -> builder);
         FakeMiner alice = rig.miner(ALICE);
         FakeMiner forgotten = rig.miner(BOB);
         rig.mine(forgotten, 1);
         Job old = rig.newestJob();
         rig.nextBlock();
-        rig.minutes(4, () -> {
+        rig.runMinutes(4, () -> {
             rig.mine(alice, 2);
             rig.submit(forgotten, rig.solve(forgotten, old, OutcomeRig.SHARE));
         });
@@ -59,23 +59,23 @@ class TipOutcomeTest {
     }
 
     @Test
-    void workOnAnEarlierBlockToWhichTheNodeHasReturnedPasses() {
+    void checkPassesWhenNodeReturnsToEarlierTip() {
         rig.start(builder -> builder);
         FakeMiner alice = rig.miner(ALICE);
         Hash256 earlier = rig.newestJob().previousBlock();
         rig.nextBlock();
-        rig.minutes(4, () -> rig.mine(alice, 2));
+        rig.runMinutes(4, () -> rig.mine(alice, 2));
 
         rig.node.push(rig.node.template(1, earlier), true);
         OutcomeRig.awaitThat(() -> rig.newestJob().previousBlock().equals(earlier));
         rig.mine(alice, 2);
         rig.nextBlock();
-        rig.minutes(1, () -> {});
+        rig.runMinutes(1, () -> {});
         rig.assertPasses();
     }
 
     @Test
-    void minersThatAreAlwaysAMomentBehindPass() {
+    void checkPassesWhenMinersLagOnlyBriefly() {
         rig.start(builder -> builder);
         FakeMiner alice = rig.miner(ALICE);
         for (int block = 0; block < 20; block++) {
@@ -83,7 +83,7 @@ class TipOutcomeTest {
             ShareSubmission late = rig.solve(alice);
             rig.nextBlock();
             assertThat(rig.submit(alice, late)).isEqualTo(ShareVerdict.STALE);
-            rig.pass(Duration.ofMinutes(10));
+            rig.advance(Duration.ofMinutes(10));
             rig.assertPasses();
         }
     }

@@ -44,7 +44,7 @@ class UnpaidMinersHealthTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"tides", "pplns", "prop"})
-    void aSchemeThatEndsWithUnpaidWorkDegradesEveryLaterStartUntilARemedyIsApplied(String scheme) throws Exception {
+    void removedSchemeWithUnpaidWorkDegradesEveryStartUntilRemedied(String scheme) throws Exception {
         try (Pool pool = start(payout(scheme))) {
             submitShare();
             assertThat(issues(pool)).isEmpty();
@@ -68,7 +68,7 @@ class UnpaidMinersHealthTest {
     }
 
     @Test
-    void aSchemeThatEndsWithoutUnpaidWorkIsNoIssue() throws Exception {
+    void removedSchemeWithoutUnpaidWorkIsNoIssue() throws Exception {
         assertThat(issuesAtStart(payout("tides"))).isEmpty();
         assertThat(issuesAtStart(builder -> builder)).isEmpty();
         try (Pool pool = start(payout("solo"))) {
@@ -79,13 +79,13 @@ class UnpaidMinersHealthTest {
     }
 
     @Test
-    void aRewardThatMaturesWithoutAWalletDegradesHealthUnlessPaymentsAreManual() throws Exception {
+    void maturedRewardWithoutWalletDegradesHealthUnlessPaymentsAreManual() throws Exception {
         try (Pool pool = start(FakeNode.EASY_BITS, payout("prop"))) {
             submit(miner -> Target.ofCompact(FakeNode.EASY_BITS));
             await().until(() -> !node.submitted.isEmpty());
             assertThat(issues(pool)).isEmpty();
 
-            node.place(node.submittedHashes().get(0), BlockPosition.inChain(101));
+            node.setPosition(node.submittedHashes().get(0), BlockPosition.inChain(101));
             node.pushBlock(102, 1);
 
             await().until(() -> issues(pool).contains(BALANCES));
@@ -101,25 +101,25 @@ class UnpaidMinersHealthTest {
     }
 
     @Test
-    void balancesCountFromTheMinimumPayoutOn() throws Exception {
+    void balancesCountOnceTheyReachMinimumPayout() throws Exception {
         journal.append(
                 new BootRecord().encode(LittleEndian.bytes(256), 0, 1, Network.BITCOIN_REGTEST.genesis(), "otedama"));
-        owe(PaymentPolicy.defaults().threshold() - 1);
+        credit(PaymentPolicy.defaults().threshold() - 1);
         assertThat(issuesAtStart(payout("tides"))).isEmpty();
 
-        owe(1);
+        credit(1);
         assertThat(issuesAtStart(payout("tides"))).containsExactly(BALANCES);
     }
 
     @Test
-    void aNamedBalanceThatNoCoinbasePaidDegradesHealthUntilItIsMovedToAnAddress() throws Exception {
+    void unpaidNamedBalanceDegradesHealthUntilMovedToAddress() throws Exception {
         journal.append(
                 new BootRecord().encode(LittleEndian.bytes(256), 0, 1, Network.BITCOIN_REGTEST.genesis(), "otedama"));
-        owe(MINER, 5_000_000);
-        owe("alice", PaymentPolicy.defaults().threshold() - 1);
+        credit(MINER, 5_000_000);
+        credit("alice", PaymentPolicy.defaults().threshold() - 1);
         assertThat(issuesAtStart(customers("tides"))).isEmpty();
 
-        owe("alice", 1);
+        credit("alice", 1);
         try (Pool pool = start(customers("tides"))) {
             assertThat(issues(pool)).containsExactly(ACCOUNTS);
             assertThat(pool.health().ready()).isTrue();
@@ -139,10 +139,10 @@ class UnpaidMinersHealthTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aWalletRaisesNoAlarmOverNamedAccountsThatTheApplicationSettles(boolean isDeclared) throws Exception {
+    void walletIgnoresNamedAccountsSettledByApplication(boolean isDeclared) throws Exception {
         journal.append(
                 new BootRecord().encode(LittleEndian.bytes(256), 0, 1, Network.BITCOIN_REGTEST.genesis(), "otedama"));
-        owe("alice", 5_000_000);
+        credit("alice", 5_000_000);
 
         try (Pool pool = start(builder -> customers(isDeclared ? "tides" : "pplns")
                 .apply(builder)
@@ -163,11 +163,11 @@ class UnpaidMinersHealthTest {
                 .payments(new FakeWallet(), PaymentPolicy.defaults().withApproval(PaymentPolicy.Approval.HELD));
     }
 
-    private void owe(long amount) {
-        owe(MINER, amount);
+    private void credit(long amount) {
+        credit(MINER, amount);
     }
 
-    private void owe(String account, long amount) {
+    private void credit(String account, long amount) {
         journal.append(new CorrectionRecord().encode(LittleEndian.bytes(512), 0, amount, "chain", account, "test"));
         journal.flush();
     }
@@ -194,11 +194,12 @@ class UnpaidMinersHealthTest {
         submit(miner -> miner.session.currentTarget().target());
     }
 
-    private void submit(Function<FakeMiner, Target> goal) throws Exception {
+    private void submit(Function<FakeMiner, Target> targetOf) throws Exception {
         FakeMiner miner = new FakeMiner(frontEnd, MINER, "x");
         MiningJob job = frontEnd.ingress().currentJob();
         miner.session.assign(job);
-        assertThat(miner.submit(miner.solve(job, 1, goal.apply(miner), null))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(miner.solve(job, 1, targetOf.apply(miner), null)))
+                .isEqualTo(ShareVerdict.ACCEPTED);
     }
 
     private List<String> issuesAtStart(UnaryOperator<PoolBuilder> settings) {

@@ -15,7 +15,7 @@ class WatchedWorkersTest {
     private static final long DAY = WatchedWorkers.MAX_IDLE_MS;
 
     @Test
-    void aWorkerLeavesADayAfterItsLastShareAndMayComeBack() {
+    void workerIsDroppedOneDayAfterLastShareAndMayReturn() {
         WorkerTable table = new WorkerTable(10);
         WatchedWorkers watched = new WatchedWorkers(table);
         Worker miner = table.acquire("a", Owner.of("a"));
@@ -26,7 +26,7 @@ class WatchedWorkersTest {
         assertThat(watched.samples(START + DAY).next().seenBefore()).isFalse();
         assertThat(watched.samples(START + DAY + 1)).isExhausted();
         table.acquire("a", Owner.of("a"));
-        Iterator<WorkerSample> back = watched.samples(START + 2 * DAY);
-        assertThat(back.next().seenBefore()).isTrue();
+        Iterator<WorkerSample> returned = watched.samples(START + 2 * DAY);
+        assertThat(returned.next().seenBefore()).isTrue();
     }
 }

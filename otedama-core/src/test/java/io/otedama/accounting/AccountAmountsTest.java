@@ -27,7 +27,7 @@ class AccountAmountsTest {
     }
 
     @Test
-    void weightsOfEverySizeAreDividedAsTheDefinitionSays() {
+    void divisionMatchesLargestRemainderMethodForAllWeightSizes() {
         for (int round = SeededRandom.rounds(5_000, 2_000_000); round > 0; round--) {
             int bits = random.nextInt(4) == 0 ? 128 : 1 + random.nextInt(136);
             Map<Integer, BigInteger> weights = weights(bits);
@@ -48,7 +48,7 @@ class AccountAmountsTest {
     }
 
     @Test
-    void sumsOfWorkBecomeTheSameWeightsAsNumbersDo() {
+    void workSumsYieldSameWeightsAsBigIntegers() {
         for (int bits = 0; bits <= 122; bits++) {
             Map<Integer, BigInteger> weights = weights(bits);
             WorkSums sums = new WorkSums();
@@ -61,11 +61,11 @@ class AccountAmountsTest {
 
     /** Unrelated weights, or equal, neighbouring or proportional ones, whose remainders tie or nearly tie. */
     private Map<Integer, BigInteger> weights(int bits) {
-        BigInteger most = BigInteger.ONE.shiftLeft(bits).subtract(BigInteger.ONE);
-        BigInteger base = random.nextInt(8) == 0 ? most : new BigInteger(bits, random);
+        BigInteger max = BigInteger.ONE.shiftLeft(bits).subtract(BigInteger.ONE);
+        BigInteger base = random.nextInt(8) == 0 ? max : new BigInteger(bits, random);
         int kind = random.nextInt(5);
         Map<Integer, BigInteger> weights = new TreeMap<>();
-        for (int left = random.nextInt(ACCOUNTS); left > 0; left--) {
+        for (int remaining = random.nextInt(ACCOUNTS); remaining > 0; remaining--) {
             BigInteger small = BigInteger.valueOf(random.nextInt(8));
             BigInteger weight = switch (kind) {
                 case 0 -> new BigInteger(random.nextInt(bits + 1), random);
@@ -74,7 +74,7 @@ class AccountAmountsTest {
                 case 3 -> base.shiftRight(3).multiply(small);
                 default -> base.shiftRight(3).multiply(small).add(new BigInteger(bits / 2, random));
             };
-            weights.put(random.nextInt(ACCOUNTS), weight.min(most));
+            weights.put(random.nextInt(ACCOUNTS), weight.min(max));
         }
         return weights;
     }
@@ -105,11 +105,12 @@ class AccountAmountsTest {
             parts.put(account, division[0].longValueExact());
             remainders.put(account, division[1]);
         });
-        long left = amount - parts.values().stream().mapToLong(Long::longValue).sum();
+        long remaining =
+                amount - parts.values().stream().mapToLong(Long::longValue).sum();
         remainders.entrySet().stream()
                 .sorted(Map.Entry.<Integer, BigInteger>comparingByValue(Comparator.reverseOrder())
                         .thenComparing(entry -> names.name(entry.getKey())))
-                .limit(left)
+                .limit(remaining)
                 .forEach(entry -> parts.merge(entry.getKey(), 1L, Long::sum));
         return parts;
     }

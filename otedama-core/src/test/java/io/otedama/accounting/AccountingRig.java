@@ -39,12 +39,12 @@ final class AccountingRig {
     private static final int FORMAT_OFFSET = 5;
 
     final InMemoryJournal journal = new InMemoryJournal();
-    final Accounting books = new Accounting(journal);
+    final Accounting accounting = new Accounting(journal);
 
     /** The height of subsequent blocks. */
     int height = 7;
 
-    private final JournalCursor follow = journal.readFrom(1);
+    private final JournalCursor cursor = journal.readFrom(1);
     private final ByteBuffer bytes = ByteBuffer.allocate(64 * 1024).order(ByteOrder.LITTLE_ENDIAN);
     private final Map<String, Integer> workers = new HashMap<>();
     private long millis = 1_700_000_000_000L;
@@ -54,7 +54,7 @@ final class AccountingRig {
     private long subsidy;
 
     /** The job number, bits and subsidy from before the last change of bits or subsidy. */
-    private long[] earlier = {};
+    private long[] previousJob = {};
 
     AccountingRig() {
         journal.retain(1);
@@ -93,15 +93,15 @@ final class AccountingRig {
     void append(RecordView record) {
         millis++;
         journal.append(record);
-        follow.next();
-        books.apply(follow.record());
-        books.ledger().checkInvariant();
+        cursor.next();
+        accounting.apply(cursor.record());
+        accounting.ledger().checkInvariant();
     }
 
     /** Journals a job on a new tip. */
     void job(int networkBits, long subsidyUnits) {
         if (jobs > 0 && (bits != networkBits || subsidy != subsidyUnits)) {
-            earlier = new long[] {jobs, bits, subsidy};
+            previousJob = new long[] {jobs, bits, subsidy};
         }
         jobs++;
         bits = networkBits;
@@ -129,7 +129,7 @@ final class AccountingRig {
      *
      * @param text the terms; if empty, the pool keeps all rewards from now on
      */
-    void change(String text) {
+    void changeTerms(String text) {
         PayoutTerms terms = text.isEmpty() ? new PayoutTerms("", Map.of(), 0, 0, "") : PayoutTerms.parse(text);
         append(new ConfigRecord()
                 .encodeKeeping(
@@ -149,13 +149,13 @@ final class AccountingRig {
 
     /** Returns the ID of the worker with that name, whose account has the same name. */
     int worker(String name) {
-        Integer known = workers.get(name);
-        if (known == null) {
-            known = 10 + workers.size();
-            workers.put(name, known);
-            append(new WorkerRecord().encode(bytes, millis, known, name + ".rig", name));
+        Integer id = workers.get(name);
+        if (id == null) {
+            id = 10 + workers.size();
+            workers.put(name, id);
+            append(new WorkerRecord().encode(bytes, millis, id, name + ".rig", name));
         }
-        return known;
+        return id;
     }
 
     void share(String miner, BigInteger work) {
@@ -168,18 +168,18 @@ final class AccountingRig {
 
     /** Journals a share on a job from before the last change of difficulty or subsidy, if there was one. */
     LateShare lateShare(String miner, BigInteger work) {
-        if (earlier.length == 0) {
+        if (previousJob.length == 0) {
             share(miner, work);
             return new LateShare(bits, subsidy);
         }
         long newestJob = jobs;
         int newestBits = bits;
-        jobs = earlier[0];
-        bits = (int) earlier[1];
+        jobs = previousJob[0];
+        bits = (int) previousJob[1];
         share(miner, work);
         jobs = newestJob;
         bits = newestBits;
-        return new LateShare((int) earlier[1], earlier[2]);
+        return new LateShare((int) previousJob[1], previousJob[2]);
     }
 
     /** The compact target and the subsidy, in base units, of a late share's job. */
@@ -223,7 +223,8 @@ final class AccountingRig {
         long[] debts = amounts.keySet().stream()
                 .mapToLong(account -> carried.getOrDefault(account, 0L))
                 .toArray();
-        append(new SplitRecord().encode(bytes, millis, id, books.lastSequence(), value, flags, accounts, parts, debts));
+        append(new SplitRecord()
+                .encode(bytes, millis, id, accounting.lastSequence(), value, flags, accounts, parts, debts));
     }
 
     void correct(long amount, String from, String to) {
@@ -239,18 +240,18 @@ final class AccountingRig {
     }
 
     int account(String name) {
-        return books.accounts().find(name);
+        return accounting.accounts().find(name);
     }
 
     long balance(String name, Bucket bucket) {
         int account = account(name);
-        return account < 0 ? 0 : books.ledger().balance(account, bucket);
+        return account < 0 ? 0 : accounting.ledger().balance(account, bucket);
     }
 
     /** Returns every non-zero balance, keyed by {@code name BUCKET}. */
     Map<String, Long> balances() {
         TreeMap<String, Long> all = new TreeMap<>();
-        for (String name : books.accounts().names()) {
+        for (String name : accounting.accounts().names()) {
             for (Bucket bucket : Bucket.values()) {
                 if (balance(name, bucket) != 0) {
                     all.put(name + " " + bucket, balance(name, bucket));
@@ -262,24 +263,24 @@ final class AccountingRig {
 
     /** Returns a new ledger restored from a state and the rest of the journal, as after a restart. */
     Accounting restored(byte[] state) {
-        Accounting other = new Accounting(journal);
-        other.restore(state);
-        try (JournalCursor rest = journal.readFrom(other.lastSequence() + 1)) {
+        Accounting copy = new Accounting(journal);
+        copy.restore(state);
+        try (JournalCursor rest = journal.readFrom(copy.lastSequence() + 1)) {
             while (rest.next()) {
-                other.apply(rest.record());
+                copy.apply(rest.record());
             }
         }
-        return other;
+        return copy;
     }
 
     /** Returns a new ledger replayed from the whole journal. */
     Accounting replayed() {
-        Accounting other = new Accounting(journal);
+        Accounting copy = new Accounting(journal);
         try (JournalCursor all = journal.readFrom(1)) {
             while (all.next()) {
-                other.apply(all.record());
+                copy.apply(all.record());
             }
         }
-        return other;
+        return copy;
     }
 }

@@ -14,7 +14,7 @@ class BookTailsTest {
      * A payout book opens its tail lazily, so after a start from a snapshot it opens it later than the scheme change.
      */
     @Test
-    void aTailHidesLaterSharesWheneverItWasOpened() {
+    void tailHidesLaterSharesRegardlessOfWhenItWasOpened() {
         SchemeJournal journal = new SchemeJournal();
         Worker worker = new Worker(10, "rig");
         journal.share(worker, new Work(0, 1), 1, 0, 1);

@@ -26,7 +26,7 @@ class CarriedDebtsTest {
 
     /** A did not fit into the first block's coinbase. */
     @BeforeEach
-    void begin() {
+    void setUp() {
         rig.job(NetworkBits.ofWork(1000), VALUE);
         rig.terms("tides:window=1");
         rig.share("A", 300);
@@ -48,39 +48,39 @@ class CarriedDebtsTest {
         return rig.balance("A", Bucket.PAYING);
     }
 
-    private void find(Hash256 hash) {
+    private void findBlock(Hash256 hash) {
         rig.blockShare("B", BigInteger.ONE, hash);
         rig.block(Status.FOUND, hash, "B", VALUE, 2);
     }
 
-    private void become(Status status, Hash256 hash) {
+    private void setStatus(Status status, Hash256 hash) {
         rig.block(status, hash, "B", VALUE, 2);
     }
 
     @Test
-    void aDebtIsHeldAsSoonAsABlockThatCarriesItIsFound() {
-        find(ONE);
+    void debtIsReservedAsSoonAsBlockCarryingItIsFound() {
+        findBlock(ONE);
         assertThat(owed()).isZero();
         assertThat(held()).isEqualTo(DEBT);
-        assertThat(rig.books.carries().held(rig.account("A"))).isEqualTo(DEBT);
+        assertThat(rig.accounting.carries().held(rig.account("A"))).isEqualTo(DEBT);
     }
 
     @Test
-    void aFoundBlockWhoseShareWasNotCreditedHoldsItToo() {
+    void blockWithUncreditedShareAlsoReservesDebt() {
         rig.block(Status.FOUND, ONE, "B", VALUE, 2);
         assertThat(held()).isEqualTo(DEBT);
     }
 
     @Test
-    void itIsPaidWhenTheBlockIsMatureAndTheBlockIsSharedAsIfNothingWereCarried() {
-        find(ONE);
-        become(Status.IN_CHAIN, ONE);
+    void debtIsPaidAtMaturityWithoutChangingRewardDivision() {
+        findBlock(ONE);
+        setStatus(Status.IN_CHAIN, ONE);
         assertThat(rig.balance("B", Bucket.IMMATURE))
                 .as("all of the block is B's")
                 .isEqualTo(600_000);
         assertThat(rig.balance("pool:rounding", Bucket.IMMATURE)).isEqualTo(400_000);
-        become(Status.MATURE, ONE);
-        become(Status.IN_CHAIN, ONE);
+        setStatus(Status.MATURE, ONE);
+        setStatus(Status.IN_CHAIN, ONE);
         assertThat(rig.balance("A", Bucket.PAID)).isEqualTo(DEBT);
         assertThat(owed() + held()).isZero();
         assertThat(rig.balance("chain", Bucket.PAYABLE)).isEqualTo(-2 * VALUE);
@@ -88,90 +88,91 @@ class CarriedDebtsTest {
     }
 
     @Test
-    void anOrphanGivesItBackAndTheWayBackIntoTheChainTakesItAgain() {
+    void orphaningReleasesDebtAndReconnectingReservesItAgain() {
         Map<String, Long> before = rig.balances();
-        find(ONE);
+        findBlock(ONE);
         Map<String, Long> found = rig.balances();
-        become(Status.IN_CHAIN, ONE);
+        setStatus(Status.IN_CHAIN, ONE);
         Map<String, Long> inChain = rig.balances();
         for (int i = 0; i < 3; i++) {
-            become(Status.ORPHANED, ONE);
-            become(Status.ORPHANED, ONE);
+            setStatus(Status.ORPHANED, ONE);
+            setStatus(Status.ORPHANED, ONE);
             assertThat(rig.balances()).isEqualTo(before).isNotEqualTo(found);
-            become(Status.FOUND, ONE); // The block is resubmitted.
+            setStatus(Status.FOUND, ONE); // The block is resubmitted.
             assertThat(rig.balances()).isEqualTo(before);
-            become(Status.IN_CHAIN, ONE);
+            setStatus(Status.IN_CHAIN, ONE);
             assertThat(rig.balances()).isEqualTo(inChain);
         }
     }
 
     @Test
-    void ofTwoCompetingBlocksTheOneInTheChainPays() {
+    void onlyWinnerOfTwoCompetingBlocksPaysDebt() {
         for (Hash256 winner : List.of(ONE, OTHER)) {
             Hash256 loser = winner.equals(ONE) ? OTHER : ONE;
             CarriedDebtsTest race = new CarriedDebtsTest();
-            race.begin();
-            race.find(ONE);
-            race.find(OTHER);
+            race.setUp();
+            race.findBlock(ONE);
+            race.findBlock(OTHER);
             assertThat(race.held()).isEqualTo(DEBT);
-            race.become(Status.IN_CHAIN, loser);
-            race.become(Status.ORPHANED, loser);
+            race.setStatus(Status.IN_CHAIN, loser);
+            race.setStatus(Status.ORPHANED, loser);
             assertThat(race.held()).isEqualTo(DEBT);
-            race.become(Status.MATURE, winner);
+            race.setStatus(Status.MATURE, winner);
             assertThat(race.rig.balance("A", Bucket.PAID)).isEqualTo(DEBT);
             assertThat(race.owed() + race.held()).isZero();
-            assertThat(race.rig.books.carries().advance(race.rig.account("A"))).isZero();
+            assertThat(race.rig.accounting.carries().advance(race.rig.account("A")))
+                    .isZero();
         }
     }
 
     @Test
-    void whatTwoBlocksInTheChainPayTwiceIsAnAdvanceThatLaterEarningsRepay() {
-        find(ONE);
-        find(OTHER);
-        become(Status.MATURE, ONE);
+    void debtPaidTwiceBecomesAdvanceRepaidFromLaterEarnings() {
+        findBlock(ONE);
+        findBlock(OTHER);
+        setStatus(Status.MATURE, ONE);
         long pool = rig.balance("pool:fee", Bucket.PAYABLE);
-        become(Status.MATURE, OTHER);
+        setStatus(Status.MATURE, OTHER);
         assertThat(rig.balance("A", Bucket.PAID)).as("what the chain paid").isEqualTo(2 * DEBT);
-        assertThat(rig.books.carries().advance(rig.account("A"))).isEqualTo(DEBT);
+        assertThat(rig.accounting.carries().advance(rig.account("A"))).isEqualTo(DEBT);
         assertThat(rig.balance("pool:fee", Bucket.PAYABLE)).isEqualTo(pool - DEBT);
         rig.correct(100_000, "pool:rounding", "A");
         assertThat(owed()).isZero();
-        assertThat(rig.books.carries().advance(rig.account("A"))).isEqualTo(DEBT - 100_000);
+        assertThat(rig.accounting.carries().advance(rig.account("A"))).isEqualTo(DEBT - 100_000);
         rig.correct(250_000, "pool:rounding", "A");
         assertThat(owed()).isEqualTo(50_000);
-        assertThat(rig.books.carries().advance(rig.account("A"))).isZero();
+        assertThat(rig.accounting.carries().advance(rig.account("A"))).isZero();
         assertThat(rig.balance("pool:fee", Bucket.PAYABLE)).isEqualTo(pool);
     }
 
     @Test
-    void whatIsEarnedWhileADebtIsPromisedTwiceIsHeldToo() {
-        find(ONE);
-        find(OTHER);
+    void newEarningsAreReservedWhileTwoBlocksCarrySameDebt() {
+        findBlock(ONE);
+        findBlock(OTHER);
         rig.correct(120_000, "pool:rounding", "A");
         assertThat(owed()).isZero();
         assertThat(held()).isEqualTo(DEBT + 120_000);
-        become(Status.ORPHANED, OTHER);
+        setStatus(Status.ORPHANED, OTHER);
         assertThat(owed()).isEqualTo(120_000);
         assertThat(held()).isEqualTo(DEBT);
     }
 
     /** This happens after a restart with a wallet, while a block found before the restart is still pending. */
     @Test
-    void aPaymentThatWasDecidedBeforeTheNewsOfABlockHasItsMoney() {
-        find(ONE);
+    void paymentPlannedBeforeBlockWasReportedIsStillFunded() {
+        findBlock(ONE);
         rig.intent(1, OTHER, 0, List.of(new Input(OTHER, 0)), List.of(new Output(rig.account("A"), DEBT, DEBT)));
-        assertThat(rig.books.carries().held(rig.account("A"))).isZero();
+        assertThat(rig.accounting.carries().held(rig.account("A"))).isZero();
         assertThat(held()).as("by the payment").isEqualTo(DEBT);
-        become(Status.MATURE, ONE);
-        assertThat(rig.books.carries().advance(rig.account("A"))).isEqualTo(DEBT);
+        setStatus(Status.MATURE, ONE);
+        assertThat(rig.accounting.carries().advance(rig.account("A"))).isEqualTo(DEBT);
         rig.payment(1, io.otedama.spi.PaymentStatusRecord.Status.CANCELLED, OTHER);
         assertThat(owed() + held()).isZero();
-        assertThat(rig.books.carries().advance(rig.account("A"))).isZero();
+        assertThat(rig.accounting.carries().advance(rig.account("A"))).isZero();
         assertThat(rig.balance("A", Bucket.PAID)).isEqualTo(DEBT);
     }
 
     @Test
-    void anOwnersCoinbasePaysDebtsOutOfTheFee() {
+    void soloCoinbasePaysDebtsOutOfFee() {
         rig.terms("solo:fee=5000");
         rig.split(3, VALUE, SplitRecord.FLAG_REST_TO_OWNER, Map.of(), Map.of("A", 200_000L));
         rig.blockShare("C", BigInteger.ONE, ONE);
@@ -183,22 +184,22 @@ class CarriedDebtsTest {
     }
 
     @Test
-    void whoIsPaidADebtAloneStillHasHisShareOfTheBlock() {
+    void accountPaidOnlyItsDebtStillEarnsItsPartOfBlock() {
         rig.share("A", 500);
-        find(ONE);
-        become(Status.MATURE, ONE);
+        findBlock(ONE);
+        setStatus(Status.MATURE, ONE);
         assertThat(rig.balance("A", Bucket.PAID)).isEqualTo(DEBT);
         assertThat(owed()).as("what B's output leaves").isEqualTo(400_000);
     }
 
     @Test
-    void lostBlocksAreForgottenInTheOrderInWhichTheyWereFound() {
+    void orphansAreEvictedInOrderFound() {
         for (int i = 0; i <= CarriedDebts.MAX_ORPHANS; i++) {
-            become(Status.ORPHANED, AccountingRig.hash(100 + i));
+            setStatus(Status.ORPHANED, AccountingRig.hash(100 + i));
         }
-        assertThat(rig.books.carries().amounts(AccountingRig.hash(100))).isEqualTo(AccountAmounts.NONE);
-        assertThat(rig.books.carries().amounts(AccountingRig.hash(101)))
+        assertThat(rig.accounting.carries().amounts(AccountingRig.hash(100))).isEqualTo(AccountAmounts.NONE);
+        assertThat(rig.accounting.carries().amounts(AccountingRig.hash(101)))
                 .isEqualTo(AccountAmounts.of(Map.of(rig.account("A"), DEBT)));
-        assertThat(rig.replayed().state()).isEqualTo(rig.books.state());
+        assertThat(rig.replayed().state()).isEqualTo(rig.accounting.state());
     }
 }

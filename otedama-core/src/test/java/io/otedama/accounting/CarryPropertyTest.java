@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * it owes.
  */
 class CarryPropertyTest {
-    private static final int COURSES = SeededRandom.rounds(6, 12);
+    private static final int SIMULATIONS = SeededRandom.rounds(6, 12);
     private static final int STEPS = 1_200;
     private static final int CHECK_EVERY = 7;
     private static final int FEE = 250;
@@ -24,76 +24,76 @@ class CarryPropertyTest {
     private final SeededRandom random = SeededRandom.forTest(getClass());
 
     @Test
-    void receivedAndOwedIsWhatWasEarned() {
+    void receivedPlusOwedEqualsEarned() {
         long carried = 0;
         long advances = 0;
         long orphans = 0;
-        for (int i = 0; i < COURSES; i++) {
-            CarryCourse course = run(random.nextLong());
-            carried += course.carried;
-            advances += course.greatestAdvance > 0 ? 1 : 0;
-            orphans += course.orphans;
+        for (int i = 0; i < SIMULATIONS; i++) {
+            CarrySimulation simulation = run(random.nextLong());
+            carried += simulation.carried;
+            advances += simulation.maxAdvance > 0 ? 1 : 0;
+            orphans += simulation.orphans;
         }
-        assertThat(carried).as("debts that coinbases paid").isGreaterThan(80_000L * COURSES);
+        assertThat(carried).as("debts that coinbases paid").isGreaterThan(80_000L * SIMULATIONS);
         assertThat(advances).as("courses in which a debt was paid twice").isPositive();
-        assertThat(orphans).isGreaterThan(8L * COURSES);
+        assertThat(orphans).isGreaterThan(8L * SIMULATIONS);
     }
 
-    private static CarryCourse run(long seed) {
+    private static CarrySimulation run(long seed) {
         AccountingRig rig = new AccountingRig();
         rig.job(NetworkBits.ofWork(600), 100_000);
         rig.terms("tides:window=1,fee=" + FEE);
-        CarryCourse course = new CarryCourse(rig, new Random(seed), FEE);
+        CarrySimulation simulation = new CarrySimulation(rig, new Random(seed), FEE);
         List<byte[]> states = new ArrayList<>();
         for (int step = 0; step < STEPS; step++) {
-            course.step();
+            simulation.step();
             if (step % CHECK_EVERY == 0) {
-                check(rig, course, seed);
+                check(rig, simulation, seed);
             }
             if (step % 97 == 0) {
-                states.add(rig.books.state());
+                states.add(rig.accounting.state());
             }
         }
-        course.end();
-        check(rig, course, seed);
-        for (String account : rig.books.accounts().names()) {
+        simulation.finish();
+        check(rig, simulation, seed);
+        for (String account : rig.accounting.accounts().names()) {
             assertThat(rig.balance(account, Bucket.IMMATURE) + rig.balance(account, Bucket.PAYING))
                     .as("%s, seed %d", account, seed)
                     .isZero();
         }
-        byte[] end = rig.books.state();
-        assertThat(rig.replayed().state()).as("seed %d", seed).isEqualTo(end);
+        byte[] finalState = rig.accounting.state();
+        assertThat(rig.replayed().state()).as("seed %d", seed).isEqualTo(finalState);
         for (byte[] state : states) {
-            assertThat(rig.restored(state).state()).as("seed %d", seed).isEqualTo(end);
+            assertThat(rig.restored(state).state()).as("seed %d", seed).isEqualTo(finalState);
         }
-        return course;
+        return simulation;
     }
 
-    private static void check(AccountingRig rig, CarryCourse course, long seed) {
+    private static void check(AccountingRig rig, CarrySimulation simulation, long seed) {
         long pool = 0;
-        for (int account = 0; account < rig.books.accounts().size(); account++) {
+        for (int account = 0; account < rig.accounting.accounts().size(); account++) {
             if (account == AccountTable.CHAIN) {
                 continue;
             }
-            String name = rig.books.accounts().name(account);
+            String name = rig.accounting.accounts().name(account);
             long payable = rig.balance(name, Bucket.PAYABLE);
             long held = rig.balance(name, Bucket.PAYING);
             pool += payable + held;
             if (account >= AccountTable.FIRST_MINER) {
                 long paid = rig.balance(name, Bucket.PAID);
-                long advance = rig.books.carries().advance(account);
-                assertThat(paid).as("%s, seed %d", name, seed).isEqualTo(course.received.getOrDefault(name, 0L));
+                long advance = rig.accounting.carries().advance(account);
+                assertThat(paid).as("%s, seed %d", name, seed).isEqualTo(simulation.received.getOrDefault(name, 0L));
                 assertThat(held)
                         .as("%s, seed %d", name, seed)
-                        .isEqualTo(rig.books.carries().held(account));
+                        .isEqualTo(rig.accounting.carries().held(account));
                 assertThat(payable + held + paid - advance)
                         .as("%s, seed %d", name, seed)
-                        .isEqualTo(course.earned.getOrDefault(name, 0L));
+                        .isEqualTo(simulation.earned.getOrDefault(name, 0L));
                 assertThat(advance == 0 || payable == 0)
                         .as("%s, seed %d", name, seed)
                         .isTrue();
             }
         }
-        assertThat(pool).as("what the pool has and owes, seed %d", seed).isEqualTo(course.poolReceived);
+        assertThat(pool).as("what the pool has and owes, seed %d", seed).isEqualTo(simulation.poolReceived);
     }
 }

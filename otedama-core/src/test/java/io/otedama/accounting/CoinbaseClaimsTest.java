@@ -18,7 +18,7 @@ class CoinbaseClaimsTest {
 
     /** Without a fee, each block earns A 600,000, B 200,000, C 190,000 and D 10,000. */
     @BeforeEach
-    void begin() {
+    void setUp() {
         rig.job(NetworkBits.ofWork(1000), VALUE);
         rig.terms("tides:window=1");
         rig.share("A", 600);
@@ -27,13 +27,13 @@ class CoinbaseClaimsTest {
         rig.share("D", 10);
     }
 
-    private void owe(String account, long amount) {
+    private void addDebt(String account, long amount) {
         rig.worker(account);
         rig.correct(amount, "pool:fee", account);
     }
 
     private CoinbaseClaims claims() {
-        return CoinbaseClaims.byWeight(rig.books, VALUE, true);
+        return CoinbaseClaims.byWeight(rig.accounting, VALUE, true);
     }
 
     private static int fitting(CoinbaseClaims claims, int outputs) {
@@ -54,20 +54,20 @@ class CoinbaseClaimsTest {
     }
 
     @Test
-    void whoDidNotFitOutgrowsTheOthers() {
-        owe("C", 20_000);
+    void accumulatedDebtRaisesClaimAboveOthers() {
+        addDebt("C", 20_000);
         assertThat(pay(claims(), 2, VALUE)).containsExactly("A 600000+0", "C 190000+20000");
     }
 
     @Test
-    void equalClaimsAreInTheOrderOfTheirAddresses() {
-        owe("C", 10_000);
+    void equalClaimsAreOrderedByAddress() {
+        addDebt("C", 10_000);
         assertThat(pay(claims(), 2, VALUE)).containsExactly("A 600000+0", "B 200000+0");
     }
 
     @Test
-    void debtsComeOutOfThePoolsOutputAndNeverOutOfTheSharesOfOthers() {
-        owe("C", 700_000);
+    void debtsArePaidFromPoolOutputNeverFromOtherMinersShares() {
+        addDebt("C", 700_000);
         assertThat(pay(claims(), 1, VALUE)).containsExactly("C 190000+700000");
         assertThat(pay(claims(), 2, VALUE)).containsExactly("C 190000+210000", "A 600000+0");
         assertThat(pay(claims(), 9, VALUE)).as("the pool gets nothing of it").contains("C 190000+0");
@@ -75,44 +75,46 @@ class CoinbaseClaimsTest {
 
     @Test
     void theLargestDebtIsPaidFirst() {
-        owe("B", 100_000);
-        owe("C", 300_000);
+        addDebt("B", 100_000);
+        addDebt("C", 300_000);
         assertThat(pay(claims(), 3, VALUE)).containsExactly("A 600000+0", "C 190000+10000", "B 200000+0");
     }
 
     @Test
-    void theShareOfWhoGetsNoOutputPaysDebtsOfOthers() {
+    void shareOfAccountWithoutOutputFundsOthersDebts() {
         rig.terms("tides:window=1"); // This empties the window.
         rig.share("A", 800);
         rig.share("B", 191);
         rig.share("C", 9);
-        owe("A", 100_000);
-        owe("C", 5_000); // With this debt C has enough for an output, but the pool's output has nothing to pay it from.
-        owe("B", 4_000);
+        addDebt("A", 100_000);
+        addDebt(
+                "C",
+                5_000); // With this debt C has enough for an output, but the pool's output has nothing to pay it from.
+        addDebt("B", 4_000);
         assertThat(pay(claims(), 9, VALUE)).containsExactly("A 800000+0", "B 191000+4000");
     }
 
     @Test
-    void whoHasLeftTheWindowIsPaidHisDebt() {
-        owe("E", 195_000);
+    void accountOutsideWindowIsStillPaidItsDebt() {
+        addDebt("E", 195_000);
         assertThat(pay(claims(), 3, VALUE)).containsExactly("A 600000+0", "B 200000+0", "E 0+195000");
     }
 
     @Test
-    void whatIsTooLittleForAnOutputIsNotPaidAndOneThatTheDebtLiftsIs() {
+    void claimBelowMinimumOutputIsPaidOnlyIfDebtLiftsIt() {
         rig.terms("tides:window=1"); // This empties the window.
         rig.share("A", 991);
         rig.share("B", 9);
         assertThat(pay(claims(), 9, VALUE)).containsExactly("A 991000+0");
-        owe("B", 1_000);
+        addDebt("B", 1_000);
         assertThat(pay(claims(), 9, VALUE + 5_000)).containsExactly("A 991000+0", "B 9000+1000");
         assertThat(pay(claims(), 9, VALUE)).as("the pool has nothing for B").containsExactly("A 991000+0");
     }
 
     @Test
-    void withoutCarryingDebtsAreNoClaims() {
-        owe("E", 500_000);
-        CoinbaseClaims claims = CoinbaseClaims.byWeight(rig.books, VALUE, false);
+    void debtsAreIgnoredWhenCarryingIsDisabled() {
+        addDebt("E", 500_000);
+        CoinbaseClaims claims = CoinbaseClaims.byWeight(rig.accounting, VALUE, false);
         assertThat(claims.pay(fitting(claims, 9), VALUE))
                 .extracting(Payment::carried)
                 .containsOnly(0L);
@@ -120,11 +122,11 @@ class CoinbaseClaimsTest {
     }
 
     @Test
-    void debtsAloneAreNotMoreThanThereIs() {
-        owe("C", 70_000);
-        owe("B", 20_000);
-        owe("D", 9_999);
-        CoinbaseClaims debts = CoinbaseClaims.debts(rig.books);
+    void debtOnlyPaymentsAreCappedAtAvailableAmount() {
+        addDebt("C", 70_000);
+        addDebt("B", 20_000);
+        addDebt("D", 9_999);
+        CoinbaseClaims debts = CoinbaseClaims.debts(rig.accounting);
         assertThat(pay(debts, 9, 100_000)).containsExactly("C 0+70000", "B 0+20000");
         assertThat(pay(debts, 9, 75_000)).containsExactly("C 0+70000");
         assertThat(pay(debts, 9, 85_000)).containsExactly("C 0+70000", "B 0+15000");
@@ -137,12 +139,12 @@ class CoinbaseClaimsTest {
     }
 
     @Test
-    void claimsAreOfTheBooksAtTheirSequence() {
-        assertThat(claims().computedAt()).isEqualTo(rig.books.lastSequence());
+    void claimsRecordLedgerSequenceTheyWereComputedAt() {
+        assertThat(claims().computedAt()).isEqualTo(rig.accounting.lastSequence());
     }
 
     @Test
-    void signatureOperationsEndTheCoinbaseToo() {
+    void sigopLimitAlsoCapsCoinbaseOutputs() {
         AccountingRig many = new AccountingRig();
         many.job(NetworkBits.ofWork(1000), VALUE);
         many.terms("tides:window=1");
@@ -151,7 +153,7 @@ class CoinbaseClaimsTest {
         }
         byte[] payToPubkeyHash = new byte[25];
         payToPubkeyHash[24] = (byte) 0xac;
-        CoinbaseClaims claims = CoinbaseClaims.byWeight(many.books, 100 * VALUE, true);
+        CoinbaseClaims claims = CoinbaseClaims.byWeight(many.accounting, 100 * VALUE, true);
         assertThat(claims.countFitting(new CoinbaseRoom(16_000), address -> payToPubkeyHash))
                 .isEqualTo(99);
     }

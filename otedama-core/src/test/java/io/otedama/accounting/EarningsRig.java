@@ -42,7 +42,7 @@ final class EarningsRig {
 
     EarningsRig(AccountingRig ledger, String payout, String pays) {
         this.ledger = ledger;
-        ledger.change(payout);
+        ledger.changeTerms(payout);
         ledger.append(EarningsRecord.of(0, 1, ADDRESS, pays, 100));
     }
 
@@ -107,18 +107,18 @@ final class EarningsRig {
     boolean assign(WalletReceipt receipt, long firstDay, long lastDay) {
         ledger.append(
                 AssignmentRecord.of(0, receipt.txid(), ADDRESS, FIRST_DAY + firstDay, FIRST_DAY + lastDay, "why"));
-        return !ledger.books.isRefused(ledger.books.lastSequence());
+        return !ledger.accounting.isRefused(ledger.accounting.lastSequence());
     }
 
     /** Writes off a range of days, and returns whether the ledger accepted that. */
     boolean writeOff(long firstDay, long lastDay) {
         ledger.append(WriteOffRecord.of(0, ADDRESS, FIRST_DAY + firstDay, FIRST_DAY + lastDay, "why"));
-        return !ledger.books.isRefused(ledger.books.lastSequence());
+        return !ledger.accounting.isRefused(ledger.accounting.lastSequence());
     }
 
     /** Journals again the unassigned receipts that now match, as a run of the payout service does. */
     void matchAgain() {
-        ledger.books.earnings().nextMatchable().ifPresent(receipt -> {
+        ledger.accounting.earnings().nextMatchable().ifPresent(receipt -> {
             ledger.append(ReceiptRecord.of(0, receipt));
             matchAgain();
         });
@@ -129,10 +129,10 @@ final class EarningsRig {
     }
 
     long unassigned() {
-        return ledger.books.earnings().unassigned();
+        return ledger.accounting.earnings().unassigned();
     }
 
     EarningsAccount account() {
-        return ledger.books.earnings().accounts().get(0);
+        return ledger.accounting.earnings().accounts().get(0);
     }
 }

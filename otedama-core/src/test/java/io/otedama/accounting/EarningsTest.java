@@ -38,15 +38,15 @@ class EarningsTest {
     }
 
     @Test
-    void nothingIsOwedUntilAReceiptIsSharedOnceToTheBaseUnit() {
+    void nothingIsOwedUntilReceiptIsDistributedOnceAndExactly() {
         EarningsRig rig = rig("pps:fee=100", "daily");
         rig.mine(1, "alice", 20_000);
         rig.ledger.append(rig.share(2, "bob", 10_000, true));
         rig.job(REWARD * 2);
         assertThat(rig.ledger.balances()).isEmpty();
-        assertThat(rig.ledger.books.blocks().list()).isEmpty();
-        assertThat(rig.ledger.books.book().unsettled()).isZero();
-        byte[] before = rig.ledger.books.state();
+        assertThat(rig.ledger.accounting.blocks().list()).isEmpty();
+        assertThat(rig.ledger.accounting.book().unsettled()).isZero();
+        byte[] before = rig.ledger.accounting.state();
 
         WalletReceipt receipt = rig.receive(25, 29_001, false);
         rig.ledger.append(ReceiptRecord.of(1, receipt));
@@ -58,8 +58,8 @@ class EarningsTest {
                         entry("pool:fee PAYABLE", 290L),
                         entry("chain PAYABLE", -29_001L));
         assertThat(rig.account().settled()).isEqualTo(30_000);
-        assertThat(rig.ledger.restored(before).state()).isEqualTo(rig.ledger.books.state());
-        assertThat(rig.ledger.restored(rig.ledger.books.state()).state()).isEqualTo(rig.ledger.books.state());
+        assertThat(rig.ledger.restored(before).state()).isEqualTo(rig.ledger.accounting.state());
+        assertThat(rig.ledger.restored(rig.ledger.accounting.state()).state()).isEqualTo(rig.ledger.accounting.state());
     }
 
     @Test
@@ -84,7 +84,7 @@ class EarningsTest {
     }
 
     @Test
-    void workIsValuedByTheOwnNodesLatestTemplate() {
+    void workIsValuedByLocalNodesLatestTemplate() {
         EarningsRig rig = new EarningsRig("pplns", "daily");
         rig.jobWithoutTemplate();
         rig.mine(1, "alice", 100);
@@ -98,7 +98,7 @@ class EarningsTest {
     }
 
     @Test
-    void upstreamSharesNeitherEnterNorLeaveAPayoutWindow() {
+    void upstreamSharesDoNotAffectPayoutWindow() {
         EarningsRig mixed = rig("pplns", "daily");
         EarningsRig own = rig("pplns", "daily");
         for (EarningsRig rig : List.of(mixed, own)) {
@@ -117,7 +117,7 @@ class EarningsTest {
     }
 
     @Test
-    void aDailyReceiptSettlesTheOldestDaysThatEndedBeforeItsBlock() {
+    void dailyReceiptSettlesOldestDaysThatEndedBeforeItsBlock() {
         EarningsRig rig = rig("pplns", "daily:cutoff=6");
         rig.mine(6, "alice", 1_000);
         rig.mine(29, "alice", 1_000);
@@ -136,14 +136,14 @@ class EarningsTest {
     }
 
     @Test
-    void anUnmatchedReceiptWaitsForTheOperatorAndIsPaidToNobody() {
+    void unmatchedReceiptStaysUnassignedUntilOperatorActs() {
         EarningsRig rig = rig("pplns", "daily");
         rig.mine(1, "alice", 1_000);
         rig.mine(25, "bob", 1_000);
         WalletReceipt half = rig.receive(50, 500, false);
         WalletReceipt dust = rig.receive(50, 1, false);
         assertThat(rig.payable(AccountTable.UNASSIGNED)).isEqualTo(501);
-        assertThat(PaymentPlanner.Owed.all(rig.ledger.books)).isEmpty();
+        assertThat(PaymentPlanner.Owed.all(rig.ledger.accounting)).isEmpty();
 
         assertThat(rig.assign(half, 5, 6)).as("days without work").isFalse();
         assertThat(rig.assign(half, 1, 1)).isTrue();
@@ -157,7 +157,7 @@ class EarningsTest {
     }
 
     @Test
-    void underBlocksADepartedMinerIsPaidUntilItsWorkLeavesTheWindow() {
+    void blocksRulePaysDepartedMinerUntilItsWorkLeavesWindow() {
         EarningsRig rig = rig("pplns", "blocks:window=3");
         rig.mine(0, "departed", 2_000);
         rig.mine(1, "alice", 2_000);
@@ -193,7 +193,7 @@ class EarningsTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void overAYearEverybodyGetsWithinOnePercentOfWhatTheirWorkEarned(long seed) {
+    void yearlyPayoutsAreWithinOnePercentOfEarnedValue(long seed) {
         Random random = new Random(seed);
         long hourly = 1_000_000;
         long threshold = 11 * 24 * hourly * 3 / 2;
@@ -235,7 +235,7 @@ class EarningsTest {
         earned.forEach((miner, amount) ->
                 assertThat(rig.payable(miner)).as("%s, seed %d", miner, seed).isCloseTo(amount, withinPercentage(1)));
         assertThat(rig.unassigned()).isEqualTo(dust);
-        assertThat(rig.ledger.replayed().state()).isEqualTo(rig.ledger.books.state());
+        assertThat(rig.ledger.replayed().state()).isEqualTo(rig.ledger.accounting.state());
     }
 
     @Test
@@ -243,21 +243,21 @@ class EarningsTest {
         EarningsRig rig = rig("pplns", "daily");
         ShareRecord share = rig.share(1, "alice", 10, false);
         rig.ledger.append(share);
-        Accounting books = rig.ledger.books;
+        Accounting accounting = rig.ledger.accounting;
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         int shares = 50_000;
 
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < shares; i++) {
-            share.assignSequence(books.lastSequence() + 1);
-            books.apply(share);
+            share.assignSequence(accounting.lastSequence() + 1);
+            accounting.apply(share);
         }
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(shares);
     }
 
     @Test
-    void rulesAreReadAsPeopleWriteThem() {
+    void ruleParsingToleratesCaseAndWhitespace() {
         assertThat(EarningsRule.parse(" Daily ")).isEqualTo(EarningsRule.DEFAULT);
         assertThat(EarningsRule.parse("daily: cutoff=16, tolerance=25 %, overdue=12d"))
                 .isEqualTo(new EarningsRule.Daily(16, 25, 12));

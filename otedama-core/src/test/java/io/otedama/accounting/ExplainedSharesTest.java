@@ -26,11 +26,11 @@ class ExplainedSharesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"prop", "pplns:window=2", "tides:window=2"})
-    void whatIsNamedIsWhatCounts(String terms) {
+    void explanationListsExactlyTheCountedShares(String terms) {
         Random random = new Random(3);
         rig.job(NetworkBits.ofWork(NETWORK_WORK), 5_000_000);
         rig.terms(terms);
-        long roundBegins = 0;
+        long roundStart = 0;
         for (int i = 1; i <= SHARES; i++) {
             String miner = "miner" + random.nextInt(9);
             long work = 1L + random.nextInt(200);
@@ -41,59 +41,60 @@ class ExplainedSharesTest {
             } else {
                 rig.share(miner, work);
             }
-            shares.put(rig.books.lastSequence(), work);
+            shares.put(rig.accounting.lastSequence(), work);
             if (isBlock) {
                 rig.block(Status.IN_CHAIN, hash, miner, 5_000_000);
-                BlockExplanation why = rig.books.explain(hash).orElseThrow();
-                assertThat(why.lastShare()).isEqualTo(shares.lastKey());
-                check(terms, why, roundBegins);
-                roundBegins = shares.lastKey();
+                BlockExplanation explanation = rig.accounting.explain(hash).orElseThrow();
+                assertThat(explanation.lastShare()).isEqualTo(shares.lastKey());
+                check(terms, explanation, roundStart);
+                roundStart = shares.lastKey();
                 rig.block(Status.MATURE, hash, miner, 5_000_000);
             }
         }
     }
 
     @Test
-    void theRoundOfAnOrphanIsExplainedWithTheNextBlock() {
+    void orphansRoundIsExplainedWithNextBlock() {
         rig.job(NetworkBits.ofWork(NETWORK_WORK), 5_000_000);
         rig.terms("prop");
         rig.share("a", 300);
-        long first = rig.books.lastSequence();
-        Hash256 lost = AccountingRig.hash(1);
-        rig.blockShare("a", BigInteger.valueOf(100), lost);
-        rig.block(Status.IN_CHAIN, lost, "a", 5_000_000);
-        rig.block(Status.ORPHANED, lost, "a", 5_000_000);
+        long first = rig.accounting.lastSequence();
+        Hash256 orphan = AccountingRig.hash(1);
+        rig.blockShare("a", BigInteger.valueOf(100), orphan);
+        rig.block(Status.IN_CHAIN, orphan, "a", 5_000_000);
+        rig.block(Status.ORPHANED, orphan, "a", 5_000_000);
         Hash256 next = AccountingRig.hash(2);
         rig.blockShare("b", BigInteger.valueOf(100), next);
         rig.block(Status.IN_CHAIN, next, "b", 5_000_000);
-        checkBoth(rig.books, next, first);
-        checkBoth(rig.restored(rig.books.state()), next, first);
+        checkBoth(rig.accounting, next, first);
+        checkBoth(rig.restored(rig.accounting.state()), next, first);
         rig.block(Status.MATURE, next, "b", 5_000_000);
-        checkBoth(rig.books, next, first);
+        checkBoth(rig.accounting, next, first);
     }
 
     /** Asserts that account a did four fifths of the work, and account b one fifth. */
-    private void checkBoth(Accounting books, Hash256 block, long first) {
-        BlockExplanation why = books.explain(block).orElseThrow();
+    private void checkBoth(Accounting accounting, Hash256 block, long first) {
+        BlockExplanation explanation = accounting.explain(block).orElseThrow();
         int a = rig.account("a");
         int b = rig.account("b");
-        assertThat(why.weights().byAccount()).isEqualTo(Map.of(a, BigInteger.valueOf(400), b, BigInteger.valueOf(100)));
-        assertThat(why.shares().owed().get(a)).isEqualTo(4_000_000L);
-        assertThat(why.shares().owed().get(b)).isEqualTo(1_000_000L);
-        assertThat(why.firstShare()).isEqualTo(first);
+        assertThat(explanation.weights().byAccount())
+                .isEqualTo(Map.of(a, BigInteger.valueOf(400), b, BigInteger.valueOf(100)));
+        assertThat(explanation.shares().owed().get(a)).isEqualTo(4_000_000L);
+        assertThat(explanation.shares().owed().get(b)).isEqualTo(1_000_000L);
+        assertThat(explanation.firstShare()).isEqualTo(first);
     }
 
-    private void check(String terms, BlockExplanation why, long roundBegins) {
+    private void check(String terms, BlockExplanation explanation, long roundStart) {
         if (terms.equals("prop")) {
-            assertThat(why.firstShare()).isEqualTo(shares.higherKey(roundBegins));
+            assertThat(explanation.firstShare()).isEqualTo(shares.higherKey(roundStart));
             return;
         }
-        long inside = sum(shares.subMap(why.firstShare(), true, why.lastShare(), true));
-        long without = sum(shares.subMap(why.firstShare(), false, why.lastShare(), true));
-        if (why.firstShare() != shares.firstKey()) {
+        long inside = sum(shares.subMap(explanation.firstShare(), true, explanation.lastShare(), true));
+        long withoutFirst = sum(shares.subMap(explanation.firstShare(), false, explanation.lastShare(), true));
+        if (explanation.firstShare() != shares.firstKey()) {
             assertThat(inside).isGreaterThanOrEqualTo(WINDOW);
         }
-        assertThat(without).isLessThanOrEqualTo(WINDOW);
+        assertThat(withoutFirst).isLessThanOrEqualTo(WINDOW);
     }
 
     private static long sum(Map<Long, Long> part) {

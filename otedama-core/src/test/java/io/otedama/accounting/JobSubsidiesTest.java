@@ -13,7 +13,7 @@ class JobSubsidiesTest {
     private final JobSubsidies subsidies = new JobSubsidies();
 
     @Test
-    void everyJobKeepsItsOwn() {
+    void everyJobKeepsItsOwnSubsidy() {
         long[] of = {0, 50, 50, 25, 25, 50, 25};
         for (int job = 1; job < of.length; job++) {
             subsidies.onJob(job, of[job]);
@@ -25,7 +25,7 @@ class JobSubsidiesTest {
     }
 
     @Test
-    void changesBeyondTheLimitLeaveFromTheOldestOn() {
+    void oldestChangesAreEvictedBeyondLimit() {
         for (int job = 1; job <= JobSubsidies.MAX_CHANGES + 1; job++) {
             subsidies.onJob(job, 100 + job);
         }
@@ -34,7 +34,7 @@ class JobSubsidiesTest {
     }
 
     @Test
-    void jobNumbersThatBeginAgainForgetTheStartBefore() {
+    void restartedJobNumbersDiscardPreviousRun() {
         assertThat(subsidies.of(1)).isZero();
         subsidies.onJob(1, 50);
         subsidies.onJob(2, 25);
@@ -43,14 +43,14 @@ class JobSubsidiesTest {
     }
 
     @Test
-    void aShareThatArrivesAfterTheFirstJobWithTheHalvedSubsidyIsPaidByItsOwnJob() {
+    void shareArrivingAfterHalvingIsPaidAtItsOwnJobsSubsidy() {
         AccountingRig rig = new AccountingRig();
         rig.terms("pps:reserve=1000000000");
         rig.job(BITS, 200_000);
         rig.share("A", 10);
         rig.job(BITS, 100_000);
         rig.lateShare("A", BigInteger.TEN);
-        byte[] state = rig.books.state();
+        byte[] state = rig.accounting.state();
         rig.lateShare("B", BigInteger.TEN);
         rig.share("B", 10);
         rig.job(BITS, 100_000);
@@ -59,6 +59,6 @@ class JobSubsidiesTest {
         assertThat(rig.balance("A", Bucket.PAYABLE)).isEqualTo(4_000);
         assertThat(rig.balance("B", Bucket.PAYABLE)).isEqualTo(3_000);
         assertThat(rig.balance("C", Bucket.PAYABLE)).isEqualTo(2_000);
-        assertThat(rig.restored(state).state()).isEqualTo(rig.books.state());
+        assertThat(rig.restored(state).state()).isEqualTo(rig.accounting.state());
     }
 }

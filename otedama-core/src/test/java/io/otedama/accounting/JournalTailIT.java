@@ -18,13 +18,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class JournalTailIT {
     private static final int STEPS = SeededRandom.rounds(1_000, 3_000);
-    private static final int BLOCK = ShareBatch.CAPACITY;
+    private static final int BATCH = ShareBatch.CAPACITY;
 
     private final SeededRandom random = SeededRandom.forTest(getClass());
     private final TailRig rig = new TailRig();
 
     @AfterEach
-    void nothingIsLeftBehind() throws InterruptedException {
+    void assertNoThreadOrCursorLeaks() throws InterruptedException {
         rig.tail.close();
         rig.close();
         for (Thread reader : rig.readers) {
@@ -36,8 +36,8 @@ class JournalTailIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anyCourseOfAppendsSeeksAndReadsGivesTheJournalsSharesInItsOrder(boolean ahead) {
-        begin(ahead);
+    void randomAppendsSeeksAndReadsReturnSharesInJournalOrder(boolean readAhead) {
+        configureReadAhead(readAhead);
         rig.seek(1);
         for (int i = 0; i < STEPS; i++) {
             step();
@@ -49,9 +49,9 @@ class JournalTailIT {
         if (dice < 2) {
             rig.seek(1 + random.nextInt((int) rig.memory.durableSequence() + 1));
         } else if (dice < 50) {
-            append(random.nextInt(random.nextInt(20) == 0 ? 3 * BLOCK : 20));
+            append(random.nextInt(random.nextInt(20) == 0 ? 3 * BATCH : 20));
         } else {
-            read(random.nextInt(random.nextInt(20) == 0 ? 3 * BLOCK : 20));
+            read(random.nextInt(random.nextInt(20) == 0 ? 3 * BATCH : 20));
         }
     }
 
@@ -66,24 +66,24 @@ class JournalTailIT {
     }
 
     private void read(int count) {
-        for (int i = 0; i < count && !rig.isAtTheEnd(); i++) {
+        for (int i = 0; i < count && !rig.isAtEnd(); i++) {
             assertThat(rig.next()).isEqualTo(rig.expected());
         }
-        if (rig.isAtTheEnd()) {
+        if (rig.isAtEnd()) {
             assertThatThrownBy(rig::next).isInstanceOf(JournalException.class).hasMessageContaining("ends before");
         }
     }
 
-    private void begin(boolean ahead) {
-        if (ahead) {
+    private void configureReadAhead(boolean readAhead) {
+        if (readAhead) {
             rig.readingAhead();
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aShareThatIsNotThereYetCanBeReadLater(boolean ahead) {
-        begin(ahead);
+    void shareNotYetAppendedCanBeReadLater(boolean readAhead) {
+        configureReadAhead(readAhead);
         rig.otherRecord();
         rig.seek(2);
         assertThatThrownBy(rig::next).isInstanceOf(JournalException.class).hasMessageContaining("record 2");
@@ -93,23 +93,23 @@ class JournalTailIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aPlaceThatTheJournalDoesNotHoldFailsWhenItIsRead(boolean ahead) {
-        begin(ahead);
+    void seekBeyondJournalFailsOnRead(boolean readAhead) {
+        configureReadAhead(readAhead);
         rig.seek(5);
         assertThatThrownBy(rig::next).isInstanceOf(JournalException.class).hasMessageContaining("5");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aReadErrorComesBehindTheLastShareThatCouldBeReadAndAgainUntilItIsGone(boolean ahead) {
-        rig.shares(3 * BLOCK);
-        int bad = BLOCK + 100;
+    void readErrorFollowsLastReadableShareAndRepeatsUntilFixed(boolean readAhead) {
+        rig.shares(3 * BATCH);
+        int bad = BATCH + 100;
         rig.journal.onRead = sequence -> {
             if (sequence == bad) {
                 throw new JournalException("cannot read " + sequence);
             }
         };
-        begin(ahead);
+        configureReadAhead(readAhead);
         rig.seek(1);
         for (int i = 1; i < bad; i++) {
             assertThat(rig.next()).isEqualTo(rig.expected());
@@ -117,14 +117,14 @@ class JournalTailIT {
         assertThatThrownBy(rig::next).isInstanceOf(JournalException.class).hasMessage("cannot read " + bad);
         assertThatThrownBy(rig::next).isInstanceOf(JournalException.class).hasMessage("cannot read " + bad);
         rig.journal.onRead = sequence -> {};
-        while (!rig.isAtTheEnd()) {
+        while (!rig.isAtEnd()) {
             assertThat(rig.next()).isEqualTo(rig.expected());
         }
     }
 
     @Test
-    void anErrorOfTheReaderAloneIsNoErrorOfTheBooks() throws InterruptedException {
-        rig.shares(2 * BLOCK);
+    void errorOnlyInReadAheadThreadDoesNotReachLedger() throws InterruptedException {
+        rig.shares(2 * BATCH);
         CountDownLatch failed = new CountDownLatch(1);
         AtomicInteger errors = new AtomicInteger();
         rig.journal.onMoved = sequence -> {
@@ -135,29 +135,29 @@ class JournalTailIT {
         };
         rig.readingAhead().seek(1);
         assertThat(failed.await(60, TimeUnit.SECONDS)).isTrue();
-        while (!rig.isAtTheEnd()) {
+        while (!rig.isAtEnd()) {
             assertThat(rig.next()).isEqualTo(rig.expected());
         }
     }
 
     @Test
-    void whatWasReadAheadIsTakenWhileTheReaderWaitsForTheDisk() throws InterruptedException {
-        rig.shares(3 * BLOCK);
-        CountDownLatch there = new CountDownLatch(1);
+    void prefetchedSharesAreReadableWhileReaderWaitsForDisk() throws InterruptedException {
+        rig.shares(3 * BATCH);
+        CountDownLatch reached = new CountDownLatch(1);
         CountDownLatch disk = new CountDownLatch(1);
         rig.journal.onRead = sequence -> {
-            if (sequence == 2 * BLOCK + 10) {
-                there.countDown();
+            if (sequence == 2 * BATCH + 10) {
+                reached.countDown();
                 await(disk);
             }
         };
         rig.readingAhead().seek(1);
-        assertThat(there.await(60, TimeUnit.SECONDS)).isTrue();
-        for (int i = 0; i < 2 * BLOCK; i++) {
+        assertThat(reached.await(60, TimeUnit.SECONDS)).isTrue();
+        for (int i = 0; i < 2 * BATCH; i++) {
             assertThat(rig.next()).isEqualTo(rig.expected());
         }
         disk.countDown();
-        while (!rig.isAtTheEnd()) {
+        while (!rig.isAtEnd()) {
             assertThat(rig.next()).isEqualTo(rig.expected());
         }
     }
@@ -171,9 +171,9 @@ class JournalTailIT {
     }
 
     @Test
-    void theReaderStopsAtItsLimit() throws InterruptedException {
-        int limit = ReadAhead.BATCHES * BLOCK;
-        rig.shares(limit + 2 * BLOCK);
+    void readAheadStopsAtItsLimit() throws InterruptedException {
+        int limit = ReadAhead.BATCHES * BATCH;
+        rig.shares(limit + 2 * BATCH);
         CountDownLatch full = new CountDownLatch(1);
         AtomicInteger last = new AtomicInteger();
         rig.journal.onRead = sequence -> {
@@ -186,7 +186,7 @@ class JournalTailIT {
         assertThat(full.await(60, TimeUnit.SECONDS)).isTrue();
         awaitParked();
         assertThat(last).hasValue(limit);
-        while (!rig.isAtTheEnd()) {
+        while (!rig.isAtEnd()) {
             assertThat(rig.next()).isEqualTo(rig.expected());
         }
     }
@@ -199,46 +199,46 @@ class JournalTailIT {
     }
 
     @Test
-    void onlyTheOwnersThreadAsksWhoseAWorkerIs() {
-        rig.shares(4 * BLOCK);
+    void onlyOwnerThreadResolvesWorkerAccounts() {
+        rig.shares(4 * BATCH);
         rig.readingAhead().seek(1);
-        while (!rig.isAtTheEnd()) {
+        while (!rig.isAtEnd()) {
             assertThat(rig.next()).isEqualTo(rig.expected());
         }
-        assertThat(rig.askers).hasSize(4 * BLOCK).containsOnly(Thread.currentThread());
+        assertThat(rig.lookupThreads).hasSize(4 * BATCH).containsOnly(Thread.currentThread());
     }
 
     @Test
-    void aSeekDoesNotWaitForAReaderThatWaitsForTheDisk() throws InterruptedException {
-        rig.shares(3 * BLOCK);
-        CountDownLatch there = new CountDownLatch(1);
+    void seekDoesNotWaitForReaderBlockedOnDisk() throws InterruptedException {
+        rig.shares(3 * BATCH);
+        CountDownLatch reached = new CountDownLatch(1);
         CountDownLatch disk = new CountDownLatch(1);
         rig.journal.onRead = sequence -> {
             if (sequence == 20) {
-                there.countDown();
+                reached.countDown();
                 await(disk);
             }
         };
         rig.readingAhead().seek(1);
-        assertThat(there.await(60, TimeUnit.SECONDS)).isTrue();
-        rig.seek(BLOCK);
-        for (int i = 0; i < BLOCK; i++) {
+        assertThat(reached.await(60, TimeUnit.SECONDS)).isTrue();
+        rig.seek(BATCH);
+        for (int i = 0; i < BATCH; i++) {
             assertThat(rig.next()).isEqualTo(rig.expected());
         }
         disk.countDown();
     }
 
     @Test
-    void aReaderThatWaitsForTheDiskEndsAsSoonAsThatAnswers() throws InterruptedException {
-        rig.shares(BLOCK);
-        CountDownLatch there = new CountDownLatch(1);
+    void readerBlockedOnDiskStopsAsSoonAsReadReturns() throws InterruptedException {
+        rig.shares(BATCH);
+        CountDownLatch reached = new CountDownLatch(1);
         CountDownLatch disk = new CountDownLatch(1);
         rig.journal.onRead = sequence -> {
-            there.countDown();
+            reached.countDown();
             await(disk);
         };
         rig.readingAhead().seek(1);
-        assertThat(there.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(reached.await(60, TimeUnit.SECONDS)).isTrue();
         Thread stopping = new Thread(rig.reader::stop);
         stopping.start();
         disk.countDown();
@@ -246,13 +246,13 @@ class JournalTailIT {
         rig.readers.get(0).join(TimeUnit.SECONDS.toMillis(60));
         assertThat(rig.readers.get(0).isAlive()).isFalse();
         assertThat(rig.journal.openCursors()).isZero();
-        while (!rig.isAtTheEnd()) { // The tail is still usable.
+        while (!rig.isAtEnd()) { // The tail is still usable.
             assertThat(rig.next()).isEqualTo(rig.expected());
         }
     }
 
     @Test
-    void withoutATailThereIsNoThread() {
+    void readerThreadStartsOnlyWhenTailIsUsed() {
         rig.readingAhead();
         assertThat(rig.readers).isEmpty();
         rig.shares(1).seek(1);

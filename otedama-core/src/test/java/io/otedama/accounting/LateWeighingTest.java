@@ -14,11 +14,11 @@ class LateWeighingTest {
     private static final long VALUE = 5_000_000_000L;
     private static final Hash256 LATE = AccountingRig.hash(1);
 
-    private static AccountingRig mined() {
+    private static AccountingRig minedRig() {
         AccountingRig rig = new AccountingRig();
         rig.job(0x1d00ffff, VALUE);
         for (int change = 0; change < 7; change++) {
-            rig.change(change % 2 == 0 ? "prop" : "pplns");
+            rig.changeTerms(change % 2 == 0 ? "prop" : "pplns");
             for (int i = 0; i < ACCOUNTS; i++) {
                 rig.share("miner" + i, 256 + i);
             }
@@ -28,10 +28,10 @@ class LateWeighingTest {
 
     /** The writer crashes once between two of the records, and a snapshot is taken between two others. */
     @Test
-    void theWeightsOfManyAccountsTakeSeveralRecords() {
-        AccountingRig atOnce = mined();
+    void weightsOfManyAccountsSpanSeveralRecords() {
+        AccountingRig atOnce = minedRig();
         atOnce.block(Status.IN_CHAIN, LATE, "miner0", VALUE);
-        AccountingRig rig = mined();
+        AccountingRig rig = minedRig();
         List<RecordView> records;
         try (Accounting then = rig.replayed()) {
             records = then.weighLate(LATE, rig.account("miner0")).records(1);
@@ -41,14 +41,14 @@ class LateWeighingTest {
 
         rig.append(records.get(0));
         rig.append(records.get(0));
-        byte[] between = rig.books.state();
+        byte[] between = rig.accounting.state();
         records.stream().skip(1).forEach(rig::append);
         rig.block(Status.IN_CHAIN, LATE, "miner0", VALUE);
 
-        assertThat(rig.books.shares(LATE)).isEqualTo(atOnce.books.shares(LATE));
+        assertThat(rig.accounting.shares(LATE)).isEqualTo(atOnce.accounting.shares(LATE));
         assertThat(rig.balance("later", Bucket.IMMATURE)).isZero();
         try (Accounting restored = rig.restored(between)) {
-            assertThat(restored.state()).isEqualTo(rig.books.state());
+            assertThat(restored.state()).isEqualTo(rig.accounting.state());
         }
     }
 }

@@ -23,7 +23,7 @@ class ManyImmatureBlocksTest {
     private final AccountingRig rig = new AccountingRig();
     private int blocks;
 
-    private void blockInTheChain() {
+    private void mineBlockIntoChain() {
         for (int miner = 0; miner < MINERS; miner++) {
             rig.share("miner" + miner, 100 + miner);
         }
@@ -33,39 +33,39 @@ class ManyImmatureBlocksTest {
     }
 
     /** Mines a block, and returns the bytes that a freshly restored ledger allocates to post it as in the chain. */
-    private long costOfTheNext() {
-        byte[] before = rig.books.state();
-        long from = rig.books.lastSequence() + 1;
-        blockInTheChain();
+    private long costOfNextBlock() {
+        byte[] before = rig.accounting.state();
+        long from = rig.accounting.lastSequence() + 1;
+        mineBlockIntoChain();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long cost = 0;
-        try (Accounting books = new Accounting(rig.journal);
+        try (Accounting accounting = new Accounting(rig.journal);
                 JournalCursor cursor = rig.journal.readFrom(from)) {
-            books.restore(before);
+            accounting.restore(before);
             while (cursor.next()) {
-                long begin =
+                long allocatedBefore =
                         threads.getThreadAllocatedBytes(Thread.currentThread().getId());
-                books.apply(cursor.record());
-                cost = threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - begin;
+                accounting.apply(cursor.record());
+                cost = threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - allocatedBefore;
             }
-            assertThat(books.state()).isEqualTo(rig.books.state());
+            assertThat(accounting.state()).isEqualTo(rig.accounting.state());
         }
         return cost;
     }
 
     @Test
-    void theNextBlockCostsWhatItCostsWithAFew() {
+    void postingCostIsIndependentOfImmatureBlockCount() {
         rig.job(NetworkBits.ofWork(1_000_000), 1_000_000_007);
         for (String terms : new String[] {"pplns:fee=100", "prop:fee=100"}) {
-            rig.change(terms);
+            rig.changeTerms(terms);
             while (blocks % MANY != FEW) {
-                blockInTheChain();
+                mineBlockIntoChain();
             }
-            long few = costOfTheNext();
+            long few = costOfNextBlock();
             while (blocks % MANY != 0) {
-                blockInTheChain();
+                mineBlockIntoChain();
             }
-            assertThat(costOfTheNext()).as(terms).isLessThan(2 * few);
+            assertThat(costOfNextBlock()).as(terms).isLessThan(2 * few);
         }
     }
 }

@@ -29,19 +29,19 @@ class OldJournalTest {
                 "solo:fee=100 | prop:donation=25,donation-to=charity |"
                         + " 21544452e8d34d124e76bfa908ca5b68b9d285a889681ed098facb60ccf27285"
             })
-    void theDigestIsWhatItWas(String first, String second, String digest) {
+    void format1LedgerDigestIsUnchanged(String first, String second, String digest) {
         AccountingRig rig = AccountingRig.ofFormat(1);
         rig.job(NetworkBits.ofWork(1000), 100_000);
-        RandomCourse course = new RandomCourse(rig, new Random(5));
+        RandomScenario scenario = new RandomScenario(rig, new Random(5));
         for (String terms : new String[] {"", first, second, first}) {
             if (!terms.isEmpty()) {
                 rig.terms(terms);
             }
             for (int i = 0; i < STEPS; i++) {
-                course.step();
+                scenario.step();
             }
         }
-        assertThat(LedgerSnapshot.digest(rig.books.state()).toString()).isEqualTo(digest);
+        assertThat(LedgerSnapshot.digest(rig.accounting.state()).toString()).isEqualTo(digest);
     }
 
     /** These versions kept unpaid work, and carried windows forward with an orphan's round. */
@@ -56,22 +56,22 @@ class OldJournalTest {
                 "prop | pps:fee=90,donation=10,donation-to=charity,reserve=90000000 |"
                         + " 6f2319c7916ff33b2531ec1ef9fe3cbe163387bbe078f065773b7639ee0bbc6e"
             })
-    void soItIsWhenTermsChangeAndWorkIsKept(String first, String second, String digest) {
+    void format1DigestIsUnchangedWhenTermsChangeAndWorkIsKept(String first, String second, String digest) {
         AccountingRig rig = AccountingRig.ofFormat(1);
         rig.job(NetworkBits.ofWork(1000), 100_000);
-        RandomCourse course = new RandomCourse(rig, new Random(7));
+        RandomScenario scenario = new RandomScenario(rig, new Random(7));
         for (int change = 0; change < 12; change++) {
-            rig.change(change % 2 == 0 ? first : second);
+            rig.changeTerms(change % 2 == 0 ? first : second);
             for (int i = 0; i < 90; i++) {
-                course.step();
+                scenario.step();
             }
         }
-        assertThat(LedgerSnapshot.digest(rig.books.state()).toString()).isEqualTo(digest);
+        assertThat(LedgerSnapshot.digest(rig.accounting.state()).toString()).isEqualTo(digest);
     }
 
     /** A ledger built by guessing the rules would pay the wrong amounts. */
     @Test
-    void booksByNewerRulesAreRefused() {
+    void rejectsJournalWithNewerLedgerRules() {
         assertThatThrownBy(() -> AccountingRig.ofFormat(BootRecord.newestFormat() + 1))
                 .isInstanceOf(JournalException.class)
                 .hasMessageContaining("newer version");
@@ -86,17 +86,17 @@ class OldJournalTest {
                         + " f79b7fc3c7a2d4df676c73e331e4ed30787559b174859ce81ae047f60913cdad",
                 "tides:window=0.6 | prop | 5c4519d0e01908eb7867b4953b7dd3615dc43b2aa241d2908fdeac52327970ec"
             })
-    void soItIsWhereBlocksWereWeighedWhenTheyWereFound(String first, String second, String digest) {
+    void format2LedgerDigestIsUnchanged(String first, String second, String digest) {
         AccountingRig rig = AccountingRig.ofFormat(2);
         rig.job(NetworkBits.ofWork(1000), 100_000);
-        RandomCourse course = new RandomCourse(rig, new Random(9));
+        RandomScenario scenario = new RandomScenario(rig, new Random(9));
         for (int change = 0; change < 12; change++) {
-            rig.change(change % 2 == 0 ? first : second);
+            rig.changeTerms(change % 2 == 0 ? first : second);
             for (int i = 0; i < 90; i++) {
-                course.step();
+                scenario.step();
                 rig.height += 1_000;
             }
         }
-        assertThat(LedgerSnapshot.digest(rig.books.state()).toString()).isEqualTo(digest);
+        assertThat(LedgerSnapshot.digest(rig.accounting.state()).toString()).isEqualTo(digest);
     }
 }

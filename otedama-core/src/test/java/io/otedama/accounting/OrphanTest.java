@@ -31,8 +31,8 @@ class OrphanTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"solo:fee=100", "prop:fee=100", "pplns:fee=100", "tides:fee=100", "pps:fee=100"})
-    void anOrphanAtAnyDepthLeavesNoTrace(String terms) {
-        leaveNoTrace(terms);
+    void orphanAtAnyDepthDoesNotAffectBalances(String terms) {
+        assertOrphansLeaveNoTrace(terms);
     }
 
     /** No work of an orphan's miners counts twice, whichever schemes distribute the next block. */
@@ -44,11 +44,11 @@ class OrphanTest {
                 "prop|pps:fee=100|prop",
                 "tides:window=0.5|prop||solo:direct=no|prop"
             })
-    void soItIsThroughChangesOfTerms(String terms) {
-        leaveNoTrace(terms);
+    void orphanDoesNotAffectBalancesAcrossChangesOfTerms(String terms) {
+        assertOrphansLeaveNoTrace(terms);
     }
 
-    private void leaveNoTrace(String terms) {
+    private void assertOrphansLeaveNoTrace(String terms) {
         for (int depth = 1 + random.nextInt(STEP); depth <= MATURITY; depth += STEP) {
             long seed = random.nextLong();
             Set<Integer> orphans = new HashSet<>();
@@ -66,10 +66,10 @@ class OrphanTest {
     /**
      * @param depth the number of blocks found after an orphan before it is disconnected; those blocks are disconnected
      *     with it and then reconnected
-     * @param theyWere whether the orphans are mined as blocks at all
+     * @param mineOrphans whether the orphans are mined as blocks at all
      */
-    private static AccountingRig run(String terms, long seed, Set<Integer> orphans, int depth, boolean theyWere) {
-        Random course = new Random(seed);
+    private static AccountingRig run(String terms, long seed, Set<Integer> orphans, int depth, boolean mineOrphans) {
+        Random generator = new Random(seed);
         AccountingRig rig = new AccountingRig();
         rig.job(NetworkBits.ofWork(1000), VALUE);
         String[] all = terms.split("\\|");
@@ -77,15 +77,15 @@ class OrphanTest {
         List<Hash256> chain = new ArrayList<>();
         for (int block = 0; block < BLOCKS + MATURITY; block++) {
             if (block % TERMS_BLOCKS == 0) {
-                rig.change(all[block / TERMS_BLOCKS % all.length]);
+                rig.changeTerms(all[block / TERMS_BLOCKS % all.length]);
             }
-            for (int i = course.nextInt(5); i > 0; i--) {
-                rig.share("m" + course.nextInt(9), 1 + course.nextInt(200));
+            for (int i = generator.nextInt(5); i > 0; i--) {
+                rig.share("m" + generator.nextInt(9), 1 + generator.nextInt(200));
             }
-            String finder = "m" + course.nextInt(9);
-            BigInteger work = BigInteger.valueOf(1 + course.nextInt(200));
+            String finder = "m" + generator.nextInt(9);
+            BigInteger work = BigInteger.valueOf(1 + generator.nextInt(200));
             Hash256 hash = AccountingRig.hash(block);
-            if (orphans.contains(block) && !theyWere) {
+            if (orphans.contains(block) && !mineOrphans) {
                 rig.share(finder, work);
             } else {
                 finders.put(hash, finder);
@@ -94,13 +94,13 @@ class OrphanTest {
                 rig.block(Status.IN_CHAIN, hash, finder, VALUE + block);
             }
             chain.add(hash);
-            int left = block - depth;
-            if (left >= 0 && orphans.contains(left) && theyWere) {
-                reorganise(rig, chain, finders, left);
+            int orphanCandidate = block - depth;
+            if (orphanCandidate >= 0 && orphans.contains(orphanCandidate) && mineOrphans) {
+                reorganise(rig, chain, finders, orphanCandidate);
             }
             int mature = block - MATURITY - 1;
             if (mature >= 0 && !orphans.contains(mature)) {
-                become(rig, Status.MATURE, mature, finders);
+                setStatus(rig, Status.MATURE, mature, finders);
             }
         }
         rig.job(NetworkBits.ofWork(1000), VALUE);
@@ -108,18 +108,18 @@ class OrphanTest {
     }
 
     /** Disconnects a block and its successors, and then reconnects the successors on another branch. */
-    private static void reorganise(AccountingRig rig, List<Hash256> chain, Map<Hash256, String> finders, int gone) {
-        for (int block = chain.size() - 1; block >= gone; block--) {
-            become(rig, Status.ORPHANED, block, finders);
+    private static void reorganise(AccountingRig rig, List<Hash256> chain, Map<Hash256, String> finders, int orphan) {
+        for (int block = chain.size() - 1; block >= orphan; block--) {
+            setStatus(rig, Status.ORPHANED, block, finders);
         }
-        for (int block = gone + 1; block < chain.size(); block++) {
+        for (int block = orphan + 1; block < chain.size(); block++) {
             if (finders.containsKey(AccountingRig.hash(block))) {
-                become(rig, Status.IN_CHAIN, block, finders);
+                setStatus(rig, Status.IN_CHAIN, block, finders);
             }
         }
     }
 
-    private static void become(AccountingRig rig, Status status, int block, Map<Hash256, String> finders) {
+    private static void setStatus(AccountingRig rig, Status status, int block, Map<Hash256, String> finders) {
         Hash256 hash = AccountingRig.hash(block);
         rig.block(status, hash, finders.getOrDefault(hash, ""), VALUE + block);
     }

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 
 class PayoutScriptsTest {
     @Test
-    void aSnapshotHasTheLatestScriptOfEachAccountThatStillHasOne() {
+    void snapshotKeepsLatestScriptOfEachAccountThatStillHasOne() {
         Owner alice = Owner.of("alice", Hex.decode("0014" + "ab".repeat(20)));
         byte[] older = Hex.decode("0014" + "cd".repeat(20));
         AccountingRig rig = new AccountingRig();
         List.of(Owner.of("alice", older), Owner.of("bob", older), alice, Owner.of("bob"))
                 .forEach(owner -> rig.append(PayoutScriptRecord.of(0, owner)));
 
-        assertThat(rig.restored(rig.books.state()).payoutScripts().list()).containsExactly(alice);
+        assertThat(rig.restored(rig.accounting.state()).payoutScripts().list()).containsExactly(alice);
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Read-ahead affects only speed: the ledger is bit-for-bit the same after every record. */
 class ReadingAheadTest {
     private static final int STEPS = SeededRandom.rounds(2_500, 8_000);
-    private static final int EVERY = 97;
+    private static final int SAMPLE_INTERVAL = 97;
 
     private final SeededRandom random = SeededRandom.forTest(getClass());
     private final OwnThreads threads = new OwnThreads();
@@ -22,40 +22,40 @@ class ReadingAheadTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"pplns:window=0.1", "pplns", "pplns:window=50", "tides:window=0.2", "tides:window=40", "prop"})
-    void theBooksAreTheSameWithItAndWithoutIt(String terms) {
+    void ledgerIsIdenticalWithAndWithoutReadAhead(String terms) {
         AccountingRig rig = new AccountingRig();
         rig.job(NetworkBits.ofWork(1000), 100_000);
         rig.terms(terms);
-        RandomCourse course = new RandomCourse(rig, random);
+        RandomScenario scenario = new RandomScenario(rig, random);
         for (int i = 0; i < STEPS; i++) {
-            course.step();
+            scenario.step();
             if (i == STEPS / 2) {
                 rig.terms(terms); // The window restarts, so its tail is closed.
             }
         }
         List<byte[]> plain = replay(rig, false);
         threads.run(() -> assertThat(replay(rig, true)).containsExactlyElementsOf(plain));
-        assertThat(plain.get(plain.size() - 1)).isEqualTo(rig.books.state());
+        assertThat(plain.get(plain.size() - 1)).isEqualTo(rig.accounting.state());
         assertThat(threads.alive()).isEmpty();
     }
 
     /** A journal that grows while it is read ahead, as in a running pool. */
     @ParameterizedTest
     @ValueSource(strings = {"pplns:window=0.1", "pplns", "pplns:window=50", "tides:window=0.2", "tides:window=40"})
-    void alsoWhileTheJournalGrows(String terms) {
+    void ledgerIsIdenticalWhenJournalGrowsDuringReadAhead(String terms) {
         threads.run(() -> {
             AccountingRig rig = new AccountingRig();
-            rig.books.startReadingAhead(ReadingAheadTest::thread);
+            rig.accounting.startReadingAhead(ReadingAheadTest::thread);
             rig.job(NetworkBits.ofWork(1000), 100_000);
             rig.terms(terms);
-            RandomCourse course = new RandomCourse(rig, random);
+            RandomScenario scenario = new RandomScenario(rig, random);
             for (int i = 0; i < STEPS; i++) {
-                course.step();
+                scenario.step();
             }
-            byte[] state = rig.books.state();
+            byte[] state = rig.accounting.state();
             assertThat(rig.replayed().state()).isEqualTo(state);
-            rig.books.stopReadingAhead();
-            course.step(); // The ledger is still usable without read-ahead.
+            rig.accounting.stopReadingAhead();
+            scenario.step(); // The ledger is still usable without read-ahead.
         });
         assertThat(threads.alive()).isEmpty();
     }
@@ -64,22 +64,22 @@ class ReadingAheadTest {
         return new Thread(task, "otedama-tail-test");
     }
 
-    private static List<byte[]> replay(AccountingRig rig, boolean ahead) {
-        Accounting books = new Accounting(rig.journal);
-        if (ahead) {
-            books.startReadingAhead(ReadingAheadTest::thread);
+    private static List<byte[]> replay(AccountingRig rig, boolean readAhead) {
+        Accounting accounting = new Accounting(rig.journal);
+        if (readAhead) {
+            accounting.startReadingAhead(ReadingAheadTest::thread);
         }
         List<byte[]> states = new ArrayList<>();
         try (JournalCursor all = rig.journal.readFrom(1)) {
             while (all.next()) {
-                books.apply(all.record());
-                if (books.lastSequence() % EVERY == 0) {
-                    states.add(books.state());
+                accounting.apply(all.record());
+                if (accounting.lastSequence() % SAMPLE_INTERVAL == 0) {
+                    states.add(accounting.state());
                 }
             }
         }
-        states.add(books.state());
-        books.stopReadingAhead();
+        states.add(accounting.state());
+        accounting.stopReadingAhead();
         return states;
     }
 }

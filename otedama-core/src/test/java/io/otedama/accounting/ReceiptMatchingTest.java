@@ -35,7 +35,7 @@ class ReceiptMatchingTest {
 
     @AfterEach
     void checkThatSnapshotAndReplayAgree() {
-        byte[] state = rig.ledger.books.state();
+        byte[] state = rig.ledger.accounting.state();
         assertThat(rig.ledger.restored(state).state()).isEqualTo(state);
         assertThat(rig.ledger.replayed().state()).isEqualTo(state);
     }
@@ -79,7 +79,7 @@ class ReceiptMatchingTest {
     }
 
     @Test
-    void aShortPaymentDoesNotShiftTheNextOneToItsDay() {
+    void shortPaymentDoesNotShiftNextPaymentToItsDay() {
         start("daily");
         WalletReceipt tooSmall = payShortThenInFull();
         rig.matchAgain();
@@ -93,7 +93,7 @@ class ReceiptMatchingTest {
     }
 
     @Test
-    void aPaymentThatWasMovedElsewhereNeitherDelaysOthersNorIsShared() {
+    void paymentMovedByCorrectionIsNotDistributedAndDelaysNothing() {
         start("daily");
         rig.mine(1, "alice", 10_000);
         WalletReceipt refunded = rig.receive(2, 9_700, false);
@@ -124,7 +124,7 @@ class ReceiptMatchingTest {
     }
 
     @Test
-    void thePaymentsOfTwoUpstreamsWithOneAddressSettleADayTogether() {
+    void paymentsOfTwoUpstreamsWithOneAddressSettleDayTogether() {
         start("daily");
         rig.ledger.append(EarningsRecord.of(0, 2, EarningsRig.ADDRESS, "daily", 100));
         List<String> miners = List.of("alice", "bob");
@@ -164,7 +164,7 @@ class ReceiptMatchingTest {
     }
 
     @Test
-    void workLongAfterABlockDoesNotCountWhileTheOwnNodeIsDown() {
+    void workLongAfterBlockDoesNotCountWhileLocalNodeIsDown() {
         start("blocks");
         rig.mine(0, "alice", 1_000);
         rig.jobWithoutTemplate();
@@ -206,26 +206,26 @@ class ReceiptMatchingTest {
         rig.mine(1, "alice", 10_000);
         rig.mine(25, "bob", 5_000);
         WalletReceipt tooSmall = rig.receive(26, 8_500, false);
-        WalletReceipt left = rig.receive(50, 4_900, false);
+        WalletReceipt unassigned = rig.receive(50, 4_900, false);
         rig.assign(tooSmall, 0, 0);
         rig.ledger.start();
-        return left;
+        return unassigned;
     }
 
     @Test
-    void anUpgradeSharesNothingThatTheOperatorLeftUnassigned() {
-        WalletReceipt left = leaveAMatchingPaymentUnassigned();
+    void upgradeDoesNotDistributeUnassignedPayments() {
+        WalletReceipt unassigned = leaveAMatchingPaymentUnassigned();
 
         rig.matchAgain();
         assertThat(rig.unassigned()).isEqualTo(4_900);
         checkThatSnapshotAndReplayAgree();
 
-        assertThat(rig.assign(left, 1, 1)).isTrue();
+        assertThat(rig.assign(unassigned, 1, 1)).isTrue();
         assertThat(rig.payable("bob")).isEqualTo(4_900);
     }
 
     @Test
-    void aPaymentFromBeforeTheUpgradeIsNoPartnerOfALaterOne() {
+    void preUpgradePaymentIsNotCombinedWithLaterOne() {
         leaveAMatchingPaymentUnassigned();
         rig.ledger.append(EarningsRecord.of(0, 1, EarningsRig.ADDRESS, "daily", 100));
         rig.ledger.append(EarningsRecord.of(0, 2, EarningsRig.ADDRESS, "daily", 100));
@@ -238,7 +238,7 @@ class ReceiptMatchingTest {
     }
 
     @Test
-    void anOldUnassignedPaymentWhoseDaysAreSettledDelaysNothingAfterAnUpgrade() {
+    void unassignedPaymentForSettledDaysDelaysNothingAfterUpgrade() {
         start(OLDER_FORMAT, "daily");
         rig.mine(1, "alice", 10_000);
         rig.receive(26, 9_800, false);
@@ -253,7 +253,7 @@ class ReceiptMatchingTest {
     }
 
     @Test
-    void aWriteOffMatchesPaymentsFromBeforeTheUpgradeUnlessTheyWereMovedElsewhere() {
+    void writeOffMatchesPreUpgradePaymentsUnlessMovedByCorrection() {
         start(OLDER_FORMAT, "daily");
         rig.mine(12, "unlucky", 5_000);
         rig.mine(25, "alice", 10_000);

@@ -38,8 +38,8 @@ class ReversalTest {
     private long payments;
 
     @BeforeEach
-    void aPoolWithAFeeOfTenPercent() {
-        rig.change("prop:fee=1000");
+    void setUpPoolWithTenPercentFee() {
+        rig.changeTerms("prop:fee=1000");
         rig.job(0x1d00ffff, VALUE);
     }
 
@@ -47,10 +47,10 @@ class ReversalTest {
     private void mine(Hash256 block, Status last) {
         rig.share("alice", 2);
         rig.blockShare("bob", BigInteger.ONE, block);
-        List.of(Status.FOUND, Status.IN_CHAIN, last).forEach(status -> tell(block, status));
+        List.of(Status.FOUND, Status.IN_CHAIN, last).forEach(status -> recordStatus(block, status));
     }
 
-    private void tell(Hash256 block, Status status) {
+    private void recordStatus(Hash256 block, Status status) {
         rig.block(status, block, "bob", VALUE);
     }
 
@@ -93,38 +93,40 @@ class ReversalTest {
     }
 
     @AfterEach
-    void statementsAddUpAndASnapshotKeepsEverything() {
+    void checkStatementsAndSnapshot() {
         for (String account : List.of("alice", "bob", "pool:fee")) {
             assertThat(statement(account).opening()).as(account).isZero();
             assertThat(statement(account).closing()).isEqualTo(rig.balance(account, Bucket.PAYABLE));
         }
-        assertThat(rig.restored(rig.books.state()).state())
+        assertThat(rig.restored(rig.accounting.state()).state())
                 .isEqualTo(rig.replayed().state());
     }
 
     @Test
-    void aLossChangesTheStatusAndNoBalance() {
+    void lostBlockChangesStatusButNoBalance() {
         mine(FIRST, Status.MATURE);
-        tell(FIRST, Status.LOST);
+        recordStatus(FIRST, Status.LOST);
 
-        assertThat(rig.books.blocks().hasStatus(FIRST, Status.LOST)).isTrue();
-        assertThat(rig.books.blocks().earned()).isZero();
-        assertThat(rig.books.creditedBlocks()).hasSize(1);
+        assertThat(rig.accounting.blocks().hasStatus(FIRST, Status.LOST)).isTrue();
+        assertThat(rig.accounting.blocks().earned()).isZero();
+        assertThat(rig.accounting.creditedBlocks()).hasSize(1);
         assertThat(payable()).containsExactly(600L, 300L, 100L);
     }
 
     @Test
-    void whoWasPaidForTheBlockKeepsLaterEarnings() {
+    void minerAlreadyPaidForLostBlockKeepsLaterEarnings() {
         mine(FIRST, Status.MATURE);
         pay("alice", 600);
         pay("bob", 100);
         mine(SECOND, Status.MATURE);
-        tell(FIRST, Status.LOST);
+        recordStatus(FIRST, Status.LOST);
 
         reverse(FIRST);
 
         assertThat(payable()).containsExactly(600L, 300L, 100L - 700);
-        assertThat(rig.books.creditedBlocks()).extracting(BlockBook.Entry::hash).containsExactly(SECOND);
+        assertThat(rig.accounting.creditedBlocks())
+                .extracting(BlockBook.Entry::hash)
+                .containsExactly(SECOND);
         assertThat(statement("bob").corrections()).isEqualTo(-200);
         assertThat(unpaid(FIRST)).isEmpty();
     }
@@ -133,11 +135,11 @@ class ReversalTest {
     void reversingAnEarlierBlockDoesNotMakeALaterOneLookUnpaid() {
         mine(FIRST, Status.MATURE);
         mine(SECOND, Status.MATURE);
-        tell(FIRST, Status.LOST);
+        recordStatus(FIRST, Status.LOST);
         reverse(FIRST);
         pay("alice", 600);
         mine(THIRD, Status.MATURE);
-        tell(SECOND, Status.LOST);
+        recordStatus(SECOND, Status.LOST);
 
         reverse(SECOND);
 
@@ -145,29 +147,29 @@ class ReversalTest {
     }
 
     @Test
-    void aBlockThatReturnsIsCreditedOnce() {
+    void lostBlockThatReturnsIsCreditedOnce() {
         mine(FIRST, Status.MATURE);
         for (boolean isReversed : List.of(false, true)) {
-            tell(FIRST, Status.LOST);
+            recordStatus(FIRST, Status.LOST);
             if (isReversed) {
                 reverse(FIRST);
                 assertThat(payable()).containsOnly(0L);
             }
-            tell(FIRST, Status.MATURE);
+            recordStatus(FIRST, Status.MATURE);
             assertThat(payable()).containsExactly(600L, 300L, 100L);
         }
     }
 
     @Test
-    void aRecordThatComesLateOrTwiceTakesNothingMore() {
+    void lateOrRepeatedReversalDeductsNothingMore() {
         mine(FIRST, Status.MATURE);
-        tell(FIRST, Status.LOST);
+        recordStatus(FIRST, Status.LOST);
         List<Credit> planned = unpaid(FIRST);
-        tell(FIRST, Status.MATURE);
+        recordStatus(FIRST, Status.MATURE);
         rig.append(ReversalRecord.of(0, FIRST, planned, "the block is back"));
-        assertThat(rig.books.isRefused(rig.books.lastSequence())).isTrue();
+        assertThat(rig.accounting.isRefused(rig.accounting.lastSequence())).isTrue();
 
-        tell(FIRST, Status.LOST);
+        recordStatus(FIRST, Status.LOST);
         pay("alice", 500);
         rig.append(ReversalRecord.of(0, FIRST, planned, "a payment came first"));
         rig.append(ReversalRecord.of(0, FIRST, planned, "repeated"));
@@ -177,10 +179,10 @@ class ReversalTest {
 
     /** The usual case: the payment spent the lost block's reward, so it never reaches the miner. */
     @Test
-    void aPaymentThatTheReorganisationBrokeMustBeCancelledFirst() {
+    void paymentInvalidatedByReorgMustBeCancelledFirst() {
         mine(FIRST, Status.MATURE);
         pay("alice", 600);
-        tell(FIRST, Status.LOST);
+        recordStatus(FIRST, Status.LOST);
         Hash256 txid = AccountingRig.hash(101);
         rig.payment(1, PaymentStatusRecord.Status.UNDONE, txid);
         rig.payment(1, PaymentStatusRecord.Status.CONFLICTED, txid);
@@ -197,7 +199,7 @@ class ReversalTest {
     void reversalWaitsUntilAPendingPaymentIsFinalOrCancelled() {
         mine(FIRST, Status.MATURE);
         pay("alice", 600);
-        tell(FIRST, Status.LOST);
+        recordStatus(FIRST, Status.LOST);
         Hash256 txid = AccountingRig.hash(101);
         rig.payment(1, PaymentStatusRecord.Status.UNDONE, txid);
         assertThatThrownBy(() -> unpaid(FIRST)).hasMessageContaining("payment 1 to its miners is not final");
@@ -210,7 +212,7 @@ class ReversalTest {
 
     /** This happens after a restore, when a recorded payment paid for work that the backup lacks. */
     @Test
-    void whatAPaymentSentBeyondTheBalanceIsACorrectionAndNoFee() {
+    void overpaymentIsShownAsCorrectionNotFee() {
         mine(FIRST, Status.MATURE);
         Hash256 txid = AccountingRig.hash(101);
         rig.intent(1, txid, 7, List.of(new Input(txid, 0)), List.of(new Output(rig.account("alice"), 600, 900)));
@@ -230,7 +232,7 @@ class ReversalTest {
     }
 
     @Test
-    void anOrphanIsOnTheStatementWithoutChangingTheBalance() {
+    void orphanAppearsOnStatementWithoutChangingBalance() {
         mine(FIRST, Status.ORPHANED);
 
         assertThat(statement("alice").lines()).singleElement().satisfies(line -> {
@@ -241,12 +243,12 @@ class ReversalTest {
     }
 
     @Test
-    void aJournalOfTheReleasedFormatKeepsItsStateUntilTheNextStart() {
+    void releasedJournalFormatKeepsItsStateFormatUntilNextStart() {
         mine(FIRST, Status.MATURE);
         AccountingRig released = AccountingRig.ofFormat(4);
-        byte[] state = released.books.state();
-        assertThat(released.books.stateFormat()).isEqualTo(6);
-        assertThat(released.books.takesReversals()).isFalse();
+        byte[] state = released.accounting.state();
+        assertThat(released.accounting.stateFormat()).isEqualTo(6);
+        assertThat(released.accounting.takesReversals()).isFalse();
 
         released.start();
 
@@ -267,14 +269,14 @@ class ReversalTest {
     }
 
     @Test
-    void whatTheLostCoinbasePaidOfAnOlderBalanceIsOwedAgain() {
+    void olderBalancePaidByLostCoinbaseIsOwedAgain() {
         mine(FIRST, Status.MATURE);
         Map<String, Long> before = rig.balances();
         mineWithPayingCoinbase(SECOND);
         Map<String, Long> mature = rig.balances();
         assertThat(paid()).containsExactly(100L, 300L);
 
-        tell(SECOND, Status.LOST);
+        recordStatus(SECOND, Status.LOST);
         reverse(SECOND);
 
         assertThat(payable()).containsExactly(600L, 300L, 100L);
@@ -282,19 +284,19 @@ class ReversalTest {
         assertThat(statement("alice").payments()).isZero();
         assertThat(records(SECOND)).as("a repeat").isEmpty();
 
-        tell(SECOND, Status.MATURE);
+        recordStatus(SECOND, Status.MATURE);
         assertThat(rig.balances()).isEqualTo(mature);
     }
 
     @Test
-    void anOlderBalanceThatIsPaidAgainBeforeTheBlockReturnsBecomesAnAdvance() {
+    void balancePaidAgainBeforeBlockReturnsBecomesAdvance() {
         mine(FIRST, Status.MATURE);
         mineWithPayingCoinbase(SECOND);
-        tell(SECOND, Status.LOST);
+        recordStatus(SECOND, Status.LOST);
         reverse(SECOND);
         pay("alice", 600);
 
-        tell(SECOND, Status.MATURE);
+        recordStatus(SECOND, Status.MATURE);
 
         assertThat(payable()).as("her credit for the block repays it").containsExactly(500L, 300L, 200L);
         assertThat(paid()).containsExactly(700L, 300L);
@@ -310,13 +312,13 @@ class ReversalTest {
         List.of(Status.FOUND, Status.MATURE, Status.LOST).forEach(status -> rig.block(status, FIRST, "bob", 1_000_000));
 
         rig.append(records(FIRST).get(0));
-        for (Accounting ledger : List.of(rig.books, rig.restored(rig.books.state()))) {
+        for (Accounting ledger : List.of(rig.accounting, rig.restored(rig.accounting.state()))) {
             assertThat(ledger.creditedBlocks()).hasSize(1);
             assertThat(ledger.decidedLosses()).isEmpty();
         }
 
         reverse(FIRST);
-        assertThat(rig.books.decidedLosses()).containsExactly(FIRST);
+        assertThat(rig.accounting.decidedLosses()).containsExactly(FIRST);
         assertThat(rig.balance("chain", Bucket.PAYABLE)).isZero();
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The ledger is a function of the journal, whichever snapshot the replay starts from. */
 class StateRestoreIT {
     private static final int STEPS = 4_000;
-    private static final int EVERY = SeededRandom.rounds(397, 61);
+    private static final int SNAPSHOT_INTERVAL = SeededRandom.rounds(397, 61);
 
     private final SeededRandom random = SeededRandom.forTest(getClass());
 
@@ -27,49 +27,49 @@ class StateRestoreIT {
                 "tides:window=1.5,direct=no",
                 "pps:fee=200,reserve=100000000"
             })
-    void booksThatBeganFromASnapshotAreBitForBitThoseOfAFullReplay(String terms) {
+    void ledgerRestoredFromSnapshotEqualsFullReplay(String terms) {
         AccountingRig rig = new AccountingRig();
         rig.job(NetworkBits.ofWork(1000), 100_000);
         rig.terms(terms);
-        RandomCourse course = new RandomCourse(rig, random);
+        RandomScenario scenario = new RandomScenario(rig, random);
         List<byte[]> states = new ArrayList<>();
         for (int i = 0; i < STEPS; i++) {
-            course.step();
-            if (i % EVERY == 0) {
-                states.add(rig.books.state());
+            scenario.step();
+            if (i % SNAPSHOT_INTERVAL == 0) {
+                states.add(rig.accounting.state());
             }
         }
-        byte[] end = rig.books.state();
-        assertThat(rig.replayed().state()).isEqualTo(end);
+        byte[] finalState = rig.accounting.state();
+        assertThat(rig.replayed().state()).isEqualTo(finalState);
         for (byte[] state : states) {
             Accounting restored = rig.restored(state);
-            assertThat(restored.state()).isEqualTo(end);
-            assertThat(restored.retainFrom()).isEqualTo(rig.books.retainFrom());
-            assertThat(restored.isReserveSpent()).isEqualTo(rig.books.isReserveSpent());
+            assertThat(restored.state()).isEqualTo(finalState);
+            assertThat(restored.retainFrom()).isEqualTo(rig.accounting.retainFrom());
+            assertThat(restored.isReserveSpent()).isEqualTo(rig.accounting.isReserveSpent());
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"pplns", "tides", "prop", "pps:reserve=1000000"})
-    void aChangeOfTermsIsPartOfTheJournalToo(String second) {
+    void restoredLedgerEqualsFullReplayAcrossChangesOfTerms(String second) {
         AccountingRig rig = new AccountingRig();
         rig.job(NetworkBits.ofWork(1000), 100_000);
-        RandomCourse course = new RandomCourse(rig, random);
+        RandomScenario scenario = new RandomScenario(rig, random);
         List<byte[]> states = new ArrayList<>();
         for (String terms : new String[] {"", "prop:fee=10", second, "pps:fee=1,reserve=5000", second, "solo"}) {
             if (!terms.isEmpty()) {
                 rig.terms(terms);
             }
             for (int i = 0; i < 400; i++) {
-                course.step();
-                if (i % EVERY == 0) {
-                    states.add(rig.books.state());
+                scenario.step();
+                if (i % SNAPSHOT_INTERVAL == 0) {
+                    states.add(rig.accounting.state());
                 }
             }
         }
-        byte[] end = rig.books.state();
+        byte[] finalState = rig.accounting.state();
         for (byte[] state : states) {
-            assertThat(rig.restored(state).state()).isEqualTo(end);
+            assertThat(rig.restored(state).state()).isEqualTo(finalState);
         }
     }
 }

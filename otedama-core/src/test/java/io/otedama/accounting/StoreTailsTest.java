@@ -42,7 +42,7 @@ class StoreTailsTest {
     }
 
     @Test
-    void aProjectorThatIsClosedHoldsNothingOfTheJournal() {
+    void closedProjectorLeavesNoOpenCursor() {
         overfillWindow(rig, 100_000);
 
         for (int start = 1; start <= 2; start++) {
@@ -53,7 +53,7 @@ class StoreTailsTest {
     }
 
     @Test
-    void norDoPaymentsWhoseWalletCannotBeOpened() {
+    void offlinePayoutsLeaveNoOpenCursorWhenWalletCannotBeOpened() {
         Network chain = Network.BITCOIN_REGTEST;
         rig.append(new BootRecord().encode(LittleEndian.bytes(128), 1, 2, chain.genesis(), "rig"));
         overfillWindow(rig, 100_000);
@@ -73,7 +73,7 @@ class StoreTailsTest {
     }
 
     @Test
-    void norDoBooksThatWereReadForAStoreOfAnotherJournal() {
+    void rebuildingStoreOfAnotherJournalLeavesNoOpenCursor() {
         AccountingRig other = new AccountingRig();
         other.start();
         overfillWindow(other, 200_000);
@@ -82,7 +82,7 @@ class StoreTailsTest {
 
         follow(journal);
 
-        assertThat(store.position().sequence()).isEqualTo(rig.books.lastSequence());
+        assertThat(store.position().sequence()).isEqualTo(rig.accounting.lastSequence());
         assertThat(journal.openCursors()).isZero();
     }
 }

@@ -27,7 +27,7 @@ final class TailRig implements AutoCloseable {
     final List<Thread> readers = new CopyOnWriteArrayList<>();
 
     /** The threads that looked up a worker's account. */
-    final List<Thread> askers = new CopyOnWriteArrayList<>();
+    final List<Thread> lookupThreads = new CopyOnWriteArrayList<>();
 
     final JournalTail tail;
     private final List<Credited> shares = new ArrayList<>();
@@ -41,7 +41,7 @@ final class TailRig implements AutoCloseable {
                 new ShareOwners() {
                     @Override
                     public int account(int worker) {
-                        askers.add(Thread.currentThread());
+                        lookupThreads.add(Thread.currentThread());
                         return worker + ACCOUNT_OFFSET;
                     }
 
@@ -92,7 +92,7 @@ final class TailRig implements AutoCloseable {
         }
     }
 
-    boolean isAtTheEnd() {
+    boolean isAtEnd() {
         return nextShare == shares.size();
     }
 

@@ -36,7 +36,7 @@ class TermsChangeTest {
     private long blocks;
 
     @BeforeEach
-    void begin() {
+    void setUp() {
         rig.job(NetworkBits.ofWork(NETWORK_WORK), VALUE);
     }
 
@@ -50,7 +50,7 @@ class TermsChangeTest {
 
     private Map<String, Long> owed() {
         TreeMap<String, Long> owed = new TreeMap<>();
-        for (String name : rig.books.accounts().names()) {
+        for (String name : rig.accounting.accounts().names()) {
             if (!name.equals("chain") && rig.balance(name, Bucket.PAYABLE) != 0) {
                 owed.put(name, rig.balance(name, Bucket.PAYABLE));
             }
@@ -79,19 +79,19 @@ class TermsChangeTest {
                 "tides:window=0.5 | pplns:fee=100",
                 "tides:window=0.5 | tides:window=1,fee=100"
             })
-    void whoWorkedBeforeIsPaidAsIfNothingHadChanged(String before, String after) {
+    void earlierWorkIsPaidAsIfTermsHadNotChanged(String before, String after) {
         // The first record of the new format follows either a legacy record or a new one.
         for (boolean older : new boolean[] {true, false}) {
             TermsChangeTest one = new TermsChangeTest();
-            one.begin();
+            one.setUp();
             if (older) {
                 one.rig.terms(before);
             } else {
-                one.rig.change(before);
+                one.rig.changeTerms(before);
             }
             one.rig.share("A", 300);
             one.rig.share("B", 100);
-            one.rig.change(after);
+            one.rig.changeTerms(after);
             one.rig.share("C", 60);
             one.block("D", 40);
             assertThat(one.owed())
@@ -101,19 +101,19 @@ class TermsChangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"prop", "pplns:window=0.5", "tides:window=0.5"})
-    void whileThereAreNoTermsThePoolKeepsItsBlocksAndWorkWaits(String terms) {
-        rig.change(terms);
+    void withoutSchemePoolKeepsRewardsAndUnpaidWorkWaits(String terms) {
+        rig.changeTerms(terms);
         rig.share("A", 300);
-        rig.change("");
-        assertThat(rig.books.terms()).isEmpty();
+        rig.changeTerms("");
+        assertThat(rig.accounting.terms()).isEmpty();
         rig.share("D", 5_000);
         block("D", 700);
         assertThat(owed()).isEqualTo(Map.of("pool:fee", VALUE));
-        rig.change(terms);
+        rig.changeTerms(terms);
         rig.share("B", 100);
-        rig.change("");
+        rig.changeTerms("");
         rig.share("D", 900);
-        rig.change(terms + (terms.contains(":") ? ",fee=100" : ":fee=100"));
+        rig.changeTerms(terms + (terms.contains(":") ? ",fee=100" : ":fee=100"));
         rig.share("C", 60);
         block("D", 40);
         assertThat(owed())
@@ -122,34 +122,34 @@ class TermsChangeTest {
         rig.share("C", 500); // The window skips the shares that did not count.
         block("C", 1);
         assertThat(owed()).containsEntry("A", 594_000L).containsEntry("B", 198_000L);
-        assertThat(rig.replayed().state()).isEqualTo(rig.books.state());
+        assertThat(rig.replayed().state()).isEqualTo(rig.accounting.state());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"prop", "pplns:window=0.5", "tides:window=0.5"})
-    void anEarlierSchemeLeavesWhenItsSharesArePaidFor(String terms) {
-        rig.change(terms);
+    void replacedSchemeIsDroppedOnceItsSharesArePaid(String terms) {
+        rig.changeTerms(terms);
         rig.share("A", 300);
-        assertThat(rig.books.schemes().unpaidWork(PayoutTerms.of("solo"))).isEqualTo(UnpaidWork.PAID_BESIDE);
-        rig.change("solo:direct=no");
-        assertThat(rig.books.schemes().replacedCount()).isEqualTo(1);
+        assertThat(rig.accounting.schemes().unpaidWork(PayoutTerms.of("solo"))).isEqualTo(UnpaidWork.PAID_BESIDE);
+        rig.changeTerms("solo:direct=no");
+        assertThat(rig.accounting.schemes().replacedCount()).isEqualTo(1);
         block("B", 200);
         assertThat(owed()).isEqualTo(Map.of("A", 600_000L, "B", 400_000L));
         rig.share("B", 500);
         block("B", 1);
         rig.job(NetworkBits.ofWork(NETWORK_WORK), VALUE);
-        assertThat(rig.books.schemes().replacedCount()).isZero();
+        assertThat(rig.accounting.schemes().replacedCount()).isZero();
         assertThat(owed()).isEqualTo(Map.of("A", 600_000L, "B", 1_400_000L));
     }
 
     /** A coinbase that paid only the old work would give the finder's new work to others. */
     @ParameterizedTest
     @ValueSource(strings = {"pplns:window=0.5", "tides:window=0.5"})
-    void aFinderWithOldWorkHasAllOfHisBlockUnderSolo(String terms) {
-        rig.change(terms);
+    void soloFinderWithEarlierWorkGetsWholeBlock(String terms) {
+        rig.changeTerms(terms);
         rig.share("A", 300);
-        rig.change("solo");
-        CoinbaseClaims claims = CoinbaseClaims.byWeight(rig.books, VALUE, false);
+        rig.changeTerms("solo");
+        CoinbaseClaims claims = CoinbaseClaims.byWeight(rig.accounting, VALUE, false);
         int fitting = claims.countFitting(new CoinbaseRoom(1_000), address -> new byte[22]);
         Map<String, Long> paid =
                 claims.pay(fitting, VALUE).stream().collect(Collectors.toMap(Payment::address, Payment::share));
@@ -162,39 +162,39 @@ class TermsChangeTest {
     }
 
     @Test
-    void anOrphansRoundOutlivesTheChangeToAnotherSchemeAndATimeWithoutTerms() {
-        rig.change("prop");
+    void orphansRoundSurvivesSchemeChangeAndPeriodWithoutScheme() {
+        rig.changeTerms("prop");
         rig.share("A", 300);
         Hash256 orphan = AccountingRig.hash(-7);
         rig.blockShare("A", BigInteger.valueOf(100), orphan);
         rig.block(Status.IN_CHAIN, orphan, "A", VALUE);
         rig.block(Status.ORPHANED, orphan, "A", VALUE);
-        rig.change("");
+        rig.changeTerms("");
         block("D", 700);
-        rig.change("tides:direct=no");
+        rig.changeTerms("tides:direct=no");
         block("B", 100);
         assertThat(owed()).isEqualTo(Map.of("pool:fee", VALUE, "A", 800_000L, "B", 200_000L));
-        assertThat(rig.books.schemes().replacedCount()).isZero();
+        assertThat(rig.accounting.schemes().replacedCount()).isZero();
     }
 
     @Test
-    void aSchemeWithoutUnpaidSharesEndsAtOnce() {
-        rig.change("prop");
+    void schemeWithoutUnpaidSharesEndsImmediately() {
+        rig.changeTerms("prop");
         block("A", 100);
-        assertThat(rig.books.schemes().unpaidWork(PayoutTerms.of("solo"))).isEqualTo(UnpaidWork.NONE);
-        rig.change("solo");
-        assertThat(rig.books.schemes().direct()).isEqualTo(DirectPayment.OWNER);
-        rig.change("prop");
+        assertThat(rig.accounting.schemes().unpaidWork(PayoutTerms.of("solo"))).isEqualTo(UnpaidWork.NONE);
+        rig.changeTerms("solo");
+        assertThat(rig.accounting.schemes().direct()).isEqualTo(DirectPayment.OWNER);
+        rig.changeTerms("prop");
         rig.share("A", 100);
-        rig.change("solo");
-        assertThat(rig.books.schemes().direct()).isEqualTo(DirectPayment.BY_WEIGHT);
+        rig.changeTerms("solo");
+        assertThat(rig.accounting.schemes().direct()).isEqualTo(DirectPayment.BY_WEIGHT);
     }
 
     /** The price of a share leaves the fee and the donation in the reserve; a block's donation is paid immediately. */
     @Test
     void ppsDonatesAPartOfEveryBlock() {
         String terms = "pps:fee=100,donation=500,donation-to=charity,reserve=2000000";
-        rig.change(terms);
+        rig.changeTerms(terms);
         block("A", 500);
         rig.job(NetworkBits.ofWork(NETWORK_WORK), VALUE);
         assertThat(owed()).isEqualTo(Map.of("A", 470_000L, "charity", 50_000L, "pool:reserve", 2_480_000L));
@@ -208,10 +208,10 @@ class TermsChangeTest {
 
     /** A has 300 parts of 500, from which the pool takes its fee. The fee on B's share stays in the reserve. */
     @Test
-    void ppsAfterAWindowPaysTheWindowToo() {
-        rig.change("pplns:window=0.5");
+    void ppsBlockAlsoPaysReplacedWindow() {
+        rig.changeTerms("pplns:window=0.5");
         rig.share("A", 300);
-        rig.change("pps:fee=100,reserve=1000000");
+        rig.changeTerms("pps:fee=100,reserve=1000000");
         block("B", 200);
         rig.job(NetworkBits.ofWork(NETWORK_WORK), VALUE);
         assertThat(owed())
@@ -223,11 +223,11 @@ class TermsChangeTest {
     @ValueSource(strings = {"prop", "pplns:window=0.5", "tides:window=0.5,direct=no"})
     void afterSwitchingToPpsAndBackBlocksRepayTheReserve(String terms) {
         switchToPpsAndBack(rig, terms);
-        byte[] snapshot = rig.books.state();
+        byte[] snapshot = rig.accounting.state();
         block("C", 100);
 
         assertThat(owed()).isEqualTo(Map.of("A", 600_000L, "B", 100_000L, "C", 200_000L, "pool:reserve", 100_000L));
-        assertThat(rig.restored(snapshot).state()).isEqualTo(rig.books.state());
+        assertThat(rig.restored(snapshot).state()).isEqualTo(rig.accounting.state());
     }
 
     @Test
@@ -242,29 +242,29 @@ class TermsChangeTest {
     }
 
     private static void switchToPpsAndBack(AccountingRig pool, String terms) {
-        pool.change(terms);
+        pool.changeTerms(terms);
         pool.share("A", 300);
-        pool.change("pps:reserve=1000000");
+        pool.changeTerms("pps:reserve=1000000");
         pool.share("B", 100);
-        pool.change(terms);
+        pool.changeTerms(terms);
     }
 
     /** A has half of the round, C a quarter of what came after it; the rest repays the reserve for B's share. */
     @Test
-    void theReserveGetsItsPartBesideTwoEarlierSchemes() {
-        rig.change("prop");
+    void reserveIsRepaidAlongsideTwoReplacedSchemes() {
+        rig.changeTerms("prop");
         rig.share("A", 400);
-        rig.change("tides:window=0.5,direct=no");
+        rig.changeTerms("tides:window=0.5,direct=no");
         rig.share("C", 100);
-        rig.change("pps:reserve=1000000");
+        rig.changeTerms("pps:reserve=1000000");
         block("B", 300);
         rig.job(NetworkBits.ofWork(NETWORK_WORK), VALUE);
         assertThat(owed()).isEqualTo(Map.of("A", 500_000L, "B", 300_000L, "C", 125_000L, "pool:reserve", 1_075_000L));
     }
 
     @Test
-    void joinedAccountsAreOneInWindowsBlocksAndBalances() {
-        rig.change("pplns:window=0.5");
+    void joinedAccountsAreMergedInWindowsBlocksAndBalances() {
+        rig.changeTerms("pplns:window=0.5");
         rig.share("BC1A", 100);
         rig.share("bc1a", 100);
         Hash256 open = AccountingRig.hash(-8);
@@ -276,8 +276,8 @@ class TermsChangeTest {
         rig.block(Status.MATURE, open, "BC1A", VALUE);
         block("BC1A", 1);
         assertThat(owed()).isEqualTo(Map.of("bc1a", 2 * VALUE));
-        assertThat(rig.books.forecast().byAccount()).containsOnlyKeys(rig.account("bc1a"));
-        assertThat(rig.replayed().state()).isEqualTo(rig.books.state());
+        assertThat(rig.accounting.forecast().byAccount()).containsOnlyKeys(rig.account("bc1a"));
+        assertThat(rig.replayed().state()).isEqualTo(rig.accounting.state());
         assertThat(OfflineLedger.explain(rig.journal, null, AccountingRig.hash(blocks))
                         .orElseThrow()
                         .lines())
@@ -289,7 +289,7 @@ class TermsChangeTest {
 
     /** The ledger is the same live, replayed from the first record, and restored from any snapshot. */
     @Test
-    void theBooksAreAFunctionOfTheJournalThroughAnyChanges() {
+    void replayIsDeterministicAcrossRandomChangesOfTerms() {
         SeededRandom random = SeededRandom.forTest(getClass());
         String[] all = {
             "prop:fee=10",
@@ -302,22 +302,22 @@ class TermsChangeTest {
             "",
             ""
         };
-        RandomCourse course = new RandomCourse(rig, random);
+        RandomScenario scenario = new RandomScenario(rig, random);
         List<byte[]> states = new ArrayList<>();
         for (int change = 0; change < 40; change++) {
             if (change % 10 == 5) {
                 rig.join("miner" + random.nextInt(15), "miner" + random.nextInt(15));
             }
-            rig.change(all[random.nextInt(all.length)]);
+            rig.changeTerms(all[random.nextInt(all.length)]);
             for (int i = random.nextInt(90); i >= 0; i--) {
-                course.step();
+                scenario.step();
             }
-            states.add(rig.books.state());
+            states.add(rig.accounting.state());
         }
-        byte[] end = rig.books.state();
-        assertThat(rig.replayed().state()).isEqualTo(end);
+        byte[] finalState = rig.accounting.state();
+        assertThat(rig.replayed().state()).isEqualTo(finalState);
         for (byte[] state : states) {
-            assertThat(rig.restored(state).state()).isEqualTo(end);
+            assertThat(rig.restored(state).state()).isEqualTo(finalState);
         }
     }
 
@@ -326,15 +326,15 @@ class TermsChangeTest {
      * later one.
      */
     @Test
-    void termsWithWhichAStartFailedArePassedOver() {
-        rig.change("pplns:window=2,fee=100");
+    void replaySkipsInvalidTermsJournaledByFailedStart() {
+        rig.changeTerms("pplns:window=2,fee=100");
         rig.share("a", 300);
-        PayoutTerms before = rig.books.terms().orElseThrow();
+        PayoutTerms before = rig.accounting.terms().orElseThrow();
         ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
         rig.append(new ConfigRecord().encodeKeeping(bytes, 1, "pplns", "window=\uFF13", 0, 0, ""));
-        assertThat(rig.books.terms()).contains(before);
+        assertThat(rig.accounting.terms()).contains(before);
         block("b", 100);
         assertThat(owed()).containsKeys("a", "b");
-        assertThat(rig.replayed().state()).isEqualTo(rig.books.state());
+        assertThat(rig.replayed().state()).isEqualTo(rig.accounting.state());
     }
 }

@@ -2,7 +2,7 @@ package io.otedama.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.accounting.PlainCoin.Share;
+import io.otedama.accounting.ReferenceCoin.Share;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.SeededRandom;
 import io.otedama.ledger.AccountTable;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Simulates thirty days of a pool that merge-mines two coins: terms change, blocks are orphaned and reconnected,
- * daemons report late, and the pool restarts. Each day every balance must equal that of {@link PlainCoin}.
+ * daemons report late, and the pool restarts. Each day every balance must equal that of {@link ReferenceCoin}.
  * {@code -Dotedama.months=100} sets the number of months.
  */
 class ThirtyDaysTest {
@@ -60,7 +60,7 @@ class ThirtyDaysTest {
     };
 
     @Test
-    void everyBalanceIsWhatThePageOnPayoutsSays() {
+    void everyBalanceMatchesDocumentedPayoutRules() {
         for (int month = Integer.getInteger("otedama.months", 2); month > 0; month--) {
             new Month().run();
         }
@@ -72,9 +72,9 @@ class ThirtyDaysTest {
         private final AccountingRig rig = new AccountingRig();
         private final List<Share> shares = new ArrayList<>();
         private final List<Coin> coins = List.of(new Coin("", 90), new Coin("DOGE", 40), new Coin("PEP", 60));
-        private final PriorityQueue<News> news =
-                new PriorityQueue<>(Comparator.comparingLong(News::at).thenComparingLong(News::order));
-        private final StringBuilder story = new StringBuilder();
+        private final PriorityQueue<StatusEvent> pendingEvents =
+                new PriorityQueue<>(Comparator.comparingLong(StatusEvent::at).thenComparingLong(StatusEvent::order));
+        private final StringBuilder history = new StringBuilder();
         private int networkWork = 1000;
         private int period;
         private long now;
@@ -92,28 +92,28 @@ class ThirtyDaysTest {
                 }
                 for (int i = 0; i < SHARES_PER_DAY; i++) {
                     now++;
-                    while (!news.isEmpty() && news.peek().at <= now) {
-                        news.remove().tell.run();
+                    while (!pendingEvents.isEmpty() && pendingEvents.peek().at <= now) {
+                        pendingEvents.remove().action.run();
                     }
                     share();
                 }
                 job(networkWork); // A new job posts the earnings of per-share schemes to the ledger.
-                coins.forEach(coin -> coin.check(story));
+                coins.forEach(coin -> coin.check(history));
             }
             assertThat(LedgerSnapshot.digest(rig.replayed().state()))
-                    .isEqualTo(LedgerSnapshot.digest(rig.books.state()));
+                    .isEqualTo(LedgerSnapshot.digest(rig.accounting.state()));
         }
 
         private void job(int work) {
             period += work == networkWork ? 0 : 1;
             networkWork = work;
             rig.job(NetworkBits.ofWork(work), 100_000);
-            coins.forEach(coin -> coin.plain.onDifficulty(BigInteger.valueOf(work)));
+            coins.forEach(coin -> coin.reference.onDifficulty(BigInteger.valueOf(work)));
         }
 
         private void change(String terms) {
-            story.append(" day ").append(now / SHARES_PER_DAY).append(": ").append(terms);
-            rig.change(terms);
+            history.append(" day ").append(now / SHARES_PER_DAY).append(": ").append(terms);
+            rig.changeTerms(terms);
             coins.forEach(coin -> coin.change(terms));
         }
 
@@ -122,7 +122,7 @@ class ThirtyDaysTest {
             int work = 1 + random.nextInt(MAX_WORK);
             String name = "miner" + miner + (miner % 3 == 0 ? "" : ".DOGE=D" + miner % 5)
                     + (miner % 4 == 0 ? ".PEP=P" + miner : "");
-            boolean counts = !coins.get(0).plain.isPaused();
+            boolean counts = !coins.get(0).reference.isPaused();
             shares.add(new Share(name, BigInteger.valueOf(work), BigInteger.valueOf(networkWork), period, counts));
             boolean isBlock = random.nextInt(coins.get(0).sharesPerBlock) == 0;
             Hash256 hash = AccountingRig.hash(++ids);
@@ -147,12 +147,13 @@ class ThirtyDaysTest {
             long at = now;
             for (int turn = random.nextInt(4); turn > 0; turn--) {
                 isInChain = !isInChain;
-                boolean becomes = isInChain;
+                boolean inChain = isInChain;
                 at += random.nextInt(MATURITY / 4);
-                news.add(new News(at, ++ids, () -> coin.become(id, becomes ? Status.IN_CHAIN : Status.ORPHANED)));
+                pendingEvents.add(new StatusEvent(
+                        at, ++ids, () -> coin.setStatus(id, inChain ? Status.IN_CHAIN : Status.ORPHANED)));
             }
             if (isInChain) {
-                news.add(new News(now + MATURITY, ++ids, () -> coin.become(id, Status.MATURE)));
+                pendingEvents.add(new StatusEvent(now + MATURITY, ++ids, () -> coin.setStatus(id, Status.MATURE)));
             }
         }
 
@@ -161,14 +162,14 @@ class ThirtyDaysTest {
             private final String ticker;
             private final int sharesPerBlock;
             private final MergedBooks merged;
-            private final PlainCoin plain;
+            private final ReferenceCoin reference;
             private final Map<Long, Object[]> blocks = new TreeMap<>();
 
             private Coin(String ticker, int sharesPerBlock) {
                 this.ticker = ticker;
                 this.sharesPerBlock = sharesPerBlock;
                 this.merged = new MergedBooks(rig.journal, ticker + "coin", ticker);
-                this.plain = new PlainCoin(shares, ticker);
+                this.reference = new ReferenceCoin(shares, ticker);
             }
 
             private void write(RecordView record) {
@@ -177,7 +178,7 @@ class ThirtyDaysTest {
 
             private void change(String text) {
                 String kept = text.replaceAll("[:,]donation.*", "").replace("pps:", "pplns:");
-                plain.change(ticker.isEmpty() ? text : kept);
+                reference.changeTerms(ticker.isEmpty() ? text : kept);
                 if (!ticker.isEmpty()) {
                     PayoutTerms terms = kept.isEmpty()
                             ? new PayoutTerms("", Map.of(), 0, 0, "")
@@ -189,13 +190,14 @@ class ThirtyDaysTest {
             }
 
             private void found(long id, Hash256 hash, String finder, long value, int work) {
-                plain.found(id, finder, value, BigInteger.valueOf(work));
+                reference.found(id, finder, value, BigInteger.valueOf(work));
                 blocks.put(id, new Object[] {hash, finder, value});
                 record(id, Status.FOUND);
             }
 
-            private void become(long id, Status status) {
-                plain.become(id, PlainCoin.Status.valueOf(status == Status.ORPHANED ? "OUTSIDE" : status.name()));
+            private void setStatus(long id, Status status) {
+                reference.setStatus(
+                        id, ReferenceCoin.Status.valueOf(status == Status.ORPHANED ? "OUTSIDE" : status.name()));
                 record(id, status);
             }
 
@@ -215,11 +217,11 @@ class ThirtyDaysTest {
                                 0));
             }
 
-            private void check(StringBuilder told) {
+            private void check(StringBuilder history) {
                 merged.replay(rig.journal);
-                assertThat(balances(ticker.isEmpty() ? rig.books : merged.books()))
-                        .as("%s at share %d,%s", ticker, now, told)
-                        .isEqualTo(plain.balances());
+                assertThat(balances(ticker.isEmpty() ? rig.accounting : merged.books()))
+                        .as("%s at share %d,%s", ticker, now, history)
+                        .isEqualTo(reference.balances());
             }
         }
     }
@@ -228,18 +230,18 @@ class ThirtyDaysTest {
         return ByteBuffer.allocate(1024).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private static Map<String, Long> balances(Accounting books) {
+    private static Map<String, Long> balances(Accounting accounting) {
         TreeMap<String, Long> all = new TreeMap<>();
-        for (int account = 0; account < books.accounts().size(); account++) {
+        for (int account = 0; account < accounting.accounts().size(); account++) {
             for (Bucket bucket : Bucket.values()) {
-                long balance = books.ledger().balance(account, bucket);
+                long balance = accounting.ledger().balance(account, bucket);
                 if (account != AccountTable.CHAIN && balance != 0) {
-                    all.put(books.accounts().name(account) + " " + bucket, balance);
+                    all.put(accounting.accounts().name(account) + " " + bucket, balance);
                 }
             }
         }
         return all;
     }
 
-    private record News(long at, long order, Runnable tell) {}
+    private record StatusEvent(long at, long order, Runnable action) {}
 }

@@ -42,7 +42,7 @@ class WindowAllocationTest implements SchemeContext {
     }
 
     @Test
-    void workersThatHaveLeftAWindowCostNothing() {
+    void workersThatLeftWindowCauseNoAllocation() {
         ByteBuffer bytes = LittleEndian.bytes(512);
         ShareTarget target = ShareTarget.of(Difficulty.ONE, 1);
         SlidingWindow window = SlidingWindow.byTime(this, Duration.ofMillis(3)).perWorker();
@@ -64,7 +64,7 @@ class WindowAllocationTest implements SchemeContext {
     }
 
     @Test
-    void aWindowByTimeWithSumsPerWorkerAllocatesNothing() {
+    void timeWindowWithPerWorkerSumsAllocatesNothing() {
         ByteBuffer bytes = LittleEndian.bytes(512);
         ShareTarget target = ShareTarget.of(Difficulty.ONE, 1);
         for (int id = 0; id < WORKERS; id++) {

@@ -36,24 +36,24 @@ class BlockArchiveTest {
         return new BlockClaim(new TrackedBlock(Hash256.ZERO, height, 1, 1, 50, 0), "alice.rig", "alice");
     }
 
-    private Path file(int height, String end) {
-        return directory.resolve(height + "-" + Hash256.ZERO + ".block" + end);
+    private Path file(int height, String suffix) {
+        return directory.resolve(height + "-" + Hash256.ZERO + ".block" + suffix);
     }
 
     @Test
-    void aDiskThatTakesNoNewFileStillTakesTheClaims() throws IOException {
+    void claimsAreSavedWhenNoNewFileCanBeCreated() throws IOException {
         archive().reserve();
         for (int height = 1; height <= ClaimReserve.FILES + 1; height++) {
             Files.createDirectories(file(height, ".claim.part").resolve("in the way"));
             Files.createDirectories(file(height, ".part").resolve("in the way"));
             assertThat(archive().save(claim(height), new byte[80])).isFalse();
         }
-        List<BlockClaim> kept = archive().claimsWithoutBlock();
-        assertThat(kept).hasSize(ClaimReserve.FILES).contains(claim(1), claim(ClaimReserve.FILES));
+        List<BlockClaim> saved = archive().claimsWithoutBlock();
+        assertThat(saved).hasSize(ClaimReserve.FILES).contains(claim(1), claim(ClaimReserve.FILES));
     }
 
     @Test
-    void aDiskThatTakesNoNewFileStillTakesProofs() throws IOException {
+    void proofsAreSavedWhenNoNewFileCanBeCreated() throws IOException {
         BlockArchive archive = archive(Content.PROOFS);
         archive.reserve();
 
@@ -71,7 +71,7 @@ class BlockArchiveTest {
     }
 
     @Test
-    void aFileThatCannotBeReadIsATroubleUntilItIsGone() throws IOException {
+    void unreadableFileIsHealthIssueUntilRemoved() throws IOException {
         BlockArchive archive = archive();
         Files.writeString(file(1, ".claim"), "hash=half");
 
@@ -88,7 +88,7 @@ class BlockArchiveTest {
     /** One claim is truncated, the other is not valid UTF-8. Without its claim, nobody is paid for the block. */
     @ParameterizedTest
     @ValueSource(strings = {"hash=half", "\u00ff"})
-    void aBlockGoesOutWithADamagedClaimAndWaitsUntilThatIsMended(String damage) throws IOException {
+    void blockWithDamagedClaimIsSubmittedAndKeptUntilClaimIsRepaired(String damage) throws IOException {
         BlockArchive archive = archive();
         archive.save(claim(1), new byte[80]);
         Files.writeString(file(1, ".claim"), damage, StandardCharsets.ISO_8859_1);
@@ -104,7 +104,7 @@ class BlockArchiveTest {
     }
 
     @Test
-    void aFileThatCannotBeReadHidesNoOther() throws IOException {
+    void unreadableFileDoesNotHideOthers() throws IOException {
         for (int height = 1; height <= 5; height++) {
             assertThat(archive().save(claim(height), new byte[80])).isTrue();
         }

@@ -21,7 +21,7 @@ import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;
-import io.otedama.testkit.CoinbaseText;
+import io.otedama.testkit.ParsedCoinbase;
 import io.otedama.testkit.TemplateSample;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -49,7 +49,7 @@ class BlockAssemblerTest {
     }
 
     @Test
-    void rule11_theWitnessItemIsInTheBlockAndNotInTheHashedCoinbase() {
+    void rule11_witnessIsInBlockButNotInHashedCoinbase() {
         Vectors v = Vectors.mainnet(481829);
         String full = Hex.encode(v.bytes("coinbase"));
         String stripped =
@@ -80,10 +80,10 @@ class BlockAssemblerTest {
     }
 
     @Test
-    void rule11_noCommitmentNoWitness() {
+    void rule11_coinbaseWithoutCommitmentHasNoWitness() {
         TemplateTransaction tx = new TemplateTransaction(new byte[] {9, 8}, Hash256.ZERO, Hash256.ZERO, 0, 8);
         Job job = job(template().transactions(List.of(tx)).build());
-        byte[] coinbase = CoinbaseText.bytes(job.variants().get(0), new byte[12]);
+        byte[] coinbase = ParsedCoinbase.bytes(job.variants().get(0), new byte[12]);
         Solution s = solution(job, coinbase);
         assertThat(Hex.encode(BlockAssembler.assemble(s).toBytes()))
                 .isEqualTo(Hex.encode(s.header()) + "02" + Hex.encode(coinbase) + "0908");
@@ -91,20 +91,20 @@ class BlockAssemblerTest {
 
     /** Anybody can construct such an address, and have every coinbase of the pool pay it. */
     @Test
-    void rule11_anAddressThatLooksLikeACommitmentIsNone() {
+    void rule11_addressResemblingCommitmentIsNotTreatedAsOne() {
         byte[] script = Hex.decode("76a914" + "6a24aa21a9ed" + "00".repeat(14) + "88ac");
         CoinbaseSplit split = new CoinbaseSplit(1, List.of(new Output(script, 1), new Output(SCRIPT, 1)));
         Job job = job(template().build(), split);
-        byte[] coinbase = CoinbaseText.bytes(job.variant(ClientClass.STANDARD), new byte[12]);
+        byte[] coinbase = ParsedCoinbase.bytes(job.variant(ClientClass.STANDARD), new byte[12]);
 
         assertThat(Hex.encode(coinbase)).contains(Hex.encode(script));
         assertThat(BlockAssembler.assemble(solution(job, coinbase)).toBytes()).endsWith(coinbase);
     }
 
     @Test
-    void rule11_anExtranonceThatLooksLikeACommitmentIsNone() {
+    void rule11_extranonceResemblingCommitmentIsNotTreatedAsOne() {
         Job job = job(template().build());
-        byte[] coinbase = CoinbaseText.bytes(job.variants().get(0), Hex.decode("00000001" + "266a24aa21a9ed00"));
+        byte[] coinbase = ParsedCoinbase.bytes(job.variants().get(0), Hex.decode("00000001" + "266a24aa21a9ed00"));
 
         assertThat(BlockAssembler.assemble(solution(job, coinbase)).toBytes()).endsWith(coinbase);
     }
@@ -126,8 +126,8 @@ class BlockAssemblerTest {
         BlockTemplate template = TemplateSample.of("litecoin_regtest_gbt.json").template();
         assertThat(template.transactions()).hasSize(2);
         Job job = job(template); // This recomputes the node's commitment, and gets the same value.
-        byte[] coinbase = CoinbaseText.bytes(job.variants().get(0), new byte[12]);
-        CoinbaseText parsed = new CoinbaseText(coinbase);
+        byte[] coinbase = ParsedCoinbase.bytes(job.variants().get(0), new byte[12]);
+        ParsedCoinbase parsed = new ParsedCoinbase(coinbase);
         assertThat(parsed.sum()).isEqualTo(625_024_600);
         assertThat(parsed.scripts.get(1)).isEqualTo(Hex.encode(template.witnessCommitment()));
         Solution s = solution(job, coinbase);
@@ -153,7 +153,7 @@ class BlockAssemblerTest {
     }
 
     @Test
-    void rule09_transactionsKeepTheTemplatesOrderAndTheCountIsACompactSize() {
+    void rule09_transactionsKeepTemplateOrderAndCountIsCompactSize() {
         TemplateTransaction[] txs = new TemplateTransaction[300];
         StringBuilder order = new StringBuilder();
         for (int i = 0; i < txs.length; i++) {
@@ -162,7 +162,7 @@ class BlockAssemblerTest {
             order.append(Hex.encode(data));
         }
         Job job = job(template().transactions(List.of(txs)).build());
-        byte[] coinbase = CoinbaseText.bytes(job.variants().get(0), new byte[12]);
+        byte[] coinbase = ParsedCoinbase.bytes(job.variants().get(0), new byte[12]);
         String block =
                 Hex.encode(BlockAssembler.assemble(solution(job, coinbase)).toBytes());
         assertThat(block.substring(160, 166)).isEqualTo("fd2d01");
@@ -170,14 +170,14 @@ class BlockAssemblerTest {
     }
 
     @Test
-    void aBlockThatWasMadeBeforehandIsTheSameAndGoesToOneSolution() {
+    void preassembledBlockIsIdenticalAndUsedForOneSolutionOnly() {
         BlockTemplate template = TemplateSample.of("litecoin_regtest_gbt.json").template();
         Job job = job(template);
         FoundBlock unsolved = BlockAssembler.assemble(
-                solution(job, CoinbaseText.bytes(job.variants().get(0), new byte[12])));
+                solution(job, ParsedCoinbase.bytes(job.variants().get(0), new byte[12])));
         byte[] extranonce = "a miner's.  ".getBytes(StandardCharsets.US_ASCII);
         FoundBlock found = BlockAssembler.assemble(
-                solution(job, CoinbaseText.bytes(job.variants().get(0), extranonce)));
+                solution(job, ParsedCoinbase.bytes(job.variants().get(0), extranonce)));
         byte[] madeLate = {1};
         BlockAssembler bytes = new BlockAssembler(block -> madeLate, (where, error, fatal) -> {
             throw new AssertionError(where, error);

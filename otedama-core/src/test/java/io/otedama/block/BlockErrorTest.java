@@ -59,7 +59,7 @@ class BlockErrorTest {
     }
 
     @Test
-    void theNodeIsAskedAgain() {
+    void submissionIsRetriedAfterError() {
         BlockRecorder recorder = new BlockRecorder();
         try (BlockSubmission submission = open(recorder)) {
             submission.onSolution(solution);
@@ -70,13 +70,13 @@ class BlockErrorTest {
     }
 
     @Test
-    void aHeapThatIsFullForAMomentMakesTheBlockLate() {
+    void transientOutOfMemoryOnlyDelaysBlock() {
         BlockRecorder recorder = new BlockRecorder();
-        AtomicInteger tries = new AtomicInteger();
+        AtomicInteger attempts = new AtomicInteger();
         ErrorHandler handler = (where, error, fatal) -> errors.add(error);
         BlockAssembler bytes = new BlockAssembler(
                 block -> {
-                    if (tries.incrementAndGet() < 3) {
+                    if (attempts.incrementAndGet() < 3) {
                         throw new OutOfMemoryError("Java heap space");
                     }
                     return block.toBytes();
@@ -94,7 +94,7 @@ class BlockErrorTest {
     }
 
     @Test
-    void aListenerThatFailsEverywhereIsToldOfAndKeepsNothingBack() {
+    void failingListenerIsReportedAndDoesNotBlockSubmission() {
         BlockRecorder broken = new BlockRecorder() {
             @Override
             public CompletableFuture<?> onFound(Solution found) {
@@ -121,18 +121,18 @@ class BlockErrorTest {
     }
 
     @Test
-    void theChainIsAskedAgain() {
+    void chainLookupIsRetriedAfterError() {
         ChainView chain = block -> {
             failOnce();
             return BlockPosition.inChain(1);
         };
-        List<Status> told = new CopyOnWriteArrayList<>();
-        BlockStatusListener listener = (block, status, confirmations) -> told.add(status);
+        List<Status> statuses = new CopyOnWriteArrayList<>();
+        BlockStatusListener listener = (block, status, confirmations) -> statuses.add(status);
         try (BlockTracker tracker =
                 new BlockTracker(chain, listener, (where, error, fatal) -> errors.add(error), 100)) {
             tracker.watch(TrackedBlock.of(solution), Status.FOUND);
             tracker.start(1);
-            await().until(() -> told.equals(List.of(Status.IN_CHAIN)));
+            await().until(() -> statuses.equals(List.of(Status.IN_CHAIN)));
         }
         assertThat(errors).hasSize(1);
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 class BlockRecorder implements BlockListener {
     final List<Solution> found = new CopyOnWriteArrayList<>();
     final List<BlockClaim> recovered = new CopyOnWriteArrayList<>();
-    final List<Solution> taken = new CopyOnWriteArrayList<>();
+    final List<Solution> accepted = new CopyOnWriteArrayList<>();
     final List<SubmissionReport> submitted = new CopyOnWriteArrayList<>();
     CompletableFuture<?> journal = CompletableFuture.completedFuture(null);
 
@@ -33,7 +33,7 @@ class BlockRecorder implements BlockListener {
 
     @Override
     public void onTaken(Solution solution) {
-        taken.add(solution);
+        accepted.add(solution);
     }
 
     @Override

@@ -90,7 +90,7 @@ class BlockSubmissionIT {
     }
 
     @Test
-    void rule13_aSlowAHangingAndAnUnreachableNodeDoNotDelayTheOthers() {
+    void rule13_slowHangingAndUnreachableNodesDoNotDelayOthers() {
         Node hanging = node("hanging");
         hanging.hangs = true;
         Node unreachable = node("unreachable");
@@ -102,29 +102,29 @@ class BlockSubmissionIT {
         for (int i = 0; i < 20; i++) {
             submission.onSolution(solution(i));
         }
-        await().until(() -> good.taken.size() == 20);
-        assertThat(good.taken.get(19))
+        await().until(() -> good.accepted.size() == 20);
+        assertThat(good.accepted.get(19))
                 .isEqualTo(BlockAssembler.assemble(solution(19)).toBytes());
-        assertThat(hanging.taken).isEmpty();
+        assertThat(hanging.accepted).isEmpty();
         assertThat(recorder.submitted).isEmpty();
         unreachable.failures.set(0);
         broken.broken = false;
         release.countDown();
         await().until(() -> recorder.submitted.size() == 20);
         assertThat(recorder.submitted).allMatch(SubmissionReport::isAccepted);
-        MetricsSnapshot numbers = metrics.snapshot();
-        assertThat(numbers.counters())
+        MetricsSnapshot snapshot = metrics.snapshot();
+        assertThat(snapshot.counters())
                 .containsEntry("block.found", 20L)
                 .containsEntry("block.submissions.accepted", 20L);
-        LatencySnapshot first = numbers.latencies().get("block.first.answer.latency");
-        LatencySnapshot all = numbers.latencies().get("block.all.answers.latency");
+        LatencySnapshot first = snapshot.latencies().get("block.first.answer.latency");
+        LatencySnapshot all = snapshot.latencies().get("block.all.answers.latency");
         assertThat(first.count()).isEqualTo(20);
         assertThat(all.count()).isEqualTo(20);
         assertThat(all.p50Ns()).as("the hanging node answers last").isGreaterThan(first.p50Ns());
     }
 
     @Test
-    void oneBlockGoesOutOnEachPreviousBlockAndNeverWaitsForItsSiblings() {
+    void oneBlockPerParentIsSubmittedWithoutWaitingForSiblings() {
         Node good = node("good");
         Node hanging = node("hanging");
         hanging.hangs = true;
@@ -133,8 +133,8 @@ class BlockSubmissionIT {
             submission.onSolution(solution(1, nonce));
         }
         submission.onSolution(solution(2, 0));
-        await().until(() -> recorder.taken.size() == 2);
-        assertThat(good.taken)
+        await().until(() -> recorder.accepted.size() == 2);
+        assertThat(good.accepted)
                 .containsExactly(
                         BlockAssembler.assemble(solution(1, 0)).toBytes(),
                         BlockAssembler.assemble(solution(2, 0)).toBytes());
@@ -143,22 +143,22 @@ class BlockSubmissionIT {
         assertThat(recorder.found).hasSize(2);
         submission.onTip(solution(1, 0).job().previousBlock()); // The tip has moved back.
         submission.onSolution(solution(1, 500));
-        await().until(() -> good.taken.size() == 3);
+        await().until(() -> good.accepted.size() == 3);
     }
 
     @Test
-    void aRefusedBlockIsFollowedByTheNewestOfItsSiblings() {
+    void rejectedBlockIsFollowedByItsNewestSibling() {
         Node strict = node("strict");
         strict.hangs = true;
-        strict.refused.add(solution(1, 0).blockHash());
-        strict.refused.add(solution(1, 7).blockHash());
+        strict.rejected.add(solution(1, 0).blockHash());
+        strict.rejected.add(solution(1, 7).blockHash());
         open(null, recorder);
         for (int nonce = 0; nonce < 8; nonce++) {
             submission.onSolution(solution(1, nonce));
         }
         release.countDown();
         await().until(() -> recorder.submitted.size() == 3);
-        assertThat(strict.taken)
+        assertThat(strict.accepted)
                 .containsExactly(BlockAssembler.assemble(solution(1, 6)).toBytes());
         assertThat(recorder.found)
                 .extracting(Solution::blockHash)
@@ -169,7 +169,7 @@ class BlockSubmissionIT {
     }
 
     @Test
-    void aBlockThatCannotBeMadeKeepsNoOtherBack() {
+    void blockThatFailsToAssembleDoesNotHoldBackOthers() {
         Node good = node("good");
         open(null, recorder);
         Solution whole = solution(1, 0);
@@ -178,11 +178,11 @@ class BlockSubmissionIT {
         submission.onSolution(broken);
         await().until(() -> errors.size() == 1);
         submission.onSolution(whole);
-        await().until(() -> good.taken.size() == 1);
+        await().until(() -> good.accepted.size() == 1);
     }
 
     @Test
-    void aNodeGetsTheBeginningWhileTheJournalWrites() {
+    void nodeReceivesStartOfBlockWhileJournalWrites() {
         CompletableFuture<Object> journal = new CompletableFuture<>();
         recorder.journal = journal;
         CompletableFuture<Boolean> writtenBefore = new CompletableFuture<>();
@@ -199,12 +199,12 @@ class BlockSubmissionIT {
         submission.onSolution(solution(1));
         await().until(() -> recorder.submitted.size() == 1);
         assertThat(writtenBefore).isCompletedWithValue(false);
-        assertThat(good.taken).hasSize(1);
+        assertThat(good.accepted).hasSize(1);
     }
 
     /** Otherwise a crash right after submission would leave a block in the chain that the ledger never learns of. */
     @Test
-    void aBlockThatTheJournalRefusesWaitsForTheArchiveOrUntilItsTimeIsOver() {
+    void blockRejectedByJournalWaitsForArchiveOrTimeout() {
         recorder.journal = CompletableFuture.failedFuture(new IllegalStateException("the disk is full"));
         AtomicLong foundNs = new AtomicLong();
         BlockingQueue<Boolean> waited = new LinkedBlockingQueue<>();
@@ -227,18 +227,18 @@ class BlockSubmissionIT {
     }
 
     @Test
-    void rule13_anUnreachableNodeIsTriedUntilItAnswers() {
+    void rule13_unreachableNodeIsRetriedUntilItResponds() {
         Node flaky = node("flaky");
         flaky.failures.set(3);
         open(null, recorder);
         submission.onSolution(solution(1));
         await().until(() -> recorder.submitted.size() == 1);
         assertThat(flaky.calls.get()).isEqualTo(4);
-        assertThat(flaky.taken).hasSize(1);
+        assertThat(flaky.accepted).hasSize(1);
     }
 
     @Test
-    void rule13_aBlockThatANodeCannotJudgeYetDoesNotHoldUpTheNext() {
+    void rule13_blockWithUnknownParentDoesNotDelayNext() {
         Solution early = solution(1);
         Node behind = node("behind");
         behind.unknownParent = early.blockHash();
@@ -246,14 +246,15 @@ class BlockSubmissionIT {
         submission.onSolution(early);
         await().until(() -> behind.calls.get() > 0);
         submission.onSolution(solution(2));
-        await().until(() -> behind.taken.size() == 1);
+        await().until(() -> behind.accepted.size() == 1);
         behind.unknownParent = Hash256.ZERO;
-        await().until(() -> behind.taken.size() == 2);
-        assertThat(behind.taken.get(1)).isEqualTo(BlockAssembler.assemble(early).toBytes());
+        await().until(() -> behind.accepted.size() == 2);
+        assertThat(behind.accepted.get(1))
+                .isEqualTo(BlockAssembler.assemble(early).toBytes());
     }
 
     @Test
-    void rule13_aRepeatOfTheLast1024HashesDoesNothingMore() {
+    void rule13_repeatOfLast1024HashesIsIgnored() {
         Node good = node("good");
         open(null, recorder);
         for (int i = 0; i < BlockSubmission.REMEMBERED_HASHES; i++) {
@@ -263,21 +264,21 @@ class BlockSubmissionIT {
         submission.onSolution(solution(BlockSubmission.REMEMBERED_HASHES - 1));
         submission.onSolution(solution(BlockSubmission.REMEMBERED_HASHES)); // This evicts hash 0.
         submission.onSolution(solution(0));
-        await().until(() -> good.taken.size() == BlockSubmission.REMEMBERED_HASHES + 2);
+        await().until(() -> good.accepted.size() == BlockSubmission.REMEMBERED_HASHES + 2);
         await().until(() -> recorder.submitted.size() == BlockSubmission.REMEMBERED_HASHES + 2);
         assertThat(recorder.found).hasSize(BlockSubmission.REMEMBERED_HASHES + 2);
     }
 
     @Test
-    void rule13_theBytesOnDiskAreTheBytesSubmitted() throws IOException {
+    void rule13_savedBytesEqualSubmittedBytes() throws IOException {
         Node good = node("good");
         Path blocks = directory.resolve("deep").resolve("blocks");
         open(blocks, recorder);
         Solution s = solution(5);
         submission.onSolution(s);
         Path file = blocks.resolve("77-" + s.blockHash() + ".block.done"); // A node has the block.
-        await().until(() -> Files.exists(file) && good.taken.size() == 1);
-        assertThat(Files.readAllBytes(file)).isEqualTo(good.taken.get(0));
+        await().until(() -> Files.exists(file) && good.accepted.size() == 1);
+        assertThat(Files.readAllBytes(file)).isEqualTo(good.accepted.get(0));
         try (var files = Files.list(blocks)) {
             assertThat(files.filter(Files::isRegularFile))
                     .as("no half-written file is left")
@@ -286,7 +287,7 @@ class BlockSubmissionIT {
     }
 
     @Test
-    void theDirectoryStaysSmall() {
+    void archiveKeepsLimitedNumberOfFinishedBlocks() {
         node("good");
         open(directory, recorder);
         int blocks = BlockArchive.MAX_DONE_FILES + 20;
@@ -294,18 +295,18 @@ class BlockSubmissionIT {
             submission.onSolution(solution(i));
         }
         await().until(() -> recorder.submitted.size() == blocks);
-        await().until(() -> names().size() == BlockArchive.MAX_DONE_FILES
-                && names().stream().allMatch(name -> name.endsWith(".block.done")));
+        await().until(() -> fileNames().size() == BlockArchive.MAX_DONE_FILES
+                && fileNames().stream().allMatch(name -> name.endsWith(".block.done")));
     }
 
     @Test
-    void rule13_aDiskThatTakesNothingDoesNotStopTheSubmission() throws IOException {
+    void rule13_diskFailureDoesNotStopSubmission() throws IOException {
         Node good = node("good");
         Path file = Files.writeString(directory.resolve("in-the-way"), "a file, no directory");
         open(file, recorder);
         submission.onSolution(solution(5));
         await().until(() -> recorder.submitted.size() == 1 && errors.size() == 1);
-        assertThat(good.taken).hasSize(1);
+        assertThat(good.accepted).hasSize(1);
         assertThat(errors.get(0)).isInstanceOf(IOException.class);
         assertThat(submission.health().cause()).contains("cannot be saved");
         Files.delete(file);
@@ -313,7 +314,7 @@ class BlockSubmissionIT {
     }
 
     @Test
-    void rule13_aListenerThatWaitsOrThrowsDelaysNoBlock() {
+    void rule13_blockingOrThrowingListenerDoesNotDelayBlocks() {
         Node good = node("good");
         open(null, new BlockRecorder() {
             @Override
@@ -325,14 +326,14 @@ class BlockSubmissionIT {
         for (int i = 0; i < 5; i++) {
             submission.onSolution(solution(i));
         }
-        await().until(() -> good.taken.size() == 5);
+        await().until(() -> good.accepted.size() == 5);
         release.countDown();
         await().until(() -> errors.size() == 5);
         assertThat(good.calls.get()).isEqualTo(5);
     }
 
     @Test
-    void aBlockThatNoJournalHasIsRecordedByTheNextStart() throws IOException {
+    void unjournaledBlockIsRecordedAtNextStart() throws IOException {
         Node good = node("good");
         recorder.journal = new CompletableFuture<>(); // The process dies before the journal confirms anything.
         open(directory, recorder);
@@ -344,19 +345,19 @@ class BlockSubmissionIT {
         submission.resume();
         await().until(() -> recorder.recovered.size() == 1);
         assertThat(recorder.recovered.get(0)).isEqualTo(recorder.claim(solution(1)));
-        await().until(() -> good.taken.size() == 2);
-        await().until(() -> names().equals(List.of("77-" + solution(1).blockHash() + ".block.done")));
+        await().until(() -> good.accepted.size() == 2);
+        await().until(() -> fileNames().equals(List.of("77-" + solution(1).blockHash() + ".block.done")));
 
         submission.close();
         open(directory, recorder);
         submission.resume();
         submission.close();
         assertThat(recorder.recovered).hasSize(1);
-        assertThat(good.taken).hasSize(2);
+        assertThat(good.accepted).hasSize(2);
     }
 
     @Test
-    void aClaimWithoutItsBlockIsRecordedAndWhatIsHalfWrittenGoes() throws IOException {
+    void claimWithoutBlockIsRecordedAndPartialFilesAreDeleted() throws IOException {
         recorder.journal = new CompletableFuture<>();
         node("good");
         open(directory, recorder);
@@ -368,23 +369,24 @@ class BlockSubmissionIT {
 
         open(directory, recorder);
         submission.resume();
-        await().until(() -> names().isEmpty());
+        await().until(() -> fileNames().isEmpty());
         assertThat(recorder.recovered).containsExactly(recorder.claim(solution(1)));
     }
 
     /** The miner's node broadcasts the block, so it may be in the chain while the pool's journal is failing. */
     @Test
-    void aBlockOfAMinersOwnWorkIsKeptUntilTheJournalHasIt() throws IOException {
+    void blockOfMinerSelectedWorkIsKeptUntilJournaled() throws IOException {
         Node good = node("good");
         Solution whole = solution(1);
-        Job his = Job.builder()
+        Job minersJob = Job.builder()
                 .number(1)
                 .header(0x20000000, Hash256.ZERO, 0x207fffff, 77)
                 .merkleBranch(List.of(Hash256.ZERO))
                 .variants(whole.job().variants())
                 .solutions(s -> {})
                 .build();
-        Solution solved = new Solution(his, whole.variant(), whole.blockHash(), whole.header(), whole.coinbase(), 3);
+        Solution solved =
+                new Solution(minersJob, whole.variant(), whole.blockHash(), whole.header(), whole.coinbase(), 3);
         recorder.journal = new CompletableFuture<>();
         open(directory, recorder);
         submission.onSolution(solved);
@@ -395,10 +397,10 @@ class BlockSubmissionIT {
         submission.close();
 
         assertThat(recorder.recovered).containsExactly(recorder.claim(solved));
-        assertThat(good.taken).isEmpty();
+        assertThat(good.accepted).isEmpty();
     }
 
-    private List<String> names() throws IOException {
+    private List<String> fileNames() throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(Files::isRegularFile)
                     .map(file -> file.getFileName().toString())
@@ -407,7 +409,7 @@ class BlockSubmissionIT {
     }
 
     @Test
-    void rule13_whatIsUnderWayReachesTheNodesBeforeTheEnd() {
+    void rule13_inFlightBlocksReachNodesBeforeClose() {
         Node good = node("good");
         open(directory, recorder);
         int blocks = 10; // The disk has three seconds for all of these blocks.
@@ -415,7 +417,7 @@ class BlockSubmissionIT {
             submission.onSolution(solution(i));
         }
         submission.close();
-        assertThat(good.taken).hasSize(blocks);
+        assertThat(good.accepted).hasSize(blocks);
         assertThat(recorder.submitted).hasSize(blocks);
         assertThat(directory).isNotEmptyDirectory();
         submission.onSolution(solution(99));
@@ -433,8 +435,8 @@ class BlockSubmissionIT {
     /** A scriptable node. */
     private class Node implements BlockSubmitter {
         private final String name;
-        private final List<byte[]> taken = new CopyOnWriteArrayList<>();
-        private final List<Hash256> refused = new CopyOnWriteArrayList<>();
+        private final List<byte[]> accepted = new CopyOnWriteArrayList<>();
+        private final List<Hash256> rejected = new CopyOnWriteArrayList<>();
         private final AtomicInteger calls = new AtomicInteger();
         private final AtomicInteger failures = new AtomicInteger();
         private volatile boolean hangs;
@@ -465,10 +467,10 @@ class BlockSubmissionIT {
             if (failures.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
                 throw new NodeException("away");
             }
-            if (refused.contains(blockHash)) {
+            if (rejected.contains(blockHash)) {
                 return new SubmitResult(SubmitResult.Outcome.REJECTED, "bad-txns");
             }
-            taken.add(rawBlock.clone());
+            accepted.add(rawBlock.clone());
             return SubmitResult.ACCEPTED;
         }
     }

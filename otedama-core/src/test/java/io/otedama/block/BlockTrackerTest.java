@@ -26,13 +26,13 @@ class BlockTrackerTest {
     private static final int MATURITY = 10;
 
     private final Map<Hash256, Integer> heights = new HashMap<>();
-    private final Map<Hash256, Status> told = new HashMap<>();
-    private final Set<Hash256> unclear = new HashSet<>();
+    private final Map<Hash256, Status> reported = new HashMap<>();
+    private final Set<Hash256> failingLookups = new HashSet<>();
     private final Set<Hash256> stale = new HashSet<>();
     private final List<TrackedBlock> lost = new ArrayList<>();
-    private RuntimeException trouble = new NodeException("cannot judge it yet");
+    private RuntimeException lookupFailure = new NodeException("cannot judge it yet");
     private int tip;
-    private int asked;
+    private int lookups;
     private final ChainView chain = new ChainView() {
         @Override
         public BlockPosition find(Hash256 hash) {
@@ -48,9 +48,9 @@ class BlockTrackerTest {
     private final BlockTracker tracker = new BlockTracker(chain, new Listener(), (where, error, fatal) -> {}, MATURITY);
 
     private ChainView.BlockPosition position(Hash256 hash) {
-        asked++;
-        if (unclear.contains(hash)) {
-            throw trouble;
+        lookups++;
+        if (failingLookups.contains(hash)) {
+            throw lookupFailure;
         }
         if (stale.contains(hash)) {
             return ChainView.BlockPosition.STALE;
@@ -61,7 +61,7 @@ class BlockTrackerTest {
 
     /** Stops the tracker's thread, so that the test drives the polling rounds itself. */
     @BeforeEach
-    void endItsThread() {
+    void stopTrackerThread() {
         tracker.close();
     }
 
@@ -76,7 +76,7 @@ class BlockTrackerTest {
     }
 
     @Test
-    void aNewBlockIsSeenInTheChainBehindAnyNumberOfOrphans() {
+    void newBlockIsSeenInChainDespiteManyOrphans() {
         for (int i = 0; i < 3 * BlockTracker.MAX_CHECKS_PER_ROUND; i++) {
             tracker.watch(block(i, 10), Status.ORPHANED);
         }
@@ -85,39 +85,39 @@ class BlockTrackerTest {
         heights.put(fresh.hash(), 20);
         tracker.watch(fresh, Status.FOUND);
         tracker.round();
-        assertThat(told).containsOnly(Map.entry(fresh.hash(), Status.IN_CHAIN));
+        assertThat(reported).containsOnly(Map.entry(fresh.hash(), Status.IN_CHAIN));
     }
 
     @Test
-    void aBlockThatNoNodeCanJudgeYetHoldsUpNoOther() {
+    void blockThatNodeCannotLocateYetDoesNotDelayOthers() {
         for (int i = 1; i <= 2; i++) {
             heights.put(block(i, 10).hash(), 10);
             tracker.watch(block(i, 10), Status.FOUND);
         }
-        unclear.add(block(1, 10).hash());
+        failingLookups.add(block(1, 10).hash());
         tip(10);
         tracker.round();
-        assertThat(told).containsOnly(Map.entry(block(2, 10).hash(), Status.IN_CHAIN));
-        unclear.clear();
+        assertThat(reported).containsOnly(Map.entry(block(2, 10).hash(), Status.IN_CHAIN));
+        failingLookups.clear();
         tracker.round();
-        assertThat(told).hasSize(2);
+        assertThat(reported).hasSize(2);
     }
 
     @Test
-    void oneThatAChainViewOfTheHostsChokesOnHoldsUpNoOther() {
+    void chainViewExceptionForOneBlockDoesNotDelayOthers() {
         for (int i = 1; i <= 2; i++) {
             heights.put(block(i, 10).hash(), 10);
             tracker.watch(block(i, 10), Status.FOUND);
         }
-        unclear.add(block(1, 10).hash());
-        trouble = new IllegalStateException("a bug");
+        failingLookups.add(block(1, 10).hash());
+        lookupFailure = new IllegalStateException("a bug");
         tip(10);
-        assertThatThrownBy(tracker::round).isSameAs(trouble);
-        assertThat(told).containsOnly(Map.entry(block(2, 10).hash(), Status.IN_CHAIN));
+        assertThatThrownBy(tracker::round).isSameAs(lookupFailure);
+        assertThat(reported).containsOnly(Map.entry(block(2, 10).hash(), Status.IN_CHAIN));
     }
 
     @Test
-    void theNextBlockOrphansOneThatHasLeftTheChain() {
+    void disconnectedBlockIsOrphanedAtNextTip() {
         TrackedBlock block = block(1, 10);
         heights.put(block.hash(), 10);
         tracker.watch(block, Status.FOUND);
@@ -127,14 +127,14 @@ class BlockTrackerTest {
         tip = 11;
         tracker.onTip(11, true);
         tracker.round();
-        assertThat(told).as("it may come back").containsOnly(Map.entry(block.hash(), Status.IN_CHAIN));
+        assertThat(reported).as("it may come back").containsOnly(Map.entry(block.hash(), Status.IN_CHAIN));
         tip(12);
         tracker.round();
-        assertThat(told).containsOnly(Map.entry(block.hash(), Status.ORPHANED));
+        assertThat(reported).containsOnly(Map.entry(block.hash(), Status.ORPHANED));
     }
 
     @Test
-    void afterAReorgEachIsAskedForOverTheNextRounds() {
+    void allBlocksAreRecheckedOverSeveralRoundsAfterReorg() {
         int blocks = 3 * BlockTracker.MAX_CHECKS_PER_ROUND;
         for (int i = 0; i < blocks; i++) {
             heights.put(block(i, 10).hash(), 10);
@@ -144,29 +144,29 @@ class BlockTrackerTest {
         for (int i = 0; i < 3; i++) {
             tracker.round();
         }
-        assertThat(asked).isEqualTo(blocks);
+        assertThat(lookups).isEqualTo(blocks);
         heights.clear();
         tracker.onTip(12, true);
         for (int i = 0; i < 3; i++) {
             tracker.round();
         }
-        assertThat(told).hasSize(blocks).containsValue(Status.ORPHANED).doesNotContainValue(Status.IN_CHAIN);
+        assertThat(reported).hasSize(blocks).containsValue(Status.ORPHANED).doesNotContainValue(Status.IN_CHAIN);
     }
 
     @Test
-    void aMatureBlockThatLeavesTheChainIsAnAlarm() {
+    void matureBlockLeavingChainRaisesAlarm() {
         TrackedBlock block = block(1, 10);
         heights.put(block.hash(), 10);
         tracker.watch(block, Status.IN_CHAIN);
         tip(10 + MATURITY);
         tracker.round();
-        assertThat(told).containsValue(Status.MATURE);
+        assertThat(reported).containsValue(Status.MATURE);
         heights.clear();
         stale.add(block.hash());
         tracker.onTip(12 + MATURITY, true);
         tracker.round();
         assertThat(lost).containsExactly(block);
-        assertThat(told).as("its miners keep what they have").containsValue(Status.MATURE);
+        assertThat(reported).as("its miners keep what they have").containsValue(Status.MATURE);
         assertThat(tracker.health().detail()).contains("1 mature blocks");
         stale.clear();
         heights.put(block.hash(), 10);
@@ -221,12 +221,12 @@ class BlockTrackerTest {
     @Test
     void aNewTipCostsOneLookupForAllMatureBlocks() {
         matureAt(10, 20, 30);
-        asked = 0;
+        lookups = 0;
 
         advanceTo(101);
         advanceTo(101);
 
-        assertThat(asked).isEqualTo(1);
+        assertThat(lookups).isEqualTo(1);
         assertThat(lost).isEmpty();
     }
 
@@ -258,7 +258,7 @@ class BlockTrackerTest {
 
         @Override
         public void onStatus(TrackedBlock block, Status status, int confirmations) {
-            told.put(block.hash(), status);
+            reported.put(block.hash(), status);
         }
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests whole blocks that a miner sends in addition to its shares. */
 class ForwardedBlockTest {
-    private final List<Hash256> taken = new CopyOnWriteArrayList<>();
+    private final List<Hash256> accepted = new CopyOnWriteArrayList<>();
 
     private final BlockSubmitter node = new BlockSubmitter() {
         @Override
@@ -25,14 +25,14 @@ class ForwardedBlockTest {
 
         @Override
         public SubmitResult submit(byte[] rawBlock, Hash256 blockHash) {
-            taken.add(blockHash);
+            accepted.add(blockHash);
             return SubmitResult.ACCEPTED;
         }
     };
 
     /** Blocks are megabytes in size, and each waits for every node. */
     @Test
-    void aBlockThatIsSentAgainAndAgainGoesToTheNodesOnce() {
+    void repeatedlyForwardedBlockIsSubmittedOnce() {
         Solution first = BlockSubmissionIT.solution(1);
         Solution second = BlockSubmissionIT.solution(2);
         BlockMeters meters = new BlockMeters(new InMemoryMetrics(), PoolClock.system());
@@ -43,6 +43,6 @@ class ForwardedBlockTest {
                 submission.forward(block.hash(), block);
             }
         }
-        assertThat(taken).containsExactly(first.blockHash(), second.blockHash());
+        assertThat(accepted).containsExactly(first.blockHash(), second.blockHash());
     }
 }

@@ -9,8 +9,8 @@ import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.SubmitResult;
-import io.otedama.testkit.CoinbaseText;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.ParsedCoinbase;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,30 +25,30 @@ class ScriptFormsTest {
     private static final byte[] PEG_IN = Hex.decode("5920" + "11".repeat(32));
     private static final byte[] OTHER_PEG_IN = Hex.decode("5920" + "22".repeat(32));
     private static final int HEADER_AND_COUNT = 81;
-    private static final long PATIENCE_MS = 60_000;
+    private static final long TIMEOUT_MS = 60_000;
 
     /** The coinbase scripts of each proposed block. */
-    private final List<List<String>> asked = new ArrayList<>();
+    private final List<List<String>> proposals = new ArrayList<>();
 
     private ScriptForms forms(Function<List<String>, Optional<String>> verdict) {
-        ScriptForms forms = new ScriptForms(List.of(new Judge(verdict)), POOL, PATIENCE_MS);
+        ScriptForms forms = new ScriptForms(List.of(new ProposalValidator(verdict)), POOL, TIMEOUT_MS);
         forms.onTemplate(new FakeNode(FakeNode.HARD_BITS).template(1, Network.BITCOIN_REGTEST.genesis()));
         return forms;
     }
 
-    private static Optional<String> noPegIn(List<String> scripts) {
+    private static Optional<String> rejectPegIn(List<String> scripts) {
         return scripts.contains(Hex.encode(PEG_IN)) ? Optional.of("bad-tx-unexpected-pegin") : Optional.empty();
     }
 
     @Test
-    void aFormThatTheNodeRefusesIsAskedForOnceAndNeverPaid() {
-        ScriptForms forms = forms(ScriptFormsTest::noPegIn);
+    void scriptTypeRejectedByNodeIsCheckedOnceAndNeverPaid() {
+        ScriptForms forms = forms(ScriptFormsTest::rejectPegIn);
         assertThat(forms.isPayable(PEG_IN)).isFalse();
         assertThat(forms.isPayable(OTHER_PEG_IN)).isFalse();
-        assertThat(asked).containsExactly(List.of(Hex.encode(POOL), Hex.encode(PEG_IN)), pool());
+        assertThat(proposals).containsExactly(List.of(Hex.encode(POOL), Hex.encode(PEG_IN)), pool());
         assertThat(forms.isPayable(POOL)).isTrue();
         assertThat(forms.isPayable(POOL)).isTrue();
-        assertThat(asked).hasSize(3);
+        assertThat(proposals).hasSize(3);
     }
 
     private static List<String> pool() {
@@ -56,18 +56,18 @@ class ScriptFormsTest {
     }
 
     @Test
-    void whatHasNothingToDoWithTheScriptIsNotHeldAgainstIt() {
-        ScriptForms forms = forms(scripts -> asked.size() < 3 ? Optional.of("inconclusive") : Optional.empty());
+    void rejectionUnrelatedToScriptIsNotCached() {
+        ScriptForms forms = forms(scripts -> proposals.size() < 3 ? Optional.of("inconclusive") : Optional.empty());
         assertThat(forms.isPayable(PEG_IN)).isFalse();
         assertThat(forms.isPayable(PEG_IN)).isTrue();
     }
 
     @Test
-    void withoutAnAnswerItIsAskedAgain() {
+    void failedCheckIsRetried() {
         ScriptForms forms = forms(scripts -> {
-            if (asked.size() == 1) {
+            if (proposals.size() == 1) {
                 throw new NodeException("silent");
-            } else if (asked.size() == 2) {
+            } else if (proposals.size() == 2) {
                 throw new AssertionError("a bug");
             }
             return Optional.empty();
@@ -77,10 +77,10 @@ class ScriptFormsTest {
         assertThat(forms.isPayable(PEG_IN)).isTrue();
     }
 
-    private final class Judge implements BlockSubmitter {
+    private final class ProposalValidator implements BlockSubmitter {
         private final Function<List<String>, Optional<String>> verdict;
 
-        private Judge(Function<List<String>, Optional<String>> verdict) {
+        private ProposalValidator(Function<List<String>, Optional<String>> verdict) {
             this.verdict = verdict;
         }
 
@@ -97,8 +97,8 @@ class ScriptFormsTest {
         @Override
         public Optional<String> refusalOf(byte[] rawBlock) {
             List<String> scripts =
-                    new CoinbaseText(Arrays.copyOfRange(rawBlock, HEADER_AND_COUNT, rawBlock.length)).scripts;
-            asked.add(scripts);
+                    new ParsedCoinbase(Arrays.copyOfRange(rawBlock, HEADER_AND_COUNT, rawBlock.length)).scripts;
+            proposals.add(scripts);
             return verdict.apply(scripts);
         }
     }

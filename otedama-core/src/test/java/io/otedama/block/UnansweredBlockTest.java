@@ -27,7 +27,7 @@ class UnansweredBlockTest {
     private final BlockRecorder recorder = new BlockRecorder();
     private final InMemoryMetrics metrics = new InMemoryMetrics();
     private final AtomicInteger failures = new AtomicInteger();
-    private final List<Hash256> taken = new CopyOnWriteArrayList<>();
+    private final List<Hash256> accepted = new CopyOnWriteArrayList<>();
     private final Solution solution = BlockSubmissionIT.solution(5);
     private final Hash256 parent = solution.job().previousBlock();
     private final BlockSubmitter node = new BlockSubmitter() {
@@ -41,7 +41,7 @@ class UnansweredBlockTest {
             if (failures.getAndDecrement() > 0) {
                 throw new NodeException("away");
             }
-            taken.add(blockHash);
+            accepted.add(blockHash);
             return SubmitResult.ACCEPTED;
         }
     };
@@ -52,7 +52,7 @@ class UnansweredBlockTest {
     }
 
     @Test
-    void theBlockGoesOutAgainWhenTheNodeGivesWorkOnTheOneBeforeIt() {
+    void blockIsResubmittedWhenNodeReturnsWorkOnItsParent() {
         failures.set(1);
         try (BlockSubmission submission = open()) {
             submission.onSolution(solution);
@@ -61,7 +61,7 @@ class UnansweredBlockTest {
             await().until(() -> recorder.submitted.size() == 2);
         }
         assertThat(recorder.submitted).extracting(SubmissionReport::isAccepted).containsExactly(false, true);
-        assertThat(taken).containsExactly(solution.blockHash());
+        assertThat(accepted).containsExactly(solution.blockHash());
         assertThat(metrics.snapshot()
                         .latencies()
                         .get("block.all.answers.latency")
@@ -71,7 +71,7 @@ class UnansweredBlockTest {
     }
 
     @Test
-    void soDoesABlockThatOneRefusedWhileAnotherWasAway() {
+    void blockRejectedByOneNodeIsResubmittedToRecoveredNode() {
         BlockSubmitter strict = new BlockSubmitter() {
             @Override
             public String name() {
@@ -89,14 +89,14 @@ class UnansweredBlockTest {
                 List.of(strict, node), directory, recorder, errors, meters, 0, new BlockAssembler(errors))) {
             submission.onSolution(solution);
             await().until(() -> recorder.submitted.size() == 1);
-            assertThat(taken).isEmpty();
+            assertThat(accepted).isEmpty();
             submission.onTip(parent);
-            await().until(() -> taken.contains(solution.blockHash()));
+            await().until(() -> accepted.contains(solution.blockHash()));
         }
     }
 
     @Test
-    void soDoesABlockOfAnEarlierStart() {
+    void blockFromEarlierRunIsResubmittedWhenNodeRecovers() {
         failures.set(2);
         try (BlockSubmission submission = open()) {
             submission.onSolution(solution);
@@ -107,9 +107,9 @@ class UnansweredBlockTest {
             await().until(() -> failures.get() == 0);
             await().until(() -> {
                 submission.onTip(parent);
-                return !taken.isEmpty();
+                return !accepted.isEmpty();
             });
         }
-        assertThat(taken).containsExactly(solution.blockHash());
+        assertThat(accepted).containsExactly(solution.blockHash());
     }
 }

@@ -30,7 +30,7 @@ class AddressTest {
         "bc1p0xlxvlhemja6c4dqv22uapctqupfhlxm9h8z3k2e72q4k9hcz7vqzk5jj0,"
                 + "512079be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798",
     })
-    void bitcoinMain(String address, String script) {
+    void parsesBitcoinMainnetAddresses(String address, String script) {
         assertThat(scriptHex(address, Network.BITCOIN)).isEqualTo(script);
     }
 
@@ -42,7 +42,7 @@ class AddressTest {
         "bcrt1pfwxjqvtt4tcxrtdluukfmy2dv7xd2qzdfy6kajv5nwn4yam3wxkq3553uh,"
                 + "51204b8d20316baaf061adbfe72c9d914d678cd5004d49356ec9949ba752777171ac",
     })
-    void bitcoinRegtest(String address, String script) {
+    void parsesBitcoinRegtestAddresses(String address, String script) {
         assertThat(scriptHex(address, Network.BITCOIN_REGTEST)).isEqualTo(script);
     }
 
@@ -69,21 +69,21 @@ class AddressTest {
         "111, too short",
         "tc1qw508d6qejxtdg4y5r3zarvary0c5xw7kg3g4ty, does not occur in base58",
     })
-    void invalidOnBitcoinMain(String address, String reason) {
-        assertRefused(address, Network.BITCOIN, "is not valid", reason, "bitcoin: use", "bc1…");
+    void rejectsInvalidBitcoinMainnetAddresses(String address, String reason) {
+        assertRejected(address, Network.BITCOIN, "is not valid", reason, "bitcoin: use", "bc1…");
     }
 
     @Test
-    void mixedCaseOfTestnetIsRefused() {
+    void rejectsMixedCaseTestnetAddress() {
         String address = "tb1qrp33g0q5c5txsp9arysrx4k6zdkfs4nce4xj0gdcccefvpysxf3q0sL5k7";
-        assertRefused(address, Network.BITCOIN_TESTNET3, "mixes upper and lower case", "tb1…");
+        assertRejected(address, Network.BITCOIN_TESTNET3, "mixes upper and lower case", "tb1…");
         assertThat(scriptHex(address.toLowerCase(Locale.ROOT), Network.BITCOIN_TESTNET3))
                 .isEqualTo("00201863143c14c5166804bd19203356da136c985678cd4d27a1b8c6329604903262");
     }
 
     @ParameterizedTest
     @FieldSource("NETWORKS")
-    void everyKindOfEveryNetworkComesBack(Network network) {
+    void everyAddressTypeRoundTripsOnEveryNetwork(Network network) {
         SeededRandom random = SeededRandom.forTest(AddressTest.class);
         for (int round = 0; round < 50; round++) {
             byte[] hash = random.bytes(20);
@@ -105,7 +105,7 @@ class AddressTest {
 
     @ParameterizedTest
     @FieldSource("NETWORKS")
-    void onlyWitnessProgramsThatSomebodyCanOwnTodayAreAddresses(Network network) {
+    void acceptsOnlyCurrentlyDefinedWitnessPrograms(Network network) {
         for (int version = 0; version <= 17; version++) {
             for (int length = 0; length <= 42; length++) {
                 String address = AddressText.segwit(network.bech32Prefix(), version, new byte[length]);
@@ -113,7 +113,7 @@ class AddressTest {
                 if (valid) {
                     assertThat(Address.parse(address, network).script()).hasSize(2 + length);
                 } else {
-                    assertRefused(address, network, "is not valid");
+                    assertRejected(address, network, "is not valid");
                 }
             }
         }
@@ -121,8 +121,8 @@ class AddressTest {
 
     /** Consensus forbids them in a coinbase: {@code bad-tx-unexpected-pegin}. */
     @Test
-    void theFormOfAnMwebPegInIsNoAddress() {
-        assertRefused(
+    void rejectsMwebPegInAddress() {
+        assertRejected(
                 "ltc1fzyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygshm09ak",
                 Network.LITECOIN,
                 "witness version 9 is not defined yet, so coins sent there would not be secure",
@@ -130,7 +130,7 @@ class AddressTest {
     }
 
     @Test
-    void whatIsWrongIsSaidWithoutANetworkToo() {
+    void reportsFaultWithoutKnowingNetwork() {
         assertThat(Address.fault("ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9")).isEmpty();
         assertThat(Address.fault("rltc1fzyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygsxdhr8t"))
                 .hasValue(
@@ -140,54 +140,54 @@ class AddressTest {
     }
 
     @Test
-    void longerThanNinetyCharactersIsRefused() {
+    void rejectsAddressLongerThanNinetyCharacters() {
         String longest = AddressText.bech32("bc", new byte[81], Bech32.Variant.BECH32);
         assertThat(longest).hasSize(90);
-        assertRefused(longest, Network.BITCOIN, "does not fit witness version 0");
-        assertRefused(AddressText.bech32("bc", new byte[82], Bech32.Variant.BECH32M), Network.BITCOIN, "more than 90");
-        assertRefused("1".repeat(91), Network.BITCOIN, "more than 90");
+        assertRejected(longest, Network.BITCOIN, "does not fit witness version 0");
+        assertRejected(AddressText.bech32("bc", new byte[82], Bech32.Variant.BECH32M), Network.BITCOIN, "more than 90");
+        assertRejected("1".repeat(91), Network.BITCOIN, "more than 90");
     }
 
     @Test
-    void anAddressOfAnotherKnownNetworkIsNamed() {
+    void errorNamesNetworkOfForeignAddress() {
         assertThatThrownBy(() -> Address.parse("bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv", Network.LITECOIN_REGTEST))
                 .isInstanceOf(AddressException.class)
                 .hasMessage(
                         "address bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv belongs to bitcoin or fractal, this pool mines"
                                 + " litecoin-regtest: use an address that starts with rltc1…");
         String testnet = AddressText.segwit("tb", 0, new byte[20]);
-        assertRefused(testnet, Network.BITCOIN, "belongs to bitcoin-testnet3 or bitcoin-testnet4");
-        assertRefused(
+        assertRejected(testnet, Network.BITCOIN, "belongs to bitcoin-testnet3 or bitcoin-testnet4");
+        assertRejected(
                 AddressText.base58(0x30, new byte[20]),
                 Network.BITCOIN,
                 "belongs to litecoin, this pool mines bitcoin:");
-        assertRefused(AddressText.base58(0x00, new byte[20]), Network.LITECOIN, "belongs to bitcoin or bitcoin-cash,");
+        assertRejected(AddressText.base58(0x00, new byte[20]), Network.LITECOIN, "belongs to bitcoin or bitcoin-cash,");
     }
 
     @Test
-    void anInvalidAddressOfAnotherNetworkIsInvalidFirst() {
-        assertRefused("bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhw", Network.LITECOIN, "checksum is wrong");
+    void checksumErrorTakesPrecedenceOverWrongNetwork() {
+        assertRejected("bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhw", Network.LITECOIN, "checksum is wrong");
     }
 
     @Test
-    void anUnknownVersionByteIsRefused() {
+    void rejectsUnknownVersionByte() {
         String zcoin = AddressText.base58(0x52, new byte[20]);
-        assertRefused(zcoin, Network.BITCOIN, "unknown network (version byte 0x52)");
-        assertRefused(AddressText.base58(0x00, new byte[19]), Network.BITCOIN, "20 bytes instead of 21");
-        assertRefused(AddressText.base58(0x00, new byte[21]), Network.BITCOIN, "22 bytes instead of 21");
+        assertRejected(zcoin, Network.BITCOIN, "unknown network (version byte 0x52)");
+        assertRejected(AddressText.base58(0x00, new byte[19]), Network.BITCOIN, "20 bytes instead of 21");
+        assertRejected(AddressText.base58(0x00, new byte[21]), Network.BITCOIN, "22 bytes instead of 21");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ltcmweb1qq", "tmweb1qqt9rlpnnzhnjd", "TMWEB1QQ"})
-    void mwebIsRefusedClearly(String address) {
-        assertRefused(address, Network.LITECOIN_REGTEST, "MWEB address, which a coinbase cannot pay", "rltc1…");
+    void rejectsMwebAddressWithClearMessage(String address) {
+        assertRejected(address, Network.LITECOIN_REGTEST, "MWEB address, which a coinbase cannot pay", "rltc1…");
     }
 
     @Test
     void hostileTextIsShownSafely() {
-        assertRefused("", Network.BITCOIN, "the payout address is empty");
-        assertRefused("abc\ndef\u202e", Network.BITCOIN, "address abc?def? is not valid: character 4 is a space");
-        assertRefused(" bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv", Network.BITCOIN, "character 1 is a space");
+        assertRejected("", Network.BITCOIN, "the payout address is empty");
+        assertRejected("abc\ndef\u202e", Network.BITCOIN, "address abc?def? is not valid: character 4 is a space");
+        assertRejected(" bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv", Network.BITCOIN, "character 1 is a space");
         assertThatThrownBy(() -> Address.parse("x".repeat(100_000), Network.BITCOIN))
                 .isInstanceOf(AddressException.class)
                 .satisfies(e -> assertThat(e.getMessage()).hasSizeLessThan(300));
@@ -204,7 +204,7 @@ class AddressTest {
                 StringBuilder bad = new StringBuilder(good);
                 bad.setCharAt(random.nextInt(good.length()), alphabet.charAt(random.nextInt(alphabet.length())));
                 if (!good.contentEquals(bad)) {
-                    assertRefused(bad.toString(), Network.BITCOIN, "use an address");
+                    assertRejected(bad.toString(), Network.BITCOIN, "use an address");
                 }
             }
         }
@@ -231,14 +231,14 @@ class AddressTest {
     }
 
     @Test
-    void theLegacyScriptHashOfLitecoinBecomesTheModernOne() {
+    void legacyLitecoinP2shAddressIsCanonicalizedToModernForm() {
         Address legacy = Address.parse("36j4NfKv6Akva9amjWrLG6MuSQym1GuEmm", Network.LITECOIN);
         assertThat(legacy.canonical()).startsWith("M").isNotEqualTo(legacy.toString());
         assertThat(scriptHex(legacy.canonical(), Network.LITECOIN)).isEqualTo(Hex.encode(legacy.script()));
     }
 
     @Test
-    void theScriptIsACopy() {
+    void scriptIsDefensivelyCopied() {
         Address address = Address.parse("bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", Network.BITCOIN);
         address.script()[0] = 1;
         assertThat(Hex.encode(address.script())).isEqualTo("0014751e76e8199196d454941c45d1b3a323f1433bd6");
@@ -249,7 +249,7 @@ class AddressTest {
         return Hex.encode(Address.parse(address, network).script());
     }
 
-    private static void assertRefused(String address, Network network, String... parts) {
+    private static void assertRejected(String address, Network network, String... parts) {
         assertThatThrownBy(() -> Address.parse(address, network))
                 .as(address)
                 .isInstanceOf(AddressException.class)

@@ -57,7 +57,7 @@ class BlockHeaderTest {
     }
 
     @Test
-    void fieldsOfARealHeader() {
+    void parsesFieldsOfRealHeader() {
         byte[] bytes = Vectors.mainnet(481_829).bytes("header");
         BlockHeader header = BlockHeader.parse(bytes, 0);
         assertThat(header.version()).isEqualTo(0x20000002);
@@ -71,7 +71,7 @@ class BlockHeaderTest {
     }
 
     @Test
-    void bytesComeBack() {
+    void headerBytesRoundTrip() {
         SeededRandom random = SeededRandom.forTest(BlockHeaderTest.class);
         for (int round = 0; round < 200; round++) {
             byte[] bytes = random.bytes(BlockHeader.BYTES + 7);
@@ -82,7 +82,7 @@ class BlockHeaderTest {
     }
 
     @Test
-    void tooFewBytesAreRefused() {
+    void rejectsTruncatedHeader() {
         assertThatThrownBy(() -> BlockHeader.parse(new byte[79], 0)).hasMessageContaining("found 79");
         assertThatThrownBy(() -> BlockHeader.parse(new byte[80], 1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> BlockHeader.parse(new byte[80], -1)).isInstanceOf(IllegalArgumentException.class);

@@ -27,12 +27,12 @@ class BlockTemplateTest {
     }
 
     @Test
-    void itsTargetIsThatOfItsBits() {
+    void targetIsDerivedFromBits() {
         assertThat(valid().build().target()).isEqualTo(Target.ofCompact(0x207fffff));
     }
 
     @Test
-    void impossibleTemplatesAreRefused() {
+    void rejectsInvalidTemplates() {
         assertThatThrownBy(() -> valid().height(0).build()).hasMessageContaining("height 0");
         assertThatThrownBy(() -> valid().coinbaseValue(-1).build()).hasMessageContaining("value -1");
         assertThatThrownBy(() -> valid().curTime(99).build()).hasMessageContaining("curtime 99");
@@ -41,7 +41,7 @@ class BlockTemplateTest {
     }
 
     @Test
-    void aBuilderThatGoesOnChangesNoTemplate() {
+    void reusingBuilderDoesNotChangeBuiltTemplate() {
         BlockTemplate.Builder builder = valid();
         BlockTemplate first = builder.build();
         assertThat(builder.height(2).minTime(50).build().height()).isEqualTo(2);
@@ -51,7 +51,7 @@ class BlockTemplateTest {
 
     @ParameterizedTest
     @CsvSource({"-1, 0", "40, 40", "101, 100"})
-    void anotherEarliestTimeLiesBetween1970AndItsOwn(long wanted, long taken) {
+    void withMinTimeClampsBetweenEpochAndOriginalMinTime(long wanted, long taken) {
         TemplateTransaction only = new TemplateTransaction(new byte[1], Hash256.ZERO, Hash256.ZERO, 0, 4);
         BlockTemplate template = valid().transactions(Arrays.asList(only)).build();
         BlockTemplate other = template.withMinTime(wanted);
@@ -63,7 +63,7 @@ class BlockTemplateTest {
     }
 
     @Test
-    void aWitnessIsSeenByItsHash() {
+    void witnessIsDetectedFromWtxid() {
         TemplateTransaction with = new TemplateTransaction(new byte[0], Hash256.ZERO, Sha256d.of(new byte[] {1}), 0, 0);
         assertThat(with.hasWitness()).isTrue();
         assertThat(new TemplateTransaction(new byte[0], Hash256.ZERO, Hash256.ZERO, 0, 0).hasWitness())

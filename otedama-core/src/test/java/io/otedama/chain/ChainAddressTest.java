@@ -28,7 +28,7 @@ class ChainAddressTest {
         "3LDsS579y7sruadqu11beEJoTjdFiFCdX4, bitcoincash:pr95sy3j9xwd2ap32xkykttr4cvcu7as4yc93ky28e",
         "31nwvkZwyPdgzjBJZXfDmSWsC4ZLKpYyUw, bitcoincash:pqq3728yw0y47sqn6l2na30mcw6zm78dzq5ucqzc37",
     })
-    void bothFormsOfBitcoinCashAreOneAddress(String legacy, String cashaddr) {
+    void legacyAndCashaddrFormsAreSameAddress(String legacy, String cashaddr) {
         String name = cashaddr.substring(cashaddr.indexOf(':') + 1);
         for (String spelling : List.of(legacy, cashaddr, name, cashaddr.toUpperCase(Locale.ROOT))) {
             Address address = Address.parse(spelling, CASH);
@@ -45,7 +45,7 @@ class ChainAddressTest {
         "qr95sy3j9xwd2ap32xkykttr4cvcu7as4ykdcjcn6n, 76a914cb481232299cd5743151ac4b2d63ae198e7bb0a988ac",
         "ecash:pqq3728yw0y47sqn6l2na30mcw6zm78dzqd3vtezhf, a914011f28e473c95f4013d7d53ec5fbc3b42df8ed1087",
     })
-    void addressesOfEcash(String address, String script) {
+    void parsesEcashAddresses(String address, String script) {
         Network ecash = Network.named("ecash").orElseThrow();
         assertThat(Hex.encode(Address.parse(address, ecash).script())).isEqualTo(script);
         assertThat(Address.isValid(address, CASH)).isFalse();
@@ -63,7 +63,7 @@ class ChainAddressTest {
                 + " supported",
         "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4, belongs to bitcoin",
     })
-    void whatIsNoAddressOfBitcoinCash(String address, String reason) {
+    void rejectsInvalidBitcoinCashAddresses(String address, String reason) {
         assertThatThrownBy(() -> Address.parse(address, CASH))
                 .isInstanceOf(AddressException.class)
                 .hasMessageContaining(reason)
@@ -72,7 +72,7 @@ class ChainAddressTest {
 
     /** Vectors of Bitcoin Cash Node, cashaddr_token_types.json. */
     @Test
-    void whoTakesTokensTooIsPaidTheSame() {
+    void tokenAwareCashaddrPaysSameScript() {
         String plain = "qr6m7j9njldwwzlg9v7v53unlr4jkmx6eylep8ekg2";
         assertThat(Address.parse("bitcoincash:zr6m7j9njldwwzlg9v7v53unlr4jkmx6eycnjehshe", CASH)
                         .canonical())
@@ -100,7 +100,7 @@ class ChainAddressTest {
     }
 
     @Test
-    void anAddressOfAnotherCoinIsNamed() {
+    void errorNamesCoinOfForeignAddress() {
         assertThatThrownBy(() -> Address.parse("1BpEi6DfDAUFd7GtittLSdBeYJvcoaVggu", DOGE))
                 .hasMessage(
                         "address 1BpEi6DfDAUFd7GtittLSdBeYJvcoaVggu belongs to bitcoin or bitcoin-cash, this pool mines"
@@ -111,7 +111,7 @@ class ChainAddressTest {
 
     /** A valid Base58 address can begin with the prefix of a witness address. */
     @Test
-    void aBase58AddressIsNeverTakenForAWitnessAddress() {
+    void base58AddressIsNeverMistakenForWitnessAddress() {
         Network namecoin = Network.named("namecoin").orElseThrow();
         assertThat(Hex.encode(Address.parse("NC11CEne7Hm2n91BTU5TP98Pb1zsi8nVfc", namecoin)
                         .script()))

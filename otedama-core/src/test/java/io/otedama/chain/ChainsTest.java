@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the built-in chains against real headers, and the chain definitions that operators write. */
 class ChainsTest {
-    private static final String OWN = """
+    private static final String CUSTOM_CHAIN = """
         name: mycoin
         ticker: MYC
         genesis: 00000000000000000000000000000000000000000000000000000000000000aa
@@ -29,7 +29,7 @@ class ChainsTest {
         scriptAddress: 5
         """;
 
-    record Row(String chain, String algorithm, int height, String hash, byte[] header, String worked) {
+    record Row(String chain, String algorithm, int height, String hash, byte[] header, String powHeader) {
         static Row of(String line) {
             String[] cells = line.split(" \\| ");
             return new Row(cells[0], cells[1], Integer.parseInt(cells[2]), cells[3], Hex.decode(cells[4]), cells[5]);
@@ -50,7 +50,7 @@ class ChainsTest {
 
     @ParameterizedTest
     @MethodSource("headers")
-    void aRealHeaderHasTheHashAndTheWorkOfItsChain(Row row) {
+    void realHeaderHasExpectedHashAndProofOfWork(Row row) {
         Network network = Network.named(row.chain()).orElseThrow();
         BlockHeader header = BlockHeader.parse(row.header(), 0);
         Hash256 name = ProofOfWorks.of(network).blockNames().hash(row.header());
@@ -59,13 +59,13 @@ class ChainsTest {
             assertThat(name).isEqualTo(network.genesis());
         }
         assertThat(network.rules().algorithms()).contains(row.algorithm());
-        if (row.worked().equals("none")) {
+        if (row.powHeader().equals("none")) {
             return;
         }
-        boolean merged = !row.worked().equals("-");
+        boolean merged = !row.powHeader().equals("-");
         PowHasher hasher = ProofOfWorks.byName(row.algorithm()).newHasher();
         byte[] work = new byte[Hash256.BYTES];
-        hasher.hash(merged ? Hex.decode(row.worked()) : row.header(), 0, work, 0);
+        hasher.hash(merged ? Hex.decode(row.powHeader()) : row.header(), 0, work, 0);
         assertThat(header.target().isMetBy(work, 0)).isTrue();
         if (merged) {
             assertThat(header.version() >>> 16)
@@ -74,14 +74,14 @@ class ChainsTest {
     }
 
     @Test
-    void everyKnownChainHasAGenesisHeaderHere() throws IOException {
+    void everyBuiltInChainHasGenesisVector() throws IOException {
         assertThat(headers().filter(row -> row.height() == 0).map(Row::chain))
                 .containsExactlyInAnyOrderElementsOf(
                         Network.known().stream().map(Network::name).toList());
     }
 
     @Test
-    void idsTellChainsWithOneGenesisApart() {
+    void idsDistinguishChainsWithSameGenesis() {
         assertThat(Network.known()).extracting(Network::id).doesNotHaveDuplicates();
         assertThat(Network.known())
                 .allSatisfy(
@@ -90,7 +90,7 @@ class ChainsTest {
     }
 
     @Test
-    void aNetworkMadeAsBeforeHasTheRulesOfItsFamily() {
+    void legacyConstructorAppliesRulesOfChainFamily() {
         Network own =
                 new Network("litecoin-own", Hash256.ZERO, "scrypt", 0x30, List.of(0x32, 0x05), "ltc", 840_000, false);
         assertThat(own.rules().templateRules()).containsExactly("segwit", "mweb");
@@ -110,7 +110,7 @@ class ChainsTest {
     }
 
     @Test
-    void factsThatMergedMiningNeeds() {
+    void chainsDefineMergedMiningParameters() {
         ChainRules doge = Network.named("dogecoin").orElseThrow().rules();
         assertThat(doge.chainId()).isEqualTo(OptionalInt.of(98));
         assertThat(doge.coinbaseMaturity()).isEqualTo(240);
@@ -121,7 +121,7 @@ class ChainsTest {
     }
 
     @Test
-    void aChainMinedWithSeveralAlgorithms() {
+    void multiAlgorithmChainCanSelectAlgorithm() {
         Network digibyte = Network.named("digibyte").orElseThrow();
         assertThat(digibyte.algorithm()).isEqualTo("sha256d");
         assertThat(digibyte.minedWith("scrypt").algorithm()).isEqualTo("scrypt");
@@ -129,8 +129,8 @@ class ChainsTest {
     }
 
     @Test
-    void aDescriptionAsAWebPageGivesIt() {
-        assertThat(read(OWN.replace(": ", ":\u00a0") + "\nversionMask:\u00a01FFFE000\u200b\n"))
+    void parsesDefinitionPastedWithUnicodeSpaces() {
+        assertThat(read(CUSTOM_CHAIN.replace(": ", ":\u00a0") + "\nversionMask:\u00a01FFFE000\u200b\n"))
                 .singleElement()
                 .satisfies(own -> {
                     assertThat(own.name()).isEqualTo("mycoin");
@@ -139,8 +139,8 @@ class ChainsTest {
     }
 
     @Test
-    void aDescriptionOfOnesOwn() {
-        List<Network> read = read(OWN + "\n# its test network\nname: mycoin-test\ngenesis: " + "bb".repeat(32)
+    void parsesCustomChainDefinition() {
+        List<Network> read = read(CUSTOM_CHAIN + "\n# its test network\nname: mycoin-test\ngenesis: " + "bb".repeat(32)
                 + "\ntest: yes\nmaturity: 20\nticker: -\n");
         assertThat(read).extracting(Network::name).containsExactly("mycoin", "mycoin-test");
         assertThat(read.get(0).p2pkhVersion()).isEqualTo(50);
@@ -176,16 +176,16 @@ class ChainsTest {
         ticker: TWO           | ticker appears twice
         name: bitcoin         | genesis has no hash
         """)
-    void mistakesAreNamedWithTheirLineAndRemedy(String line, String problem) {
-        assertThatThrownBy(() -> read(OWN + line + "\n"))
+    void errorsCiteLineAndRemedy(String line, String problem) {
+        assertThatThrownBy(() -> read(CUSTOM_CHAIN + line + "\n"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("own.txt:")
                 .hasMessageContaining(problem);
     }
 
     @Test
-    void anInvalidValueCitesItsOwnLineAndAMissingOneTheLineOfTheName() {
-        String text = OWN.replace("0x32", "lots").replace("scriptAddress: 5\n", "") + "maturity: soon\n";
+    void invalidValueCitesItsLineAndMissingValueCitesNameLine() {
+        String text = CUSTOM_CHAIN.replace("0x32", "lots").replace("scriptAddress: 5\n", "") + "maturity: soon\n";
         assertThatThrownBy(() -> read(text))
                 .isInstanceOfSatisfying(
                         ConfigurationException.class,
@@ -195,7 +195,7 @@ class ChainsTest {
     }
 
     @Test
-    void anAddressOfAnotherNetworkOfTheSameCoinNamesThatNetwork() {
+    void errorNamesOtherNetworkOfSameCoin() {
         Network dogecoin = Network.named("dogecoin").orElseThrow();
         assertThatThrownBy(() -> Address.ofSetting("address", "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn", dogecoin))
                 .hasMessageContaining("dogecoin-regtest")
@@ -203,17 +203,17 @@ class ChainsTest {
     }
 
     @Test
-    void commentsAndMarksOfEditorsSayNothing() {
-        String noted =
-                "\ufeff" + OWN.replace("scrypt", "scrypt   # as Litecoin").replace("\n", "\r\n");
-        assertThat(read(noted)).isEqualTo(read(OWN));
+    void commentsAndByteOrderMarksAreIgnored() {
+        String annotated = "\ufeff"
+                + CUSTOM_CHAIN.replace("scrypt", "scrypt   # as Litecoin").replace("\n", "\r\n");
+        assertThat(read(annotated)).isEqualTo(read(CUSTOM_CHAIN));
     }
 
     @Test
-    void aNameOrAGenesisThatIsTakenIsRefused() {
-        assertThatThrownBy(() -> read(OWN.replace("mycoin", "bitcoin")))
+    void rejectsDuplicateNameOrGenesis() {
+        assertThatThrownBy(() -> read(CUSTOM_CHAIN.replace("mycoin", "bitcoin")))
                 .hasMessageContaining("bitcoin is already defined");
-        String twin = OWN.replaceAll("genesis.*", "genesis: " + Network.LITECOIN.genesis());
+        String twin = CUSTOM_CHAIN.replaceAll("genesis.*", "genesis: " + Network.LITECOIN.genesis());
         assertThatThrownBy(() -> read(twin)).hasMessageContaining("same genesis");
         String told = twin + "block: 7 " + "cc".repeat(32) + "\n";
         assertThat(read(told).get(0).id()).hasToString("cc".repeat(32));
@@ -226,8 +226,8 @@ class ChainsTest {
      * two.
      */
     @Test
-    void aTwinOfBitcoinNeedsABlockOfItsOwn() {
-        String twin = OWN.replaceAll("genesis.*", "genesis: " + Network.BITCOIN.genesis());
+    void chainWithBitcoinGenesisAndPrefixNeedsDistinguishingBlock() {
+        String twin = CUSTOM_CHAIN.replaceAll("genesis.*", "genesis: " + Network.BITCOIN.genesis());
         assertThatThrownBy(() -> read(twin + "bech32: bc\n"))
                 .hasMessageContaining("same genesis")
                 .hasMessageContaining("Add a block:");
@@ -237,8 +237,9 @@ class ChainsTest {
     }
 
     @Test
-    void whatDaemonsDemandIsReadFromADescription() {
-        ChainRules rules = read(OWN + "rules: segwit, own-rule\noutputs: default_a, default_b\ndaemon: MyCoin:2.1.0\n"
+    void parsesDaemonRequirements() {
+        ChainRules rules = read(CUSTOM_CHAIN
+                        + "rules: segwit, own-rule\noutputs: default_a, default_b\ndaemon: MyCoin:2.1.0\n"
                         + "chainId: 7\nforbiddenParentBits: 00000100\n\nname: mycoin-test\ngenesis: "
                         + "bb".repeat(32) + "\n")
                 .get(0)
@@ -250,8 +251,8 @@ class ChainsTest {
     }
 
     @Test
-    void whatCoinbasesMustPayIsReadFromADescription() {
-        ChainRules rules = read(OWN + "payees: a.b script amount, c d e.f\npayload: x_payload 00050003\n"
+    void parsesMandatoryCoinbaseOutputs() {
+        ChainRules rules = read(CUSTOM_CHAIN + "payees: a.b script amount, c d e.f\npayload: x_payload 00050003\n"
                         + "blockTarget: r.next\ndecimals: 2\n")
                 .get(0)
                 .rules();
@@ -269,7 +270,7 @@ class ChainsTest {
 
     /** Test networks have no minimum daemon version. */
     @Test
-    void everyMainNetworkNamesItsOldestDaemonAndNoOtherDoes() {
+    void onlyMainNetworksDefineMinimumDaemonVersion() {
         assertThat(Network.known())
                 .allSatisfy(network ->
                         assertThat(network.rules().oldestDaemon() == null).isEqualTo(network.test()));

@@ -20,7 +20,7 @@ class CompactSizeTest {
         "4294967296, ff0000000001000000",
         "-1, ffffffffffffffffff",
     })
-    void shortestForm(long value, String hex) {
+    void writesShortestEncoding(long value, String hex) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         CompactSize.write(out, value);
         assertThat(Hex.encode(out.toByteArray())).isEqualTo(hex);

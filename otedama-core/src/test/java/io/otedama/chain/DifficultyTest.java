@@ -25,7 +25,7 @@ class DifficultyTest {
         "1, 65536, 0000ffff",
         "0.001, 65536, 03e7fc18",
     })
-    void rule15_integerTargetsOfTheTable(String difficulty, long multiplier, String leadingDigits) {
+    void rule15_targetsMatchReferenceTable(String difficulty, long multiplier, String leadingDigits) {
         assertThat(Difficulty.of(difficulty).toTarget(multiplier))
                 .hasToString(leadingDigits + "0".repeat(64 - leadingDigits.length()));
     }
@@ -49,7 +49,7 @@ class DifficultyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0.0000000000000001", "1E-18", "1E-300", "2.3E-10"})
-    void tinyDifficultiesMeanTheGreatestTarget(String tiny) {
+    void tinyDifficultiesMapToMaximumTarget(String tiny) {
         assertThat(Difficulty.of(tiny).toTarget(SHA256D)).isEqualTo(Target.MAX);
         assertThat(Work.of(Difficulty.of(tiny).toTarget(SHA256D)).toBigInteger())
                 .isEqualTo(BigInteger.ONE);
@@ -72,7 +72,7 @@ class DifficultyTest {
     }
 
     @Test
-    void aDifficultyOfATargetStillIncludesIt() {
+    void difficultyOfTargetIsNeverHarderThanThatTarget() {
         SeededRandom random = SeededRandom.forTest(DifficultyTest.class);
         for (int round = 0; round < 5_000; round++) {
             Target target = Target.of(new BigInteger(255 - random.nextInt(80), random).setBit(175));
@@ -91,7 +91,7 @@ class DifficultyTest {
     }
 
     @Test
-    void writtenDifficultiesAreKeptAsWritten() {
+    void parsedDifficultiesKeepTheirDecimalValue() {
         assertThat(Difficulty.of("65536")).hasToString("65536");
         assertThat(Difficulty.of("0.001")).hasToString("0.001");
         assertThat(Difficulty.of("1.50")).hasToString("1.5").isEqualTo(Difficulty.of("1.5"));
@@ -103,24 +103,24 @@ class DifficultyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "-1", "0e5", "-1E+999999999", "", "x", "NaN", "Infinity", "0x10", "1,5"})
-    void whatIsNoDifficulty(String text) {
+    void rejectsInvalidDifficultyText(String text) {
         assertThatThrownBy(() -> Difficulty.of(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void whatIsNoMultiplier() {
+    void rejectsNonPositiveMultiplier() {
         assertThatThrownBy(() -> Difficulty.ONE.toTarget(0)).hasMessageContaining("share multiplier");
         assertThatThrownBy(() -> Difficulty.exactly(Target.MAX, -1)).hasMessageContaining("share multiplier");
     }
 
     @ParameterizedTest
     @CsvSource({"1, 1", "1023, 512", "1024, 1024", "0.3, 0.25", "0.001, 0.0009765625", "5E-7, 4.76837158203125E-7"})
-    void powersOfTwo(String difficulty, String expected) {
+    void roundsToPowerOfTwo(String difficulty, String expected) {
         assertThat(Difficulty.of(difficulty).toPowerOfTwo()).isEqualTo(Difficulty.of(expected));
     }
 
     @Test
-    void everyDifficultySurvivesItsText() {
+    void everyDifficultyRoundTripsThroughText() {
         SeededRandom random = SeededRandom.forTest(DifficultyTest.class);
         for (int round = 0; round < 2_000; round++) {
             Difficulty written =
@@ -143,7 +143,7 @@ class DifficultyTest {
     }
 
     @Test
-    void aShareTargetIsWorthItsTarget() {
+    void shareTargetWorkMatchesItsTarget() {
         ShareTarget share = ShareTarget.of(Difficulty.ONE, SHA256D);
         assertThat(share.target()).isEqualTo(Target.DIFFICULTY_1);
         assertThat(share.work().toBigInteger()).isEqualTo(BigInteger.valueOf(0x1_0001_0001L));

@@ -18,7 +18,7 @@ class Hash256Test {
     }
 
     @Test
-    void itIsImmutable() {
+    void hashIsImmutable() {
         byte[] bytes = Hex.decode(INTERNAL);
         Hash256 hash = Hash256.ofInternal(bytes);
         bytes[0] = 0;
@@ -37,7 +37,7 @@ class Hash256Test {
     }
 
     @Test
-    void orderIsThatOfTheDisplayText() {
+    void sortsInDisplayOrder() {
         SeededRandom random = SeededRandom.forTest(Hash256Test.class);
         for (int round = 0; round < 1_000; round++) {
             byte[] first = random.bytes(32);
@@ -51,7 +51,7 @@ class Hash256Test {
     }
 
     @Test
-    void wrongSizesAreRefused() {
+    void rejectsWrongLengths() {
         assertThatThrownBy(() -> Hash256.ofInternal(new byte[31])).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Hash256.ofInternal(new byte[33])).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Hash256.ofInternal(new byte[40], 9)).isInstanceOf(IllegalArgumentException.class);

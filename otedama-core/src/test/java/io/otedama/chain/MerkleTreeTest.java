@@ -60,7 +60,7 @@ class MerkleTreeTest {
     }
 
     @Test
-    void smallTreesByHand() {
+    void smallTreesMatchManualComputation() {
         Hash256 a = Sha256d.of(new byte[] {1});
         Hash256 b = Sha256d.of(new byte[] {2});
         Hash256 c = Sha256d.of(new byte[] {3});

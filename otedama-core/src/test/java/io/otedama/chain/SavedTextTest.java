@@ -9,7 +9,7 @@ class SavedTextTest {
     private static final String TEXT = "key: gr\u00fcn\r\n";
 
     @Test
-    void theMarkNamesTheEncodingAndIsNoPartOfTheText() {
+    void byteOrderMarkSelectsEncodingAndIsStripped() {
         assertThat(SavedText.decode(TEXT.getBytes(StandardCharsets.UTF_8))).isEqualTo(TEXT);
         assertThat(SavedText.decode(('\ufeff' + TEXT).getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(TEXT);
@@ -20,7 +20,7 @@ class SavedTextTest {
     }
 
     @Test
-    void whatIsInAnotherEncodingCanBeSeen() {
+    void otherEncodingsDecodeToVisibleGarbage() {
         assertThat(SavedText.decode(TEXT.getBytes(StandardCharsets.ISO_8859_1))).isEqualTo("key: gr\ufffdn\r\n");
         assertThat(SavedText.decode(TEXT.getBytes(StandardCharsets.UTF_16LE))).contains("\0");
         assertThat(SavedText.decode(new byte[0])).isEmpty();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class Sha256dTest {
     @Test
-    void piecesAndTheWholeAgree() {
+    void incrementalHashEqualsOneShotHash() {
         byte[] message = SeededRandom.forTest(Sha256dTest.class).bytes(250);
         Sha256d sha = new Sha256d();
         byte[] out = new byte[40];
@@ -18,7 +18,7 @@ class Sha256dTest {
     }
 
     @Test
-    void theResultMayReplaceTheMessage() {
+    void outputMayOverwriteInput() {
         byte[] message = new byte[32];
         Hash256 expected = Sha256d.of(message);
         new Sha256d().hash(message, 0, 32, message, 0);
@@ -26,7 +26,7 @@ class Sha256dTest {
     }
 
     @Test
-    void aResultWithoutRoomDoesNotSpoilTheNextHash() {
+    void undersizedOutputBufferDoesNotCorruptNextHash() {
         Sha256d sha = new Sha256d();
         byte[] message = {1, 2, 3};
         byte[] out = new byte[32];

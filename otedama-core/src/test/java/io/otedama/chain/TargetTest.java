@@ -23,7 +23,7 @@ class TargetTest {
         "1d031050, 000000031050",
         "1b364184, 0000000000364184",
     })
-    void compactBits(String bits, String leadingDigits) {
+    void compactBitsRoundTrip(String bits, String leadingDigits) {
         Target target = Target.ofCompact(Integer.parseUnsignedInt(bits, 16));
         assertThat(target).hasToString(leadingDigits + "0".repeat(64 - leadingDigits.length()));
         assertThat(Hex.encode8(target.toCompact())).isEqualTo(bits);
@@ -41,14 +41,14 @@ class TargetTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"00000000", "01003456", "1d80ffff", "04923456", "ff123456", "23000100", "21010000", "227fffff"})
-    void impossibleCompactBits(String bits) {
+    void rejectsInvalidCompactBits(String bits) {
         assertThatThrownBy(() -> Target.ofCompact(Integer.parseUnsignedInt(bits, 16)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(bits);
     }
 
     @Test
-    void greatestCompactBits() {
+    void supportsLargestCompactBits() {
         assertThat(Target.ofCompact(0x2100ffff).toBigInteger().bitLength()).isEqualTo(256);
         assertThat(Hex.encode8(Target.MAX.toCompact())).isEqualTo("2100ffff");
     }
@@ -86,7 +86,7 @@ class TargetTest {
     }
 
     @Test
-    void valueHexAndEqualityComeBack() {
+    void targetRoundTripsThroughBigIntegerAndHex() {
         SeededRandom random = SeededRandom.forTest(TargetTest.class);
         for (int round = 0; round < 1_000; round++) {
             BigInteger value = new BigInteger(random.nextInt(257), random);
@@ -102,14 +102,14 @@ class TargetTest {
         SeededRandom random = SeededRandom.forTest(TargetTest.class);
         for (int round = 0; round < 1_000; round++) {
             Target target = Target.of(new BigInteger(random.nextInt(256), random).add(BigInteger.ONE));
-            Target cut = Target.ofCompact(target.toCompact());
-            assertThat(cut).isLessThanOrEqualTo(target);
-            assertThat(cut.toCompact()).isEqualTo(target.toCompact());
+            Target rounded = Target.ofCompact(target.toCompact());
+            assertThat(rounded).isLessThanOrEqualTo(target);
+            assertThat(rounded.toCompact()).isEqualTo(target.toCompact());
         }
     }
 
     @Test
-    void littleEndianBytes() {
+    void convertsToAndFromLittleEndianBytes() {
         byte[] bytes = new byte[34];
         Target.DIFFICULTY_1.writeLittleEndian(bytes, 1);
         assertThat(Hex.encode(bytes)).isEqualTo("00" + "00".repeat(26) + "ffff" + "00".repeat(5));
@@ -123,7 +123,7 @@ class TargetTest {
     }
 
     @Test
-    void valuesThatAreNoTarget() {
+    void rejectsOutOfRangeValuesAndInvalidHex() {
         assertThatThrownBy(() -> Target.of(LIMIT)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Target.of(BigInteger.ONE.negate())).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Target.ofHex("00")).hasMessageContaining("64 hex digits");
@@ -145,12 +145,12 @@ class TargetTest {
         "60000, 0001179d9861a761ffdadd11c307c4fc04eea3a418f7d687584e4434af158205",
         "0, ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff",
     })
-    void aTargetOfExpectedHashes(long hashes, String hex) {
+    void derivesTargetFromExpectedHashes(long hashes, String hex) {
         assertThat(Target.ofExpectedHashes(BigInteger.valueOf(hashes))).isEqualTo(Target.ofHex(hex));
     }
 
     @Test
-    void theMostHashesThatCanBeExpectedLeaveATarget() {
+    void hugeExpectedHashCountYieldsZeroTarget() {
         Target hardest = Target.ofExpectedHashes(BigInteger.ONE.shiftLeft(300));
         assertThat(hardest.toBigInteger()).isEqualTo(BigInteger.ZERO);
     }

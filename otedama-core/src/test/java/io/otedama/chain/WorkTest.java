@@ -34,7 +34,7 @@ class WorkTest {
     }
 
     @Test
-    void workThatNeedsMoreThan128BitsIsRefused() {
+    void rejectsWorkWiderThan128Bits() {
         Target smallest = Target.of(BigInteger.ONE.shiftLeft(128));
         assertThat(Work.of(smallest).toBigInteger().bitLength()).isEqualTo(128);
         assertThatThrownBy(() -> Work.of(Target.of(BigInteger.ONE.shiftLeft(128).subtract(BigInteger.ONE))))
@@ -61,7 +61,7 @@ class WorkTest {
     }
 
     @Test
-    void theCarryItselfMayOverflow() {
+    void detectsOverflowCausedByCarry() {
         assertThat(new Work(0, -1).plus(new Work(0, 1))).isEqualTo(new Work(1, 0));
         assertThat(new Work(-2, -1).plus(new Work(0, 1))).isEqualTo(new Work(-1, 0));
         assertThatThrownBy(() -> MAX.plus(new Work(0, 1))).isInstanceOf(ArithmeticException.class);

@@ -25,7 +25,7 @@ class BlockFindersTest {
 
     /** Otherwise the journal could not attribute the finder's next shares. */
     @Test
-    void aFinderThatTheJournalDidNotTakeIsIntroducedAgain() {
+    void finderIsJournaledAgainAfterFailedAppend() {
         FaultyJournal journal = new FaultyJournal();
         journal.failAppend = n -> n == 1;
         WorkerTable workers = new WorkerTable(10);

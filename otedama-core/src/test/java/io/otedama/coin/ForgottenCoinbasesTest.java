@@ -94,7 +94,7 @@ class ForgottenCoinbasesTest {
     }
 
     @Test
-    void aBalanceIsDeductedOnceHoweverManyCoinbasesPaidItsMiner() {
+    void balanceIsDeductedOnceHoweverManyCoinbasesPaidIt() {
         backUp("tides");
         Hash256 first = chain.mine(backupBoot, output(POOL, 920_000), output(ALICE, BALANCE + 30_000));
         chain.mine(backupBoot, output(POOL, 970_000), output(ALICE, 30_000));
@@ -103,14 +103,15 @@ class ForgottenCoinbasesTest {
         check();
         assertThat(balance(ALICE, Bucket.PAYABLE)).isZero();
 
-        List<BlockBook.Entry> blocks = ring.ask(books -> books.blocks().list());
+        List<BlockBook.Entry> blocks =
+                ring.ask(accounting -> accounting.blocks().list());
         assertThat(blocks).extracting(BlockBook.Entry::hash).containsExactly(first);
         setStatus(first, Status.MATURE);
         assertThat(balance(ALICE, Bucket.PAID)).isEqualTo(BALANCE + 30_000);
     }
 
     @Test
-    void theBalanceIsOwedAgainIfThatBlockIsOrphaned() {
+    void balanceIsOwedAgainIfPayingBlockIsOrphaned() {
         backUp("tides");
         Hash256 block = chain.mine(backupBoot, output(ALICE, BALANCE));
         restore();
@@ -121,7 +122,7 @@ class ForgottenCoinbasesTest {
     }
 
     @Test
-    void aStartThatTheBackupLacksIsRecognisedAndAnotherPoolIsNot() {
+    void recognisesOwnBlocksFromAfterBackupButNotAnotherPools() {
         backUp("tides");
         long laterBoot = clock.epochMillis() + 1_000;
         chain.mine(laterBoot, output(POOL, 980_000), output(ALICE, 20_000));
@@ -134,7 +135,7 @@ class ForgottenCoinbasesTest {
     }
 
     @Test
-    void aSoloFindersRewardPaysNoBalance() {
+    void soloRewardDoesNotReduceBalance() {
         backUp("solo");
         chain.mine(backupBoot, output(ALICE, REWARD));
         restore();
@@ -161,12 +162,12 @@ class ForgottenCoinbasesTest {
     }
 
     @Test
-    void aRepeatedCorrectionThatACoinbasePaidIsOffset() {
+    void repeatedCorrectionAlreadyPaidByCoinbaseIsOffset() {
         backUp("tides");
         chain.mine(backupBoot, output(POOL, 980_000), output(STRANGER, 20_000));
         restore();
         check();
-        owe(STRANGER, 20_000);
+        credit(STRANGER, 20_000);
 
         assertThat(balance(STRANGER, Bucket.PAYABLE)).isZero();
     }
@@ -190,13 +191,13 @@ class ForgottenCoinbasesTest {
     }
 
     @Test
-    void aBackupWithoutBalancesIsCheckedAsFarAsAPrunedNodeReaches() {
+    void backupWithoutBalancesIsCheckedOnlyBackToPruneHeight() {
         backUp("solo", 0);
         chain.blocks.remove(chain.mine(backupBoot, output(ALICE, REWARD)));
         chain.mine(backupBoot, output(POOL, 980_000), output(STRANGER, 20_000));
         restore();
         check();
-        owe(STRANGER, 20_000);
+        credit(STRANGER, 20_000);
 
         assertThat(balance(STRANGER, Bucket.PAYABLE)).isZero();
     }
@@ -210,7 +211,7 @@ class ForgottenCoinbasesTest {
         boot();
         ring.write(new ConfigRecord().encodeKeeping(bytes(), clock.epochMillis(), scheme, "", 0, 0, ""));
         if (balance > 0) {
-            owe(ALICE, balance);
+            credit(ALICE, balance);
         }
         PlainJob job = new PlainJob(1, chain.tip, 0x1d00ffff, chain.height + 1);
         ring.write(new JobRecord().encode(bytes(), clock.epochMillis(), job, REWARD, REWARD, 0));
@@ -238,7 +239,7 @@ class ForgottenCoinbasesTest {
     private void check() {
         try (MissingCoinbases search = start()) {
             await().until(() -> search.health() != null
-                    || !ring.ask(books -> books.restoreStatus().hasUncheckedCoinbases()));
+                    || !ring.ask(accounting -> accounting.restoreStatus().hasUncheckedCoinbases()));
             assertThat(search.health()).isNull();
         }
     }
@@ -259,16 +260,17 @@ class ForgottenCoinbasesTest {
     }
 
     private void setStatus(Hash256 block, Status status) {
-        ring.write(ring.ask(books -> books.blocks().find(block).toRecord(clock.epochMillis(), status)));
+        ring.write(ring.ask(accounting -> accounting.blocks().find(block).toRecord(clock.epochMillis(), status)));
     }
 
-    private void owe(int miner, long amount) {
+    private void credit(int miner, long amount) {
         ring.write(new CorrectionRecord()
                 .encode(bytes(), clock.epochMillis(), amount, "pool:fee", FakeAddresses.of(miner), "test"));
     }
 
     private long balance(int miner, Bucket bucket) {
-        return ring.ask(books -> books.ledger().balance(books.accounts().find(FakeAddresses.of(miner)), bucket));
+        return ring.ask(
+                accounting -> accounting.ledger().balance(accounting.accounts().find(FakeAddresses.of(miner)), bucket));
     }
 
     private List<CoinbaseClaims.Claim> claims() {

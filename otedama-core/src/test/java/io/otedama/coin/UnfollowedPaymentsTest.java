@@ -58,15 +58,15 @@ class UnfollowedPaymentsTest {
     }
 
     @Test
-    void aPoolWithoutAWalletNamesThemAndComplainsWhenNodesForgetThem() {
-        String there = Address.ofScript(Hex.decode("76a914" + "11".repeat(20) + "88ac"), NAMECOIN)
+    void poolWithoutWalletReportsOpenPaymentsAndDegradesAfterMempoolExpiry() {
+        String namecoinAddress = Address.ofScript(Hex.decode("76a914" + "11".repeat(20) + "88ac"), NAMECOIN)
                 .orElseThrow()
                 .canonical();
         try (Pool pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), new FakeFrontEnd())
                 .clock(clock)
                 .journal(payments())
                 .payout(PayoutTerms.of("prop"))
-                .merge(MergedCoin.of(NAMECOIN, new FakeMergedNode(1, FakeNode.HARD_BITS), there))
+                .merge(MergedCoin.of(NAMECOIN, new FakeMergedNode(1, FakeNode.HARD_BITS), namecoinAddress))
                 .build()) {
             pool.start();
             assertPayments(pool, Status.UP);

@@ -32,7 +32,7 @@ class ChainDefaultsTest {
     }
 
     @Test
-    void thePrimaryCoinGetsItsChainsFeeCap() {
+    void primaryCoinDefaultsToItsChainFeeCap() {
         setup.resolveFor(DOGECOIN);
 
         assertThat(setup.primaryCoin(DOGECOIN).payments())
@@ -41,7 +41,7 @@ class ChainDefaultsTest {
     }
 
     @Test
-    void aMergedCoinGetsItsChainsFeeCap() {
+    void mergedCoinDefaultsToItsChainFeeCap() {
         MergedCoin coin = MergedCoin.of(DOGECOIN, new FakeMergedNode(98, FakeNode.EASY_BITS), ADDRESS)
                 .paidFrom(new FakeWallet(), POLICY);
 

@@ -28,11 +28,11 @@ import org.junit.jupiter.api.Test;
 /** A store that hangs, for example because its database is unreachable, must not block shutdown. */
 class HangingStoreTest {
     private final CountDownLatch called = new CountDownLatch(1);
-    private final Semaphore line = new Semaphore(0);
+    private final Semaphore hangGate = new Semaphore(0);
 
     @AfterEach
-    void mendTheLine() {
-        line.release();
+    void releaseHangingCalls() {
+        hangGate.release();
     }
 
     /** Returns a proxy in which the first call hangs, and later calls wait for the first. */
@@ -45,15 +45,15 @@ class HangingStoreTest {
                     }
                     synchronized (lock) {
                         called.countDown();
-                        line.acquireUninterruptibly();
-                        line.release();
+                        hangGate.acquireUninterruptibly();
+                        hangGate.release();
                         return null;
                     }
                 }));
     }
 
     /** Asserts that closing terminates. The thread is interrupted so that it does not wait for the store's timeout. */
-    private static void assertEnds(Runnable closing) throws InterruptedException {
+    private static void assertTerminates(Runnable closing) throws InterruptedException {
         Thread thread = new Thread(closing);
         thread.setDaemon(true);
         thread.start();
@@ -63,15 +63,15 @@ class HangingStoreTest {
     }
 
     @Test
-    void whatFollowsTheJournalEndsWithoutIt() throws Exception {
+    void projectorClosesWhileStoreHangs() throws Exception {
         StoreProjector projector = new StoreProjector(new InMemoryJournal(), hanging(QueryStore.class));
         projector.start();
         assertThat(called.await(1, TimeUnit.MINUTES)).isTrue();
-        assertEnds(projector::close);
+        assertTerminates(projector::close);
     }
 
     @Test
-    void aStoreThatIsBeingFilledIsLeftToTheNextStart() throws Exception {
+    void closingDuringBackfillLeavesRemainderToNextStart() throws Exception {
         InMemoryJournal journal = new InMemoryJournal();
         ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
         for (int i = 0; i <= 2 * StoreProjector.MAX_BATCH_RECORDS; i++) {
@@ -85,8 +85,8 @@ class HangingStoreTest {
                     if (method.getName().equals("apply")) {
                         batches.incrementAndGet();
                         called.countDown();
-                        line.acquireUninterruptibly();
-                        line.release();
+                        hangGate.acquireUninterruptibly();
+                        hangGate.release();
                     }
                     return method.invoke(store, arguments);
                 });
@@ -96,14 +96,14 @@ class HangingStoreTest {
         Thread closing = new Thread(projector::close);
         closing.start();
         await().until(() -> closing.getState() == Thread.State.TIMED_WAITING);
-        line.release();
+        hangGate.release();
         closing.join(TimeUnit.MINUTES.toMillis(1));
         assertThat(closing.isAlive()).isFalse();
         assertThat(batches).hasValue(1);
     }
 
     @Test
-    void theJournalIsClosedWithoutIt() throws Exception {
+    void journalIsClosedWhileStoreHangs() throws Exception {
         CountDownLatch closed = new CountDownLatch(1);
         PoolSetup settings = new PoolSetup();
         settings.sessionStore = hanging(SessionStore.class);
@@ -115,7 +115,7 @@ class HangingStoreTest {
                     closed.countDown();
                     return null;
                 });
-        assertEnds(settings::closeAdapters);
+        assertTerminates(settings::closeAdapters);
         assertThat(closed.getCount()).isZero();
     }
 }

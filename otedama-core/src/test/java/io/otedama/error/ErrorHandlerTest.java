@@ -8,16 +8,16 @@ import org.junit.jupiter.api.Test;
 
 class ErrorHandlerTest {
     @Test
-    void aGuardedStepThrowsNothingOnEvenIfItCannotBeTold() {
-        List<String> told = new ArrayList<>();
+    void guardSwallowsErrorsEvenIfHandlerThrows() {
+        List<String> reported = new ArrayList<>();
         ErrorHandler errors = (where, error, fatal) -> {
-            told.add(where + " " + error.getMessage() + " " + fatal);
+            reported.add(where + " " + error.getMessage() + " " + fatal);
             throw new AssertionError("the handler's");
         };
         errors.guard("feed", () -> {
             throw new AssertionError("the step's");
         });
-        errors.guard("feed", () -> told.add("well"));
-        assertThat(told).containsExactly("feed the step's false", "well");
+        errors.guard("feed", () -> reported.add("well"));
+        assertThat(reported).containsExactly("feed the step's false", "well");
     }
 }

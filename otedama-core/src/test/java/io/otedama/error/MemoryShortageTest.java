@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class MemoryShortageTest {
     private final MemoryShortage shortage = new MemoryShortage();
 
-    private boolean fails(int times, long stepNs) {
+    private boolean isLastingAfter(int times, long stepNs) {
         boolean lasting = false;
         for (int i = 0; i < times; i++) {
             lasting = shortage.isLasting(new OutOfMemoryError("Java heap space"), i * stepNs);
@@ -17,14 +17,14 @@ class MemoryShortageTest {
     }
 
     @Test
-    void aHeapThatIsFullAgainAndAgainIsTooSmall() {
-        assertThat(fails(MemoryShortage.FAILURE_THRESHOLD - 1, 1)).isFalse();
-        assertThat(fails(1, 1)).isTrue();
+    void frequentOutOfMemoryErrorsAreLastingShortage() {
+        assertThat(isLastingAfter(MemoryShortage.FAILURE_THRESHOLD - 1, 1)).isFalse();
+        assertThat(isLastingAfter(1, 1)).isTrue();
         assertThat(shortage.isLasting(new IllegalStateException(), 1)).isFalse();
     }
 
     @Test
-    void oneThatIsFullNowAndThenIsNot() {
-        assertThat(fails(100, MemoryShortage.WINDOW_NS / 5)).isFalse();
+    void occasionalOutOfMemoryErrorsAreNotLastingShortage() {
+        assertThat(isLastingAfter(100, MemoryShortage.WINDOW_NS / 5)).isFalse();
     }
 }

@@ -20,19 +20,19 @@ class NearestKeyTest {
         "coinbase_tag,coinbaseTag",
         "dta,data"
     })
-    void findsWhatWasMeant(String written, String meant) {
+    void suggestsIntendedKeyForTypo(String written, String meant) {
         assertThat(NearestKey.of(written, KNOWN)).contains(meant);
     }
 
     @Test
-    void doesNotGuessWildly() {
+    void suggestsNothingForDissimilarKey() {
         assertThat(NearestKey.of("password", KNOWN)).isEmpty();
         assertThat(NearestKey.of("", KNOWN)).isEmpty();
         assertThat(NearestKey.of("x", List.of())).isEmpty();
     }
 
     @Test
-    void aSwapCountsOnce() {
+    void transpositionCountsAsOneEdit() {
         assertThat(NearestKey.distance("listen", "lisetn")).isEqualTo(1);
         assertThat(NearestKey.distance("", "abc")).isEqualTo(3);
         assertThat(NearestKey.distance("same", "same")).isZero();

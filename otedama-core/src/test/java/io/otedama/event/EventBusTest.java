@@ -26,14 +26,14 @@ class EventBusTest {
     private final List<String> reports = new CopyOnWriteArrayList<>();
 
     @Test
-    void aWaveOfLoginsDisplacesNoBlockAndIsReportedOnce() throws Exception {
+    void loginFloodDoesNotDisplaceBlockEventAndIsReportedOnce() throws Exception {
         List<String> errors = new CopyOnWriteArrayList<>();
         CompletableFuture<Void> unblocked = new CompletableFuture<>();
-        CompletableFuture<PoolEvent.BlockFound> heard = new CompletableFuture<>();
+        CompletableFuture<PoolEvent.BlockFound> received = new CompletableFuture<>();
         PoolEvent.BlockFound block = new PoolEvent.BlockFound(2, 9, Hash256.ZERO, "alice", 50);
         try (EventBus bus = new EventBus((where, error, fatal) -> errors.add(where))) {
             bus.add(PoolListener.of(PoolEvent.StateChanged.class, state -> unblocked.join()));
-            bus.add(PoolListener.of(PoolEvent.BlockFound.class, heard::complete));
+            bus.add(PoolListener.of(PoolEvent.BlockFound.class, received::complete));
             bus.publish(new PoolEvent.StateChanged(0, "RUNNING"));
             for (int i = 0; i < EventBus.MAX_WAITING_OF_MINERS + EventBus.MAX_WAITING; i++) {
                 bus.publish(new PoolEvent.MinerLoggedIn(1, "alice", "alice", "", ""));
@@ -41,7 +41,7 @@ class EventBusTest {
             bus.publish(block);
             unblocked.complete(null);
 
-            assertThat(heard.get(1, TimeUnit.MINUTES)).isEqualTo(block);
+            assertThat(received.get(1, TimeUnit.MINUTES)).isEqualTo(block);
             assertThat(errors).singleElement().asString().contains("logins");
         }
     }
@@ -49,22 +49,22 @@ class EventBusTest {
     /** The listener needs 2.4 seconds in total, but never long for a single event. */
     @Test
     void closingWaitsForAListenerThatMakesProgress() {
-        List<PoolEvent> heard = new CopyOnWriteArrayList<>();
+        List<PoolEvent> received = new CopyOnWriteArrayList<>();
         List<PoolEvent> published = Collections.nCopies(24, LOGIN);
         try (EventBus bus = new EventBus(this::record)) {
             bus.add(event -> {
                 Threads.sleep(100);
-                heard.add(event);
+                received.add(event);
             });
             published.forEach(bus::publish);
         }
 
-        assertThat(heard).isEqualTo(published);
+        assertThat(received).isEqualTo(published);
         assertThat(reports).isEmpty();
     }
 
     @Test
-    void whatAStuckListenerMissesIsReportedByType() throws Exception {
+    void eventsMissedByStuckListenerAreReportedByType() throws Exception {
         CountDownLatch stuck = new CountDownLatch(1);
         try (EventBus bus = new EventBus(this::record, Duration.ofMillis(90))) {
             bus.add(event -> {
@@ -81,10 +81,10 @@ class EventBusTest {
     /** Whether the last event is delivered in time depends on the host, but every event must be accounted for. */
     @Test
     void everyEventOfALongQueueIsDeliveredOrCounted() {
-        AtomicInteger heard = new AtomicInteger();
+        AtomicInteger received = new AtomicInteger();
         try (EventBus bus = new EventBus(this::record, Duration.ofMillis(600))) {
             bus.add(event -> {
-                heard.incrementAndGet();
+                received.incrementAndGet();
                 Threads.sleep(5);
             });
             Collections.nCopies(10_000, LOGIN).forEach(bus::publish);
@@ -97,23 +97,23 @@ class EventBusTest {
                 .results()
                 .mapToInt(count -> Integer.parseInt(count.group(1)))
                 .sum();
-        await().until(() -> heard.get() + counted == 10_001);
+        await().until(() -> received.get() + counted == 10_001);
     }
 
     @Test
-    void aListenerThatClosesTheBusStillGetsTheRest() {
+    void listenerThatClosesBusStillReceivesRemainingEvents() {
         CompletableFuture<Void> published = new CompletableFuture<>();
-        List<PoolEvent> heard = new CopyOnWriteArrayList<>();
+        List<PoolEvent> received = new CopyOnWriteArrayList<>();
         EventBus bus = new EventBus(this::record);
         bus.add(event -> {
             published.join();
             bus.close();
-            heard.add(event);
+            received.add(event);
         });
         List.of(LOGIN, STOPPED).forEach(bus::publish);
         published.complete(null);
 
-        await().until(() -> heard.equals(List.of(LOGIN, STOPPED)));
+        await().until(() -> received.equals(List.of(LOGIN, STOPPED)));
         assertThat(reports).isEmpty();
     }
 
@@ -122,7 +122,7 @@ class EventBusTest {
     }
 
     @Test
-    void stringsOfEventsHaveEnumAccessors() {
+    void stringFieldsOfEventsHaveEnumAccessors() {
         assertThat(new PoolEvent.StateChanged(0, "DRAINING").poolState()).isEqualTo(PoolState.DRAINING);
         assertThat(new PoolEvent.Alarm(0, "BLOCK_WITHHOLDING", "", "").alarmKind())
                 .isEqualTo(AlarmKind.BLOCK_WITHHOLDING);

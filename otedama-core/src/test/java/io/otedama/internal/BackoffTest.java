@@ -12,7 +12,7 @@ class BackoffTest {
     }
 
     @Test
-    void doublesUpToTheLimitWithAtMostHalfTakenOff() {
+    void delayDoublesUpToLimitWithJitterOfAtMostHalf() {
         Backoff backoff = backoff();
         for (long full : new long[] {100, 200, 400, 800, 1_000, 1_000}) {
             assertThat(Duration.ofNanos(backoff.failed()))
@@ -21,7 +21,7 @@ class BackoffTest {
     }
 
     @Test
-    void startsAnewAfterSuccess() {
+    void resetsAfterSuccess() {
         Backoff backoff = backoff();
         backoff.failed();
         backoff.failed();
@@ -31,7 +31,7 @@ class BackoffTest {
     }
 
     @Test
-    void theSameSeedGivesTheSamePauses() {
+    void sameSeedGivesSameDelays() {
         Backoff a = backoff();
         Backoff b = backoff();
         for (int i = 0; i < 10; i++) {

@@ -9,7 +9,7 @@ class ConfigChecksTest {
     private final ConfigChecks checks = new ConfigChecks("pool.");
 
     @Test
-    void eachMistakeNamesItsKeyItsValueAndWhatWouldDo() {
+    void eachErrorNamesKeyValueAndRemedy() {
         checks.range("low", 0, 1, 9).range("high", 10, 1, 9).atLeast("few", 4, 5);
         checks.powerOfTwo("odd", 12, 4, 16).powerOfTwo("large", 32, 4, 16);
 
@@ -23,7 +23,7 @@ class ConfigChecksTest {
     }
 
     @Test
-    void theBoundsThemselvesAreNoMistakes() {
+    void boundsAreInclusive() {
         checks.range("low", 1, 1, 9).range("high", 9, 1, 9).atLeast("few", 5, 5);
         checks.powerOfTwo("small", 4, 4, 16).powerOfTwo("large", 16, 4, 16);
 

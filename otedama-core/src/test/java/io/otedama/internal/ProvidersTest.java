@@ -26,13 +26,13 @@ class ProvidersTest {
     Path directory;
 
     /** Writes a jar that provides one class. */
-    private URL jar(String name, Class<?> offered, UnaryOperator<byte[]> change) throws IOException {
+    private URL jar(String name, Class<?> provider, UnaryOperator<byte[]> change) throws IOException {
         Path jar = directory.resolve(name);
-        String file = offered.getName().replace('.', '/') + ".class";
+        String file = provider.getName().replace('.', '/') + ".class";
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar));
-                InputStream in = offered.getResourceAsStream("/" + file)) {
+                InputStream in = provider.getResourceAsStream("/" + file)) {
             zip.putNextEntry(new ZipEntry("META-INF/services/" + Supplier.class.getName()));
-            zip.write(("# ours\r\n" + offered.getName() + " \r\n").getBytes(StandardCharsets.UTF_8));
+            zip.write(("# ours\r\n" + provider.getName() + " \r\n").getBytes(StandardCharsets.UTF_8));
             byte[] bytes = change.apply(in.readAllBytes());
             if (bytes != null) {
                 zip.putNextEntry(new ZipEntry(file));
@@ -43,55 +43,56 @@ class ProvidersTest {
     }
 
     @SuppressWarnings("rawtypes")
-    private String mistake(String wanted, URL second) throws IOException {
+    private String errorMessage(String providerName, URL second) throws IOException {
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {jar("good.jar", Good.class, bytes -> bytes), second}, null)) {
             return catchThrowableOfType(
                             ConfigurationException.class,
                             () -> Providers.named(
                                     "key",
-                                    wanted,
+                                    providerName,
                                     Providers.load(Supplier.class, loader, "key"),
                                     (Supplier one) -> (String) one.get(),
-                                    known -> new ConfigurationException("key", "none", known)))
+                                    available -> new ConfigurationException("key", "none", available)))
                     .getMessage()
                     .replace(directory + File.separator, "");
         }
     }
 
     @Test
-    void aMissingClass() throws IOException {
-        assertThat(mistake("good", jar("my plug-in+1.jar", Twin.class, bytes -> null)))
+    void reportsMissingClass() throws IOException {
+        assertThat(errorMessage("good", jar("my plug-in+1.jar", Twin.class, bytes -> null)))
                 .contains("Twin in my plug-in+1.jar cannot be loaded")
                 .doesNotContain("good.jar");
     }
 
     @Test
-    void aClassForANewerJava() throws IOException {
+    void reportsClassCompiledForNewerJava() throws IOException {
         URL newer = jar(
                 "newer.jar",
                 Twin.class,
                 bytes -> ByteBuffer.wrap(bytes).putShort(6, (short) 999).array());
-        assertThat(mistake("good", newer)).contains("Twin in newer.jar cannot be loaded", "Build its jar for Java");
+        assertThat(errorMessage("good", newer))
+                .contains("Twin in newer.jar cannot be loaded", "Build its jar for Java");
     }
 
     @Test
-    void aConstructorThatThrows() throws IOException {
-        assertThat(mistake("good", jar("throws.jar", Throws.class, bytes -> bytes)))
+    void reportsThrowingConstructor() throws IOException {
+        assertThat(errorMessage("good", jar("throws.jar", Throws.class, bytes -> bytes)))
                 .contains("Throws in throws.jar cannot be loaded", "no licence");
     }
 
     @Test
-    void aMissingLibrary() throws IOException {
-        assertThat(mistake("good", jar("alone.jar", NeedsMore.class, bytes -> bytes)))
-                .contains("NeedsMore in alone.jar failed to report its name", "ProvidersTest$Twin", "libraries");
+    void reportsMissingLibrary() throws IOException {
+        assertThat(errorMessage("good", jar("alone.jar", NeedsLibrary.class, bytes -> bytes)))
+                .contains("NeedsLibrary in alone.jar failed to report its name", "ProvidersTest$Twin", "libraries");
     }
 
     @Test
-    void twoOfOneNameAndANameOfNone() throws IOException {
+    void reportsDuplicateAndUnknownNames() throws IOException {
         URL twin = jar("twin.jar", Twin.class, bytes -> bytes);
-        assertThat(mistake("good", twin)).contains("Good in good.jar and ", "Twin in twin.jar are called 'good'");
-        assertThat(mistake("other", twin)).contains("good (good.jar), good (twin.jar)");
+        assertThat(errorMessage("good", twin)).contains("Good in good.jar and ", "Twin in twin.jar are called 'good'");
+        assertThat(errorMessage("other", twin)).contains("good (good.jar), good (twin.jar)");
     }
 
     public static class Good implements Supplier<String> {
@@ -114,7 +115,7 @@ class ProvidersTest {
         }
     }
 
-    public static class NeedsMore extends Good {
+    public static class NeedsLibrary extends Good {
         @Override
         public String get() {
             return new Twin().get();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class SafeCloseTest {
     @Test
-    void partsThatDoNotKnowEachOtherCloseAtTheSameTime() {
+    void independentResourcesCloseConcurrently() {
         CountDownLatch both = new CountDownLatch(2);
         CountDownLatch met = new CountDownLatch(2);
         AutoCloseable part = () -> {

@@ -16,18 +16,18 @@ class ThreadsTest {
     private static final long LONG_MS = 50_000;
 
     private final ThreadPoolExecutor pool = Threads.pool("test-threads", 1, 1);
-    private final CountDownLatch begun = new CountDownLatch(1);
+    private final CountDownLatch started = new CountDownLatch(1);
     private final CountDownLatch gate = new CountDownLatch(1);
     private final CountDownLatch interrupted = new CountDownLatch(1);
 
     @AfterEach
-    void endAll() {
+    void releaseAndShutDown() {
         gate.countDown();
         pool.shutdownNow();
     }
 
-    private void stand() {
-        begun.countDown();
+    private void blockOnGate() {
+        started.countDown();
         try {
             gate.await();
         } catch (InterruptedException e) {
@@ -36,19 +36,19 @@ class ThreadsTest {
     }
 
     @Test
-    void oneTaskMoreThanMayWaitIsRefused() throws InterruptedException {
-        pool.execute(this::stand);
-        begun.await();
+    void rejectsTaskWhenQueueIsFull() throws InterruptedException {
+        pool.execute(this::blockOnGate);
+        started.await();
         pool.execute(() -> {});
         assertThatThrownBy(() -> pool.execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
     }
 
     @Test
-    void finishLetsWhatWaitsBeDone() throws InterruptedException {
+    void finishLetsQueuedTasksComplete() throws InterruptedException {
         CountDownLatch last = new CountDownLatch(1);
-        pool.execute(this::stand);
+        pool.execute(this::blockOnGate);
         pool.execute(last::countDown);
-        begun.await();
+        started.await();
         assertThat(Threads.shutdownAndWait(pool, 1)).isFalse();
         gate.countDown();
         assertThat(Threads.shutdownAndWait(pool, LONG_MS)).isTrue();
@@ -57,16 +57,16 @@ class ThreadsTest {
     }
 
     @Test
-    void endBreaksOffWhatTakesTooLong() throws InterruptedException {
-        pool.execute(this::stand);
-        begun.await();
+    void endInterruptsTasksAfterTimeout() throws InterruptedException {
+        pool.execute(this::blockOnGate);
+        started.await();
         assertThat(Threads.shutdownOrInterrupt(pool, 1)).isFalse();
         interrupted.await();
     }
 
     @Test
-    void whoeverIsInterruptedWhileWaitingStaysSo() {
-        Thread thread = Threads.of("test-thread", this::stand);
+    void joinPreservesInterruptFlag() {
+        Thread thread = Threads.of("test-thread", this::blockOnGate);
         thread.start();
         Thread.currentThread().interrupt();
         assertThat(Threads.join(thread, LONG_MS)).isFalse();
@@ -76,7 +76,7 @@ class ThreadsTest {
     }
 
     @Test
-    void noThreadKeepsAProcessAlive() throws InterruptedException {
+    void allThreadsAreDaemons() throws InterruptedException {
         ThreadPoolExecutor ready = Threads.prestarted("test-ready", 1);
         CountDownLatch daemon = new CountDownLatch(1);
         ready.execute(() -> {

@@ -14,7 +14,7 @@ import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;
-import io.otedama.testkit.CoinbaseText;
+import io.otedama.testkit.ParsedCoinbase;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -43,8 +43,8 @@ class ClientClassCoinbaseTest {
                 .make(t, Purpose.NEW_BLOCK, t.curTime());
     }
 
-    private static CoinbaseText text(JobVariant variant) {
-        return new CoinbaseText(CoinbaseText.bytes(variant, new byte[12]));
+    private static ParsedCoinbase text(JobVariant variant) {
+        return new ParsedCoinbase(ParsedCoinbase.bytes(variant, new byte[12]));
     }
 
     private static CoinbaseSplit pay(int payees, long each, String script) {
@@ -56,11 +56,11 @@ class ClientClassCoinbaseTest {
     }
 
     @Test
-    void rule12_noCoinbaseExceedsItsClassAndTheRestStaysInThePoolsOutput() {
+    void rule12_coinbaseFitsItsClassAndRemainderGoesToPoolOutput() {
         Map<ClientClass, Integer> paid = new EnumMap<>(ClientClass.class);
         Job job = job((value, c, budget) -> pay(1_000, 1_000, "0014"));
         for (ClientClass c : ClientClass.all()) {
-            CoinbaseText coinbase = text(job.variant(c));
+            ParsedCoinbase coinbase = text(job.variant(c));
             assertThat(coinbase.sizeBytes)
                     .as("room for one more output is not left")
                     .isBetween(c.maxCoinbaseBytes() - 31 - 3, c.maxCoinbaseBytes());
@@ -75,7 +75,7 @@ class ClientClassCoinbaseTest {
     }
 
     @Test
-    void rule12_theBudgetIsNeverExceededWhateverTheSourceSays() {
+    void rule12_budgetIsEnforcedRegardlessOfSplitSource() {
         SeededRandom random = SeededRandom.forTest(getClass());
         for (int round = 0; round < 50; round++) {
             Map<ClientClass, Integer> budgets = new EnumMap<>(ClientClass.class);
@@ -89,7 +89,7 @@ class ClientClassCoinbaseTest {
             });
             for (ClientClass c : ClientClass.all()) {
                 JobVariant variant = job.variant(c);
-                CoinbaseText coinbase = text(variant);
+                ParsedCoinbase coinbase = text(variant);
                 int splitBytes = coinbase.scripts.subList(1, coinbase.scripts.size() - 1).stream()
                         .mapToInt(script -> 9 + script.length() / 2)
                         .sum();
@@ -101,7 +101,7 @@ class ClientClassCoinbaseTest {
     }
 
     @Test
-    void classesThatArePaidAlikeShareOneVariant() {
+    void classesWithIdenticalPayoutsShareOneVariant() {
         Job alike = job((value, c, budget) -> CoinbaseSplit.POOL_ONLY);
         assertThat(alike.variants()).hasSize(1);
         for (ClientClass c : ClientClass.all()) {
@@ -115,7 +115,7 @@ class ClientClassCoinbaseTest {
     }
 
     @Test
-    void classesOfDifferentSplitsDoNotShare() {
+    void classesWithDifferentSplitsGetSeparateVariants() {
         Job job = job((value, c, budget) -> new CoinbaseSplit(c == ClientClass.ANTMINER_S21 ? 2 : 1, List.of()));
         assertThat(job.variants())
                 .extracting(JobVariant::clientClass)
@@ -126,13 +126,13 @@ class ClientClassCoinbaseTest {
     }
 
     @Test
-    void signatureOperationsStayWithinWhatTheNodeLeavesFree() {
+    void sigopsStayWithinCoinbaseAllowance() {
         Job job = job((value, c, budget) -> new CoinbaseSplit(
                 7,
                 pay(300, 1_000, "76a914").outputs().stream()
                         .map(o -> new Output(Hex.decode(Hex.encode(o.script()) + "88ac"), o.value()))
                         .toList()));
-        CoinbaseText coinbase = text(job.variant(ClientClass.STANDARD));
+        ParsedCoinbase coinbase = text(job.variant(ClientClass.STANDARD));
         int cost = coinbase.scripts.stream()
                 .mapToInt(script -> CoinbaseRoom.sigOpCost(Hex.decode(script)))
                 .sum();
@@ -141,7 +141,7 @@ class ClientClassCoinbaseTest {
     }
 
     @Test
-    void rule11_noSplitOutputReadsAsWitnessCommitment() {
+    void rule11_rejectsSplitOutputResemblingWitnessCommitment() {
         Output fake = new Output(Hex.decode("6a24aa21a9ed" + "00".repeat(32)), 1);
         assertThatThrownBy(() -> job((value, c, budget) -> new CoinbaseSplit(9, List.of(fake))))
                 .hasMessageContaining("split 9")
@@ -149,8 +149,9 @@ class ClientClassCoinbaseTest {
     }
 
     @Test
-    void aSplitOfEverythingLeavesNoOutputOfNothing() {
-        CoinbaseText coinbase = text(job((v, c, b) -> pay(2, VALUE / 2, "0014")).variant(ClientClass.STANDARD));
+    void splitOfWholeRewardOmitsZeroValuePoolOutput() {
+        ParsedCoinbase coinbase =
+                text(job((v, c, b) -> pay(2, VALUE / 2, "0014")).variant(ClientClass.STANDARD));
         assertThat(coinbase.values).containsExactly(VALUE / 2, VALUE / 2, 0L);
         assertThat(coinbase.scripts.get(2)).startsWith("6a24aa21a9ed");
     }

@@ -12,7 +12,7 @@ class CoinbaseAuditTest {
             "01aa" + "feffffff" + "02" + "0500000000000000" + "0151" + "2c01000000000000" + "025152" + "09000000");
 
     @Test
-    void rule11_theOutputsOfAFinishedCoinbaseMustSumUpToItsValue() {
+    void rule11_coinbaseOutputsMustSumToItsValue() {
         assertThatCode(() -> CoinbaseAudit.assertSum(SUFFIX, 2, 305, 4)).doesNotThrowAnyException();
         assertThatThrownBy(() -> CoinbaseAudit.assertSum(SUFFIX, 2, 306, 4))
                 .isInstanceOf(IllegalStateException.class)
@@ -21,7 +21,7 @@ class CoinbaseAuditTest {
     }
 
     @Test
-    void bytesBehindTheOutputsAreAnError() {
+    void rejectsTrailingBytes() {
         byte[] longer = java.util.Arrays.copyOf(SUFFIX, SUFFIX.length + 1);
         assertThatThrownBy(() -> CoinbaseAudit.assertSum(longer, 2, 305, 4)).isInstanceOf(IllegalStateException.class);
     }

@@ -16,7 +16,7 @@ import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;
-import io.otedama.testkit.CoinbaseText;
+import io.otedama.testkit.ParsedCoinbase;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -46,12 +46,12 @@ class CoinbaseRulesTest {
                 .variant(ClientClass.STANDARD);
     }
 
-    private static CoinbaseText coinbase(BlockTemplate t, CoinbaseSplitSource splits) {
+    private static ParsedCoinbase coinbase(BlockTemplate t, CoinbaseSplitSource splits) {
         JobVariant v = variant(t, "/Otedama/", splits, ExtranonceLayout.DEFAULT);
-        return new CoinbaseText(CoinbaseText.bytes(v, new byte[12]));
+        return new ParsedCoinbase(ParsedCoinbase.bytes(v, new byte[12]));
     }
 
-    private static CoinbaseSplit nobody(long value, Object clientClass, int budget) {
+    private static CoinbaseSplit poolOnly(long value, Object clientClass, int budget) {
         return CoinbaseSplit.POOL_ONLY;
     }
 
@@ -74,9 +74,9 @@ class CoinbaseRulesTest {
         "8388608,0400008000",
         "2147483647,04ffffff7f"
     })
-    void rule11_theHeightIsPushedAsBip34Says(int height, String push) {
+    void rule11_heightIsPushedPerBip34(int height, String push) {
         assertThat(Hex.encode(CoinbaseHeight.write(height))).isEqualTo(push);
-        CoinbaseText c = coinbase(template().height(height).build(), CoinbaseRulesTest::nobody);
+        ParsedCoinbase c = coinbase(template().height(height).build(), CoinbaseRulesTest::poolOnly);
         assertThat(Hex.encode(c.script)).startsWith(push + "18" + "0102030405060708" + "00000608");
         assertThat(c.lockTime).isEqualTo(height - 1);
         assertThat(c.sequence).isEqualTo(0xfffffffe);
@@ -84,31 +84,31 @@ class CoinbaseRulesTest {
     }
 
     @Test
-    void rule11_theScriptHas2To100BytesAndLongerOnesAreRefused() {
+    void rule11_scriptHas2To100BytesAndLongerOnesAreRejected() {
         ExtranonceLayout widest = new ExtranonceLayout(8, 8, 0, 0);
         String longestTag = "x".repeat(JobFactory.maxTagBytes());
         for (int aux = 0; aux <= 40; aux++) {
             BlockTemplate t = template().coinbaseAux(new byte[aux]).build();
             int size = 4 + aux + 1 + 28 + 41;
             if (size <= 100) {
-                JobVariant v = variant(t, longestTag, CoinbaseRulesTest::nobody, widest);
-                assertThat(new CoinbaseText(CoinbaseText.bytes(v, new byte[16])).script)
+                JobVariant v = variant(t, longestTag, CoinbaseRulesTest::poolOnly, widest);
+                assertThat(new ParsedCoinbase(ParsedCoinbase.bytes(v, new byte[16])).script)
                         .hasSize(size);
             } else {
-                assertThatThrownBy(() -> variant(t, longestTag, CoinbaseRulesTest::nobody, widest))
+                assertThatThrownBy(() -> variant(t, longestTag, CoinbaseRulesTest::poolOnly, widest))
                         .hasMessageContaining(size + " bytes");
             }
         }
         ExtranonceLayout narrowest = new ExtranonceLayout(2, 4, 0, 0);
-        JobVariant least = variant(template().height(1).build(), "", CoinbaseRulesTest::nobody, narrowest);
-        assertThat(new CoinbaseText(CoinbaseText.bytes(least, new byte[6])).script)
+        JobVariant shortest = variant(template().height(1).build(), "", CoinbaseRulesTest::poolOnly, narrowest);
+        assertThat(new ParsedCoinbase(ParsedCoinbase.bytes(shortest, new byte[6])).script)
                 .hasSizeBetween(2, 100);
     }
 
     @Test
     void rule11_theCommitmentIsTheLastOutputAndIsRecomputed() {
         TemplateTransaction tx = transaction(1, true);
-        CoinbaseText c = coinbase(template().transactions(List.of(tx)).build(), (value, k, budget) -> pay(3, 1000));
+        ParsedCoinbase c = coinbase(template().transactions(List.of(tx)).build(), (value, k, budget) -> pay(3, 1000));
         byte[] root = new byte[64];
         byte[] pair = new byte[64];
         tx.wtxid().writeTo(pair, 32);
@@ -122,14 +122,14 @@ class CoinbaseRulesTest {
                                 .transactions(List.of(tx))
                                 .witnessCommitment(Hex.decode("6a24aa21a9ed" + "00".repeat(32)))
                                 .build(),
-                        CoinbaseRulesTest::nobody))
+                        CoinbaseRulesTest::poolOnly))
                 .hasMessageContaining("witness commitment");
     }
 
     /** DigiByte's oracle price is such an output. */
     @Test
-    void rule11_whatATemplateRequiresStandsBeforeTheCommitment() {
-        CoinbaseText c = coinbase(
+    void rule11_requiredOutputsPrecedeWitnessCommitment() {
+        ParsedCoinbase c = coinbase(
                 template()
                         .transactions(List.of(transaction(1, true)))
                         .requiredOutputs(List.of(Hex.decode("6abf0301"), Hex.decode("6a02")))
@@ -143,14 +143,14 @@ class CoinbaseRulesTest {
 
     @Test
     void rule11_noCommitmentWithoutWitness() {
-        CoinbaseText c =
-                coinbase(template().transactions(List.of(transaction(1, false))).build(), CoinbaseRulesTest::nobody);
+        ParsedCoinbase c =
+                coinbase(template().transactions(List.of(transaction(1, false))).build(), CoinbaseRulesTest::poolOnly);
         assertThat(c.scripts).containsExactly(POOL);
         assertThat(c.values).containsExactly(VALUE);
     }
 
     @Test
-    void rule28_whatDoesNotFitGoesToThePoolAndNothingVanishes() {
+    void rule28_outputsThatDoNotFitGoToPoolAndTotalIsPreserved() {
         SeededRandom random = SeededRandom.forTest(getClass());
         for (int round = 0; round < SeededRandom.rounds(40, 200); round++) {
             int payees = random.nextInt(900);
@@ -158,7 +158,7 @@ class CoinbaseRulesTest {
             long weight = 3_960_000L + random.nextInt(36_000);
             TemplateTransaction filler = new TemplateTransaction(new byte[10], hash(1), hash(1), 0, weight);
             int[] budget = new int[1];
-            CoinbaseText c = coinbase(template().transactions(List.of(filler)).build(), (value, k, bytes) -> {
+            ParsedCoinbase c = coinbase(template().transactions(List.of(filler)).build(), (value, k, bytes) -> {
                 assertThat(value).isEqualTo(VALUE);
                 budget[0] = bytes;
                 return pay(payees, each);
@@ -172,7 +172,7 @@ class CoinbaseRulesTest {
     }
 
     @Test
-    void rule28_aSplitOfMoreThanThereIsOrOfNothingIsRefused() {
+    void rule28_rejectsSplitExceedingRewardOrPayingZero() {
         assertThatThrownBy(() -> coinbase(template().build(), (v, k, b) -> pay(2, VALUE)))
                 .hasMessageContaining("pays");
         assertThatThrownBy(() -> coinbase(template().build(), (v, k, b) -> pay(1, 0)))
@@ -184,17 +184,18 @@ class CoinbaseRulesTest {
     }
 
     @Test
-    void rule11_aTemplateWithoutRoomForACoinbaseIsRefused() {
+    void rule11_rejectsTemplateWithoutRoomForCoinbase() {
         TemplateTransaction full = new TemplateTransaction(new byte[10], hash(1), hash(1), 0, 3_999_900);
-        assertThatThrownBy(() -> coinbase(template().transactions(List.of(full)).build(), CoinbaseRulesTest::nobody))
+        assertThatThrownBy(() -> coinbase(template().transactions(List.of(full)).build(), CoinbaseRulesTest::poolOnly))
                 .hasMessageContaining("no weight for a coinbase");
     }
 
     @Test
-    void rule09_theBranchKeepsTheTemplatesOrder() {
+    void rule09_merkleBranchKeepsTemplateOrder() {
         List<TemplateTransaction> txs = List.of(transaction(9, false), transaction(3, false), transaction(7, false));
         BlockTemplate t = template().transactions(txs).build();
-        Job job = new JobFactory(ExtranonceLayout.DEFAULT, Hex.decode(POOL), "", CoinbaseRulesTest::nobody, s -> {}, 1)
+        Job job = new JobFactory(
+                        ExtranonceLayout.DEFAULT, Hex.decode(POOL), "", CoinbaseRulesTest::poolOnly, s -> {}, 1)
                 .make(t, Purpose.NEW_BLOCK, t.curTime());
         assertThat(job.merkleBranch().get(0)).isEqualTo(hash(9));
         assertThat(job.merkleBranch()).hasSize(2);

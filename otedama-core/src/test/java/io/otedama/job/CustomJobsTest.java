@@ -32,7 +32,7 @@ class CustomJobsTest {
     private final CustomJobs jobs = new CustomJobs(table, Hex.decode(POOL_SCRIPT), ExtranonceLayout.DEFAULT);
 
     @BeforeEach
-    void aJobOfThePool() {
+    void addPoolJob() {
         table.add(poolJob(7, 5_000_000_000L));
     }
 
@@ -79,7 +79,7 @@ class CustomJobsTest {
     }
 
     @Test
-    void aGoodOneStandsBesideThePoolsNewestJob() throws CustomWorkException {
+    void validCustomJobInheritsFromPoolsNewestJob() throws CustomWorkException {
         Job job = jobs.make(work("02" + POOL_OUTPUT + COMMITMENT));
         assertThat(job.number()).isEqualTo(7);
         assertThat(job.height()).isEqualTo(2);
@@ -94,14 +94,14 @@ class CustomJobsTest {
     }
 
     @Test
-    void withOtherTransactionsTheMinersNodeSendsTheBlock() throws CustomWorkException {
+    void jobWithMinerTransactionsLeavesSubmissionToMinersNode() throws CustomWorkException {
         Job job = jobs.make(work(0x20000000, TIP, 1_700_000_050, BITS, "5200", -1, "01" + POOL_OUTPUT, 0, 3));
         assertThat(job.hasAllTransactions()).isFalse();
         assertThat(job.merkleBranch()).hasSize(3);
     }
 
     @Test
-    void feesOnTopArePartOfTheValueWhereverTheyArePaidToThePool() throws CustomWorkException {
+    void feesPaidToPoolCountTowardsValueInAnyOutput() throws CustomWorkException {
         String fees = "e80300000000000016" + POOL_SCRIPT;
         Job job = jobs.make(withTransactions("03" + fees + COMMITMENT + POOL_OUTPUT));
         assertThat(job.coinbaseValue()).isEqualTo(5_000_001_000L);
@@ -111,7 +111,7 @@ class CustomJobsTest {
     }
 
     @Test
-    void feesThatThePoolTakesForSubsidyNeedNotBePaid() throws CustomWorkException {
+    void requiredAmountFollowsPoolsSubsidy() throws CustomWorkException {
         CustomWork work = withTransactions("01" + POOL_OUTPUT);
         assertThatThrownBy(() -> jobs.withSubsidy(job -> 5_000_000_001L).make(work))
                 .hasMessage("invalid-coinbase-tx-outputs");
@@ -130,15 +130,15 @@ class CustomJobsTest {
         "37.5,  0,    true,  fees that are possible",
         "25,    25,   false, what no block can have",
     })
-    void theMinerDoesNotSetThePrice(String toPool, String toMiner, boolean isTaken, String why) {
+    void minerCannotChooseRewardPaidToPool(String toPool, String toMiner, boolean isAccepted, String description) {
         CustomJobs priced = jobs.withSubsidy(job -> job.coinbaseValue() / 6 * 5);
         table.add(poolJob(8, 3_000_000_000L));
         CustomWork work =
                 withTransactions("02" + output(toPool, POOL_SCRIPT) + output(toMiner, "0014" + "11".repeat(20)));
-        if (isTaken) {
-            assertThatCode(() -> priced.make(work)).as(why).doesNotThrowAnyException();
+        if (isAccepted) {
+            assertThatCode(() -> priced.make(work)).as(description).doesNotThrowAnyException();
         } else {
-            assertThatThrownBy(() -> priced.make(work)).as(why).hasMessage("invalid-coinbase-tx-outputs");
+            assertThatThrownBy(() -> priced.make(work)).as(description).hasMessage("invalid-coinbase-tx-outputs");
         }
     }
 
@@ -147,7 +147,7 @@ class CustomJobsTest {
      */
     @ParameterizedTest
     @CsvSource({"28.49", "25", "37.51", "50"})
-    void otherFeesAreStaleAndRefreshTheTemplate(String toPool) {
+    void feeMismatchIsStaleAndRefreshesTemplate(String toPool) {
         AtomicInteger refreshes = new AtomicInteger();
         CustomJobs priced = jobs.withRefresh(refreshes::incrementAndGet).withSubsidy(job -> 2_500_000_000L);
         table.add(poolJob(8, 3_000_000_000L));
@@ -163,7 +163,7 @@ class CustomJobsTest {
         "25,    0,    true,  no fees on a quiet chain",
         "25,    5,    false, fees to the miner",
     })
-    void justAfterABlockNobodyKeepsTheFees(String toPool, String toMiner, boolean isTaken, String why) {
+    void minerCannotKeepFeesRightAfterNewBlock(String toPool, String toMiner, boolean isAccepted, String description) {
         table.add(poolJob(8, 3_000_000_000L));
         table.add(Job.builder()
                 .template(BlockTemplate.builder()
@@ -181,10 +181,10 @@ class CustomJobsTest {
         CustomJobs priced = jobs.withSubsidy(job -> 2_500_000_000L);
         CustomWork work =
                 withTransactions("02" + output(toPool, POOL_SCRIPT) + output(toMiner, "0014" + "11".repeat(20)));
-        if (isTaken) {
-            assertThatCode(() -> priced.make(work)).as(why).doesNotThrowAnyException();
+        if (isAccepted) {
+            assertThatCode(() -> priced.make(work)).as(description).doesNotThrowAnyException();
         } else {
-            assertThatThrownBy(() -> priced.make(work)).as(why).hasMessage("invalid-coinbase-tx-outputs");
+            assertThatThrownBy(() -> priced.make(work)).as(description).hasMessage("invalid-coinbase-tx-outputs");
         }
     }
 
@@ -213,8 +213,8 @@ class CustomJobsTest {
         "01ffffffffffffffff16" + POOL_SCRIPT + ", a negative value",
         "02ffffffffffffff7f16" + POOL_SCRIPT + "ffffffffffffff7f16" + POOL_SCRIPT + ", an overflow",
     })
-    void otherOutputsAreRefused(String outputs, String why) {
-        assertThatThrownBy(() -> jobs.make(work(outputs))).as(why).hasMessage("invalid-coinbase-tx-outputs");
+    void rejectsInvalidOutputs(String outputs, String description) {
+        assertThatThrownBy(() -> jobs.make(work(outputs))).as(description).hasMessage("invalid-coinbase-tx-outputs");
     }
 
     @ParameterizedTest
@@ -230,7 +230,7 @@ class CustomJobsTest {
         "invalid-coinbase-tx-locktime, 20000000, 00, 1700000050, 207fffff, 5200, 0,  2, 0",
         "invalid-merkle-path,          20000000, 00, 1700000050, 207fffff, 5200, -1, 0, 25",
     })
-    void whatDoesNotFitTheTipIsRefused(
+    void rejectsWorkThatDoesNotMatchTip(
             String code,
             String version,
             String previous,
@@ -255,7 +255,7 @@ class CustomJobsTest {
 
     /** The height, the names and the extranonce push take at least 10 bytes, although the specification allows 8. */
     @Test
-    void theReferenceClientPutsItsNamesIntoThePrefix() throws CustomWorkException {
+    void acceptsReferenceClientsLongerPrefix() throws CustomWorkException {
         Job job = jobs.make(workWithPrefix("5200" + "06" + "5376322f2f2f" + "14"));
         assertThat(Hex.encode(job.variant(ClientClass.STANDARD).coinbasePrefix()))
                 .endsWith("ffffffff" + "1e" + "5200065376322f2f2f14");
@@ -273,7 +273,7 @@ class CustomJobsTest {
     }
 
     @Test
-    void theRequiredOutputHasNoValueYet() {
+    void requiredOutputHasZeroValue() {
         assertThat(Hex.encode(jobs.requiredOutput())).isEqualTo("0000000000000000" + "16" + POOL_SCRIPT);
     }
 }

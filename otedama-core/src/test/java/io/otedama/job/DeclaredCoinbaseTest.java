@@ -19,7 +19,7 @@ class DeclaredCoinbaseTest {
 
     /** The reference client writes the height, its names, and a push of the extranonce, which is 31 bytes here. */
     @Test
-    void whatTheReferenceClientDeclares() throws CustomWorkException {
+    void parsesCoinbaseOfReferenceClient() throws CustomWorkException {
         String script = "29" + "5200" + "065376322f2f2f" + "1f";
         DeclaredCoinbase coinbase =
                 read("02000000" + "0001" + INPUT + script, END + "0120" + "00".repeat(32) + "00000000");
@@ -32,7 +32,7 @@ class DeclaredCoinbaseTest {
 
     @ParameterizedTest
     @CsvSource({"0151,1", "0160,16", "020111,17", "03028000,128", "0403a0bb0d,900000"})
-    void heightsAreReadAsTheyArePushed(String script, int height) throws CustomWorkException {
+    void parsesHeightPushes(String script, int height) throws CustomWorkException {
         assertThat(read("02000000" + INPUT + script, END + "00000000").height()).isEqualTo(height);
     }
 
@@ -44,14 +44,14 @@ class DeclaredCoinbaseTest {
         "invalid-coinbase-tx-input, 0205,   a height that is not there",
         "invalid-coinbase-tx-input, 060500000000, a height of five bytes",
     })
-    void scriptsThatAreNone(String code, String script, String why) {
+    void rejectsInvalidScripts(String code, String script, String description) {
         assertThatThrownBy(() -> read("02000000" + INPUT + script, END + "00000000"))
-                .as(why)
+                .as(description)
                 .hasMessage(code);
     }
 
     @Test
-    void bytesThatAreNoCoinbase() {
+    void rejectsMalformedCoinbase() {
         assertThatThrownBy(() -> read("", "")).hasMessage("invalid-coinbase-tx");
         assertThatThrownBy(() -> read("02000000" + INPUT + "0252", END)).hasMessage("invalid-coinbase-tx");
         assertThatThrownBy(() -> read("02000000" + INPUT + "0252", END + "0000000000"))
@@ -59,7 +59,7 @@ class DeclaredCoinbaseTest {
     }
 
     @Test
-    void aCoinbaseHasOneInputThatSpendsNothing() {
+    void requiresSingleNullInput() {
         String spends = "01" + "11".repeat(32) + "00000000";
         assertThatThrownBy(() -> read("02000000" + spends + "0252", END + "00000000"))
                 .hasMessage("invalid-coinbase-tx-input");

@@ -17,7 +17,7 @@ class ExtranonceAllocatorTest {
     private static final ExtranonceLayout TWO_BYTES = new ExtranonceLayout(2, 4, 8, 0xab);
 
     @Test
-    void rule02_everyExtranonceIsAllocatedOnceAndCarriesTheNodePart() {
+    void rule02_everyExtranonceIsUniqueAndCarriesNodePrefix() {
         ExtranonceAllocator allocator = new ExtranonceAllocator(TWO_BYTES);
         Set<Long> seen = new HashSet<>();
         for (int i = 0; i < 256; i++) {
@@ -29,7 +29,7 @@ class ExtranonceAllocatorTest {
     }
 
     @Test
-    void rule02_exhaustionRefusesOneConnectionAndEndsWhenSomebodyLeaves() {
+    void rule02_allocationFailsWhenExhaustedUntilOneIsReleased() {
         ExtranonceAllocator allocator = new ExtranonceAllocator(TWO_BYTES);
         long first = allocator.allocate(1);
         IntStream.range(1, 256).forEach(i -> allocator.allocate(1));
@@ -41,16 +41,16 @@ class ExtranonceAllocatorTest {
     }
 
     @Test
-    void rule02_aReleasedOneRestsUntilThePreviousBlockChanged() {
+    void rule02_releasedExtranonceIsNotReusedUntilTipChanges() {
         ExtranonceAllocator allocator = new ExtranonceAllocator(ExtranonceLayout.DEFAULT);
-        long gone = allocator.allocate(7);
-        allocator.release(gone, 7);
-        assertThat(allocator.allocate(7)).isNotEqualTo(gone);
-        assertThat(allocator.allocate(8)).isEqualTo(gone);
+        long released = allocator.allocate(7);
+        allocator.release(released, 7);
+        assertThat(allocator.allocate(7)).isNotEqualTo(released);
+        assertThat(allocator.allocate(8)).isEqualTo(released);
     }
 
     @Test
-    void rule02_noTwoNodesEverGiveOutTheSame() {
+    void rule02_differentNodesNeverAllocateSameExtranonce() {
         for (int size = 2; size <= 8; size++) {
             for (int nodeBits = 1; nodeBits <= Math.min(16, size * 8 - 1); nodeBits++) {
                 int last = (1 << nodeBits) - 1;
@@ -66,7 +66,7 @@ class ExtranonceAllocatorTest {
     }
 
     @Test
-    void rule02_uniqueAmongLiveConnectionsInAnyOrderOfComingAndGoing() {
+    void rule02_uniqueUnderRandomConnectsAndDisconnects() {
         SeededRandom random = SeededRandom.forTest(getClass());
         ExtranonceAllocator allocator = new ExtranonceAllocator(new ExtranonceLayout(2, 4, 4, 3));
         List<Long> live = new ArrayList<>();
@@ -89,7 +89,7 @@ class ExtranonceAllocatorTest {
     }
 
     @Test
-    void rule02_uniqueOverThreads() {
+    void rule02_uniqueAcrossThreads() {
         ExtranonceAllocator allocator = new ExtranonceAllocator(ExtranonceLayout.DEFAULT);
         Set<Long> seen = ConcurrentHashMap.newKeySet();
         IntStream.range(0, 20_000).parallel().forEach(i -> seen.add(allocator.allocate(1)));
@@ -97,7 +97,7 @@ class ExtranonceAllocatorTest {
     }
 
     @Test
-    void rule03_impossibleLayoutsAreRefused() {
+    void rule03_rejectsInvalidLayouts() {
         int[][] bad = {
             {1, 8, 0, 0}, {9, 8, 0, 0}, {4, 3, 0, 0}, {4, 9, 0, 0}, {4, 8, 17, 0}, {2, 8, 16, 0}, {4, 8, 8, 256}
         };

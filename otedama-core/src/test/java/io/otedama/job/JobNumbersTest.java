@@ -11,12 +11,12 @@ class JobNumbersTest {
     private static final long START = 1_800_000_000_000L;
 
     @Test
-    void aRestartOnTheSameBlockBringsNewIds() {
+    void restartOnSameTipYieldsNewJobIds() {
         assertThat(first(START + 1_000).id()).isNotEqualTo(first(START).id());
     }
 
     @Test
-    void everyFirstNumberFitsStratumV2() {
+    void firstJobNumberAlwaysFitsStratumV2() {
         assertThat(first(0).number()).isEqualTo(1);
         assertThat(first(Long.MAX_VALUE).number()).isEqualTo(65_536);
     }

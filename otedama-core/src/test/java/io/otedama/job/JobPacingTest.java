@@ -13,7 +13,7 @@ class JobPacingTest {
 
     @ParameterizedTest
     @CsvSource({"0,30", "127,30", "191,30", "192,60", "239,60", "240,1800", "255,1800"})
-    void rule05_theMoreJobsThereAreTheRarerRefreshesGet(int jobs, int refreshSeconds) {
+    void rule05_refreshIntervalGrowsWithJobCount(int jobs, int refreshSeconds) {
         long refresh = TimeUnit.SECONDS.toNanos(refreshSeconds);
         assertThat(pacing.isRefreshDue(refresh - 1, jobs)).isFalse();
         assertThat(pacing.isRefreshDue(refresh, jobs)).isTrue();
@@ -29,7 +29,7 @@ class JobPacingTest {
 
     @ParameterizedTest
     @CsvSource({"0,1", "127,1", "128,5", "191,5", "192,30", "239,30"})
-    void aNewBlockOfAMergedChainWaitsLongerTheMoreJobsThereAre(int jobs, int seconds) {
+    void mergedBlockDelayGrowsWithJobCount(int jobs, int seconds) {
         long due = TimeUnit.SECONDS.toNanos(seconds);
         assertThat(pacing.isMergedJobDue(due - 1, jobs)).isFalse();
         assertThat(pacing.isMergedJobDue(due, jobs)).isTrue();
@@ -37,7 +37,7 @@ class JobPacingTest {
     }
 
     @Test
-    void rule05_theOtherHalfIsForRefreshesAndAfterItThereIsNone() {
+    void rule05_secondHalfOfJobsIsReservedForRefreshes() {
         assertThat(pacing.isDifficultyJobDue(Long.MAX_VALUE, 128)).isFalse();
         assertThat(pacing.isRefreshDue(Long.MAX_VALUE, 255)).isTrue();
         assertThat(pacing.isRefreshDue(Long.MAX_VALUE, 256)).isFalse();
@@ -45,7 +45,7 @@ class JobPacingTest {
 
     /** A miner that constantly needs a new difficulty must not use up the jobs that others need for refreshes. */
     @Test
-    void rule05_difficultyChangesWithoutEndLeaveRefreshesForEverybody() {
+    void rule05_endlessDifficultyChangesDoNotStarveRefreshes() {
         long step = TimeUnit.MILLISECONDS.toNanos(200);
         long end = TimeUnit.MINUTES.toNanos(80);
         int jobs = 1;

@@ -33,7 +33,7 @@ class JobTableTest {
     }
 
     @Test
-    void emptyAtFirst() {
+    void startsEmpty() {
         assertThat(table.newest()).isNull();
         assertThat(table.generation()).isZero();
         assertThat(table.find(0)).isNull();
@@ -41,7 +41,7 @@ class JobTableTest {
     }
 
     @Test
-    void rule05_everyJobOfThePreviousBlockStaysValidUntilItIsGone() {
+    void rule05_everyJobStaysValidUntilTipChanges() {
         Job first = add(1);
         for (int i = 1; i < JobTable.MAX_JOBS_PER_BLOCK; i++) {
             add(1);
@@ -57,7 +57,7 @@ class JobTableTest {
     }
 
     @Test
-    void rule05_ofTheLastThreeBlocksJobsAreFoundForTheirSolutionsOnly() {
+    void rule05_jobsOfLastThreeTipsAreKeptOnlyForBlockSolutions() {
         Job old = add(1);
         for (int salt = 2; salt <= 4; salt++) {
             add(salt);
@@ -69,7 +69,7 @@ class JobTableTest {
     }
 
     @Test
-    void aJobThatCanNoLongerBeFoundIsReleasedButItsTipStaysKnown() {
+    void evictedJobIsReleasedButItsTipStaysKnown() {
         WeakReference<Job> old = new WeakReference<>(add(1));
         for (int salt = 2; salt <= 5; salt++) {
             add(salt);
@@ -81,7 +81,7 @@ class JobTableTest {
     }
 
     @Test
-    void rule05_fullBlocksNeverOverwriteAJobThatCounts() {
+    void rule05_fullTableNeverOverwritesRetainedJob() {
         Job oldest = add(1);
         for (int salt = 1; salt <= 4; salt++) {
             while (table.jobsOnThisBlock() < JobTable.MAX_JOBS_PER_BLOCK || table.newest() == null) {
@@ -102,7 +102,7 @@ class JobTableTest {
     }
 
     @Test
-    void rule05_aTipThatComesBackMakesItsJobsCurrentAgain() {
+    void rule05_restoredTipMakesItsJobsCurrentAgain() {
         Job a = add(1);
         Job b = add(2);
         assertThat(table.isCurrent(a)).isFalse();

@@ -14,7 +14,7 @@ import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.spi.Owner;
-import io.otedama.testkit.CoinbaseText;
+import io.otedama.testkit.ParsedCoinbase;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,12 +65,12 @@ class OwnerVariantsTest {
         return Owner.of("owner" + number, Hex.decode("0014" + String.format("%040x", number)));
     }
 
-    private static CoinbaseText text(JobVariant variant) {
-        return new CoinbaseText(CoinbaseText.bytes(variant, new byte[12]));
+    private static ParsedCoinbase text(JobVariant variant) {
+        return new ParsedCoinbase(ParsedCoinbase.bytes(variant, new byte[12]));
     }
 
     @Test
-    void theRestGoesToTheOwnerAndTheSplitStaysTheSources() {
+    void ownerGetsRemainderAndSplitIsUnchanged() {
         Job job = job(new Solo(1));
         JobVariant variant = job.variant(ClientClass.STANDARD, owner(1));
         assertThat(variant.owner()).isEqualTo("owner1");
@@ -83,7 +83,7 @@ class OwnerVariantsTest {
     }
 
     @Test
-    void oneOwnerHasOneVariantAndOwnersDiffer() {
+    void eachOwnerHasOneDistinctVariant() {
         Job job = job(new Solo(1));
         JobVariant first = job.variant(ClientClass.STANDARD, owner(1));
         assertThat(job.variant(ClientClass.STANDARD, owner(1))).isSameAs(first);
@@ -92,7 +92,7 @@ class OwnerVariantsTest {
     }
 
     @Test
-    void whoHasNoScriptOrIsNotKnownYetMinesForThePool() {
+    void unknownOwnerOrOwnerWithoutScriptGetsPoolVariant() {
         Job job = job(new Solo(1));
         assertThat(job.variant(ClientClass.STANDARD, null)).isSameAs(job.variant(ClientClass.STANDARD));
         assertThat(job.variant(ClientClass.STANDARD, Owner.of("nobody"))).isSameAs(job.variant(ClientClass.STANDARD));
@@ -103,11 +103,11 @@ class OwnerVariantsTest {
     }
 
     @Test
-    void rule12_theLongestScriptOfAnOwnerStillFitsEveryClass() {
+    void rule12_longestOwnerScriptFitsEveryClientClass() {
         Job job = job(new Solo(1_000));
         Owner longest = Owner.of("long", new byte[Owner.MAX_SCRIPT_BYTES]);
         for (ClientClass c : ClientClass.all()) {
-            CoinbaseText coinbase = text(job.variant(c, longest));
+            ParsedCoinbase coinbase = text(job.variant(c, longest));
             assertThat(coinbase.sizeBytes)
                     .isLessThanOrEqualTo(c.maxCoinbaseBytes())
                     .isGreaterThan(c.maxCoinbaseBytes() - 100);
@@ -116,7 +116,7 @@ class OwnerVariantsTest {
     }
 
     @Test
-    void threadsThatAskTogetherGetTheSameVariants() {
+    void concurrentLookupsReturnSameVariants() {
         Job job = job(new Solo(1));
         List<CompletableFuture<List<JobVariant>>> all = IntStream.range(0, 8)
                 .mapToObj(thread -> CompletableFuture.supplyAsync(() -> IntStream.range(0, 500)
@@ -145,23 +145,23 @@ class OwnerVariantsTest {
     }
 
     @Test
-    void beyondTheLimitTheSameBytesAreMadeAnew() {
+    void variantsBeyondCacheLimitAreRebuiltIdentically() {
         OwnerCache cache = new OwnerCache(4);
         CoinbaseBuilder builder = new CoinbaseBuilder(ExtranonceLayout.DEFAULT, Hex.decode(POOL), "", new Solo(1));
         OwnerVariants variants = cache.add(builder.plan(TEMPLATE, null, new byte[0], 1, 1));
-        List<JobVariant> made = new ArrayList<>();
+        List<JobVariant> built = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            made.add(variants.of(0, owner(i)));
+            built.add(variants.of(0, owner(i)));
         }
         assertThat(cache.size()).isEqualTo(4);
-        assertThat(variants.of(0, owner(3))).isSameAs(made.get(3));
-        assertThat(variants.of(0, owner(4))).isNotSameAs(made.get(4));
+        assertThat(variants.of(0, owner(3))).isSameAs(built.get(3));
+        assertThat(variants.of(0, owner(4))).isNotSameAs(built.get(4));
         assertThat(variants.of(0, owner(4)).coinbaseSuffix())
-                .isEqualTo(made.get(4).coinbaseSuffix());
+                .isEqualTo(built.get(4).coinbaseSuffix());
     }
 
     @Test
-    void theOldestJobsForgetFirstAndAreStillRight() {
+    void oldestJobsAreEvictedFirstAndRebuildIdentically() {
         OwnerCache cache = new OwnerCache(4);
         CoinbaseBuilder builder = new CoinbaseBuilder(ExtranonceLayout.DEFAULT, Hex.decode(POOL), "", new Solo(1));
         OwnerVariants old = cache.add(builder.plan(TEMPLATE, null, new byte[0], 1, 1));

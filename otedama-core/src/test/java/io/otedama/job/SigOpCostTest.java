@@ -26,7 +26,7 @@ class SigOpCostTest {
         "ac4d, 4",
         "4b, 0",
     })
-    void countedAsBitcoinCoreCountsWhatItDoesNotRun(String script, int cost) {
+    void countsSigopsLikeBitcoinCoreLegacyCounting(String script, int cost) {
         assertThat(CoinbaseRoom.sigOpCost(Hex.decode(script))).isEqualTo(cost);
     }
 }

@@ -76,8 +76,8 @@ class TemplateFollowerTest {
         attempt(() -> follower.accept(new TemplateUpdate(t.build(), reorg, "test")));
     }
 
-    private void tick(Duration later) {
-        clock.advance(later);
+    private void tick(Duration elapsed) {
+        clock.advance(elapsed);
         attempt(follower::tick);
     }
 
@@ -94,7 +94,7 @@ class TemplateFollowerTest {
     }
 
     @Test
-    void rule05_onlyAnotherPreviousBlockIsClean() {
+    void rule05_onlyNewTipIssuesCleanJob() {
         push(10, 1, false);
         push(10, 1, false); // A newer template on the same tip waits for the refresh.
         assertThat(jobs).extracting(Job::purpose).containsExactly(Purpose.NEW_BLOCK);
@@ -109,7 +109,7 @@ class TemplateFollowerTest {
     }
 
     @Test
-    void theFirstTransactionsOnABlockAreCleanAndLeaveTheWorkWithoutThemValid() {
+    void firstTemplateWithTransactionsIssuesCleanJobAndKeepsEmptyJobValid() {
         push(10, 1, false);
         TemplateTransaction payment = new TemplateTransaction(new byte[60], Hash256.ZERO, Hash256.ZERO, 1_000, 240);
         push(template(10, 1).transactions(List.of(payment)), false);
@@ -121,7 +121,7 @@ class TemplateFollowerTest {
     }
 
     @Test
-    void aNewBlockOfAMergedChainIsAJobForEverybodyThatEndsNoOther() {
+    void newMergedBlockIssuesRefreshJob() {
         push(10, 1, false);
         tick(Duration.ofMillis(999));
         follower.onMergedChange();
@@ -152,7 +152,7 @@ class TemplateFollowerTest {
     }
 
     @Test
-    void anotherDifficultyOfTheChainOnTheSameBlockIsAJobAtOnce() {
+    void networkDifficultyChangeOnSameTipIssuesJobImmediately() {
         push(10, 1, false);
         push(template(10, 1).bits(0x1d00fffe), false);
 
@@ -163,7 +163,7 @@ class TemplateFollowerTest {
     }
 
     @Test
-    void rule05_aVeryLongBlockWithConstantWishesGetsAtMost256Jobs() {
+    void rule05_constantDifficultyRequestsYieldAtMost256JobsPerTip() {
         push(10, 1, false);
         for (int second = 0; second < 100_000; second++) {
             follower.requestRedifficulty();
@@ -180,7 +180,7 @@ class TemplateFollowerTest {
     }
 
     @Test
-    void aWishForAnotherDifficultyEachSecondDelaysNobodysRefresh() {
+    void difficultyRequestEverySecondDoesNotDelayRefresh() {
         push(1, 1, false);
         for (int second = 1; second <= 60; second++) {
             follower.requestRedifficulty();
@@ -209,7 +209,7 @@ class TemplateFollowerTest {
     }
 
     @Test
-    void rule10_aHeightThatGoesBackIsIgnoredUnlessTheNodeSaysReorg() {
+    void rule10_lowerHeightIsIgnoredUnlessNodeReportsReorg() {
         push(10, 1, false);
         push(9, 2, false);
         assertThat(jobs).hasSize(1);
@@ -222,7 +222,7 @@ class TemplateFollowerTest {
     }
 
     @Test
-    void rule05_aNewBlockWhoseJobFailedIsTriedAgainAndIsStillANewBlock() {
+    void rule05_failedNewBlockJobIsRetriedAsNewBlock() {
         push(10, 1, false);
         splitsFail = true;
         push(11, 2, false);
@@ -238,17 +238,17 @@ class TemplateFollowerTest {
     }
 
     @Test
-    void rule10_aTemplateNobodyCanBuildOnDoesNotShutOutTheRealOnes() {
+    void rule10_invalidTemplateDoesNotBlockValidOnes() {
         push(10, 1, false);
-        BlockTemplate.Builder liar = template(1_000_000, 66).witnessCommitment(new byte[38]);
-        push(liar, false);
+        BlockTemplate.Builder invalid = template(1_000_000, 66).witnessCommitment(new byte[38]);
+        push(invalid, false);
         assertThat(errors).hasSize(1);
         push(11, 2, false);
         assertThat(last().height()).isEqualTo(11);
     }
 
     @Test
-    void rule04_failedAttemptsUseUpNoJobNumbers() {
+    void rule04_failedAttemptsConsumeNoJobNumbers() {
         push(10, 1, false);
         splitsFail = true;
         for (int i = 0; i < 3000; i++) {
@@ -261,16 +261,16 @@ class TemplateFollowerTest {
     }
 
     @Test
-    void rule07_theHeaderTimeMovesOnWithTheNodesClock() {
+    void rule07_headerTimeAdvancesFromNodeClock() {
         push(10, 1, false);
-        clock.set(Duration.ofHours(3)); // The local clock was wrong, and is corrected.
+        clock.shiftWallClock(Duration.ofHours(3)); // The local clock was wrong, and is corrected.
         tick(Duration.ofSeconds(30));
         assertThat(last().curTime()).isEqualTo(1_700_000_130);
         assertThat(last().minTime()).isEqualTo(1_700_000_000);
     }
 
     @Test
-    void betweenItsTurnsItIssuesNothingAndItsJobsStillExpireWithTheTip() {
+    void pausedFollowerIssuesNothingAndItsJobsStillExpireWithTip() {
         follower.takeTurns(() -> {});
         push(100, 1, false);
         tick(Duration.ofMinutes(1));
@@ -292,7 +292,7 @@ class TemplateFollowerTest {
     }
 
     @Test
-    void aTemplateFromWhichNoJobCanBeBuiltIsNotUsable() {
+    void templateThatYieldsNoJobIsNotUsable() {
         splitsFail = true;
         push(100, 1, false);
         assertThat(follower.usableTemplate()).isNull();

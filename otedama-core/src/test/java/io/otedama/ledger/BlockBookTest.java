@@ -21,7 +21,7 @@ class BlockBookTest {
 
     /** Block submission remembers only 1,024 hashes; an easy chain has more solutions than that on one tip. */
     @Test
-    void rule22_aBlockThatIsFoundAgainIsStillOneBlockAndAsDeepAsBefore() {
+    void rule22_blockFoundTwiceIsRecordedOnceAndKeepsItsStatus() {
         apply(Status.FOUND);
         assertThat(book.earned()).isZero();
         apply(Status.IN_CHAIN);

@@ -19,7 +19,7 @@ class LargestRemainderTest {
     }
 
     @Test
-    void theUnitsThatAreLeftGoToTheLargestRemaindersAndTiesToTheFirst() {
+    void leftoverUnitsGoToLargestRemaindersAndTiesToFirst() {
         assertThat(divide(1000, 1, 1, 1)).containsExactly(334, 333, 333);
         assertThat(divide(312_500_000, 5, 3, 1)).containsExactly(173_611_111, 104_166_667, 34_722_222);
         assertThat(divide(0, 1, 2)).containsExactly(0, 0);
@@ -27,7 +27,7 @@ class LargestRemainderTest {
     }
 
     @Test
-    void partsAddUpAndAreLessThanAUnitAwayFromTheExactOnes() {
+    void partsSumToAmountAndAreWithinOneUnitOfExact() {
         SeededRandom random = SeededRandom.forTest(getClass());
         for (int round = 0; round < 500; round++) {
             BigInteger[] weights = new BigInteger[1 + random.nextInt(50)];
@@ -52,7 +52,7 @@ class LargestRemainderTest {
      * The reference implementation for numbers of any size: the floor of each exact part, then one unit each to the
      * largest remainders.
      */
-    private static long[] plainly(long amount, BigInteger[] weights) {
+    private static long[] referenceDivision(long amount, BigInteger[] weights) {
         BigInteger total = Arrays.stream(weights).reduce(BigInteger.ZERO, BigInteger::add);
         long[] parts = new long[weights.length];
         BigInteger[] remainders = new BigInteger[weights.length];
@@ -76,17 +76,17 @@ class LargestRemainderTest {
             int bits = 1 + random.nextInt(160);
             BigInteger[] weights = new BigInteger[1 + random.nextInt(20)];
             Arrays.setAll(weights, i -> new BigInteger(random.nextInt(bits), random));
-            BigInteger most = BigInteger.ONE.shiftLeft(bits);
-            weights[0] = random.nextBoolean() ? most : most.subtract(BigInteger.ONE);
+            BigInteger max = BigInteger.ONE.shiftLeft(bits);
+            weights[0] = random.nextBoolean() ? max : max.subtract(BigInteger.ONE);
             long amount = random.nextLong() >>> (1 + random.nextInt(62));
             assertThat(LargestRemainder.divide(amount, weights, Integer::compare))
                     .as("%d by %s", amount, Arrays.toString(weights))
-                    .isEqualTo(plainly(amount, weights));
+                    .isEqualTo(referenceDivision(amount, weights));
         }
     }
 
     @Test
-    void remaindersThatDifferInTheirLastBitsOnlyAreToldApart() {
+    void distinguishesRemaindersThatDifferOnlyInLowestBits() {
         BigInteger large = BigInteger.ONE.shiftLeft(120);
         BigInteger[] weights = {large, large.add(BigInteger.TWO), large.add(BigInteger.ONE), large.add(BigInteger.ONE)};
         assertThat(LargestRemainder.divide(1, weights, Integer::compare)).containsExactly(0, 1, 0, 0);
@@ -96,7 +96,7 @@ class LargestRemainderTest {
     }
 
     @Test
-    void whatCannotBeDividedIsRefused() {
+    void rejectsNegativeInputsAndZeroTotalWeight() {
         assertThatThrownBy(() -> divide(-1, 1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> divide(1, -1, 2)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> divide(1, 0)).isInstanceOf(IllegalArgumentException.class);

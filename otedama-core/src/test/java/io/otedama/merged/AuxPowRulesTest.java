@@ -35,14 +35,14 @@ class AuxPowRulesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {8, 32})
-    void largerTreesAreGood(int size) {
+    void acceptsLargerMerkleTrees(int size) {
         Vectors v = Vectors.of("merged_trees.txt");
         assertThat(fault(v.bytes(size + ".auxpow"), v.bytes(size + ".hash"), 63))
                 .isEmpty();
     }
 
     @Test
-    void aProofOfTheRealChainIsGoodForItsOwnTarget() {
+    void mainnetProofMeetsOnlyItsOwnTarget() {
         Vectors v = Vectors.of("dogecoin_371337_auxpow.txt");
         BlockHeader header = BlockHeader.parse(v.bytes("child_header"), 0);
         byte[] proof = v.bytes("auxpow");
@@ -54,7 +54,7 @@ class AuxPowRulesTest {
     }
 
     @Test
-    void theProofInsideAWholeBlockIsFoundByItsLength() {
+    void computesProofLengthInsideWholeBlock() {
         Vectors v = Vectors.of("merged_block.txt");
         byte[] proof = v.bytes("auxpow");
         assertThat(fault(proof, v.bytes("hash"), 63)).isEmpty();
@@ -73,19 +73,19 @@ class AuxPowRulesTest {
         "7, AUX proof of work failed",
         "8, Aux POW missing chain merkle root in parent coinbase"
     })
-    void whatADaemonRefusesIsRefusedForTheSameReason(int number, String reason) {
+    void rejectsSameProofsAsDaemonWithSameReason(int number, String reason) {
         Vectors v = Vectors.of("merged_refusals.txt");
         assertThat(fault(v.bytes("bad" + number), v.bytes("hash"), 98)).isEqualTo(reason);
         assertThat(fault(v.bytes("good"), v.bytes("hash"), 98)).isEmpty();
     }
 
     @Test
-    void aProofThatIsCutOffIsNone() {
+    void rejectsTruncatedProof() {
         Vectors v = Vectors.of("merged_refusals.txt");
         byte[] good = v.bytes("good");
         for (int length = 0; length < good.length; length += 7) {
-            byte[] cut = Arrays.copyOf(good, length);
-            assertThatThrownBy(() -> fault(cut, v.bytes("hash"), 98))
+            byte[] truncated = Arrays.copyOf(good, length);
+            assertThatThrownBy(() -> fault(truncated, v.bytes("hash"), 98))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("AuxPoW");
         }
@@ -93,7 +93,7 @@ class AuxPowRulesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 8, 77})
-    void aCoinbaseWithoutInputsIsNamedAsWhatIsWrong(int flag) {
+    void reportsParentCoinbaseWithoutInputs(int flag) {
         byte[] proof = new byte[200];
         proof[5] = (byte) flag;
         assertThatThrownBy(() -> AuxPowRules.length(proof, 0))

@@ -14,20 +14,20 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class ChildWatchTest {
-    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final FakeMergedNode node = new FakeMergedNode(98, FakeNode.EASY_BITS);
 
     private ChildWatch watch(String chain) {
-        ChildWatch watch = new ChildWatch(new MergedChain(chain, node, "address", 98), work -> {}, why -> {}, clock);
+        ChildWatch watch = new ChildWatch(new MergedChain(chain, node, "address", 98), work -> {}, reason -> {}, clock);
         watch.start();
-        await().atMost(SOON).until(() -> watch.health().status() == Status.UP);
+        await().atMost(TIMEOUT).until(() -> watch.health().status() == Status.UP);
         return watch;
     }
 
     @Test
-    void aDaemonThatStandsStillIsNoticedButOnTestChains() {
+    void stalledDaemonDegradesHealthExceptOnTestChains() {
         try (ChildWatch watch = watch("dogecoin");
                 ChildWatch test = watch("dogecoin-regtest")) {
             clock.advance(Duration.ofMinutes(14));
@@ -36,14 +36,14 @@ class ChildWatchTest {
             assertThat(watch.health().status()).isEqualTo(Status.DEGRADED);
             assertThat(watch.health().detail()).contains("no new block for 15 minutes");
             assertThat(test.health().status()).isEqualTo(Status.UP);
-            node.grow();
-            await().atMost(SOON).until(() -> watch.health().status() == Status.UP);
+            node.advanceTip();
+            await().atMost(TIMEOUT).until(() -> watch.health().status() == Status.UP);
         }
     }
 
     /** Otherwise jobs would commit to the same block forever. */
     @Test
-    void anErrorDoesNotEndIt() {
+    void watchContinuesAfterError() {
         AtomicInteger blocks = new AtomicInteger();
         Consumer<MergedWork> failsOnce = work -> {
             if (blocks.incrementAndGet() == 1) {
@@ -51,9 +51,9 @@ class ChildWatchTest {
             }
         };
         try (ChildWatch watch =
-                new ChildWatch(new MergedChain("dogecoin", node, "address", 98), failsOnce, why -> {}, clock)) {
+                new ChildWatch(new MergedChain("dogecoin", node, "address", 98), failsOnce, reason -> {}, clock)) {
             watch.start();
-            await().atMost(SOON).until(() -> blocks.get() == 2);
+            await().atMost(TIMEOUT).until(() -> blocks.get() == 2);
         }
     }
 }

@@ -15,7 +15,7 @@ class MergedChainsTest {
     }
 
     @Test
-    void twoChainsWithOneIdAreNamed() {
+    void reportsChainsWithDuplicateId() {
         assertThat(MergedChains.problems(List.of(chain("Dogecoin", 98), chain("Pepecoin", 63)), BIP320))
                 .isEmpty();
         assertThat(MergedChains.problems(List.of(chain("Dogecoin", 98), chain("Dingocoin", 98)), BIP320))
@@ -29,7 +29,7 @@ class MergedChainsTest {
     }
 
     @Test
-    void minersMayNotRollTheBitThatMergedChainsRead() {
+    void versionMaskMustExcludeAuxPowBit() {
         assertThat(MergedChains.problems(List.of(chain("Dogecoin", 98)), 0x1fffff00))
                 .extracting(ConfigProblem::key)
                 .containsExactly("versionMask");

@@ -32,7 +32,7 @@ class MergedJobTest {
     }
 
     @Test
-    void twoChainsInOneCoinbase() {
+    void commitsToTwoChainsInOneCoinbase() {
         Vectors v = Vectors.of("merged_two_children.txt");
         MergedJob job = new MergedJob(
                 List.of(0, 1),
@@ -93,14 +93,14 @@ class MergedJobTest {
     }
 
     @Test
-    void equalIdsHaveNoTree() {
+    void rejectsDuplicateChainIds() {
         assertThatThrownBy(() -> MergedTree.of(List.of(98, 98), List.of(hash(1), hash(2))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("98");
     }
 
     @Test
-    void theEasiestChainDecidesWhichSharesAreLookedAt() {
+    void easiestChainTargetSelectsCandidateShares() {
         MergedJob job = new MergedJob(
                 List.of(0, 2),
                 List.of(work(98, hash(1), 0x1a00ffff), work(63, hash(2), 0x1b00ffff)),

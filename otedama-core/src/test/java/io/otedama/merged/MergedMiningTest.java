@@ -50,13 +50,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the path from a share to the daemons of two merged chains, one of which is too hard for any share here. */
 class MergedMiningTest {
-    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final ProofOfWork SHA = ProofOfWorks.byName("sha256d");
     private static final byte[] SCRIPT = Hex.decode("00146f58bac9506f9bfb821d62e69330410bb56f0085");
 
     private final FakeMergedNode easy = new FakeMergedNode(98, FakeNode.EASY_BITS);
     private final FakeMergedNode hard = new FakeMergedNode(63, FakeNode.HARD_BITS);
-    private final List<String> told = new CopyOnWriteArrayList<>();
+    private final List<String> events = new CopyOnWriteArrayList<>();
     private final List<String> errors = new CopyOnWriteArrayList<>();
     private final AtomicInteger changes = new AtomicInteger();
     private final InMemoryMetrics metrics = new InMemoryMetrics();
@@ -68,10 +68,10 @@ class MergedMiningTest {
             (value, clientClass, budget) -> CoinbaseSplit.POOL_ONLY,
             s -> {},
             1);
-    private CompletableFuture<?> books = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> journaled = CompletableFuture.completedFuture(null);
 
     /** Simulates a full ledger ring buffer until it completes. */
-    private CompletableFuture<?> busy = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> ringAvailable = CompletableFuture.completedFuture(null);
 
     private MergedMining mining;
     private volatile long claimedNs;
@@ -83,7 +83,7 @@ class MergedMiningTest {
     void start() {
         mining = open();
         factory.mergeWith(() -> mining.commitment());
-        await().atMost(SOON).until(() -> changes.get() == 2);
+        await().atMost(TIMEOUT).until(() -> changes.get() == 2);
     }
 
     private MergedListener listener() {
@@ -99,25 +99,25 @@ class MergedMiningTest {
 
             @Override
             public CompletableFuture<?> onFound(int chain, BlockClaim found) {
-                return tell("found", chain, found);
+                return recordEvent("found", chain, found);
             }
 
             @Override
             public CompletableFuture<?> onRecovered(int chain, BlockClaim found) {
-                return tell("recovered " + found.workerName(), chain, found);
+                return recordEvent("recovered " + found.workerName(), chain, found);
             }
 
-            private CompletableFuture<?> tell(String what, int chain, BlockClaim found) {
+            private CompletableFuture<?> recordEvent(String kind, int chain, BlockClaim found) {
                 TrackedBlock block = found.block();
-                busy.join();
-                told.add(what + " " + chain + " " + block.height() + " job " + block.jobNumber() + " worker "
+                ringAvailable.join();
+                events.add(kind + " " + chain + " " + block.height() + " job " + block.jobNumber() + " worker "
                         + block.workerId());
-                return books;
+                return journaled;
             }
 
             @Override
             public void onSubmitted(int chain, MergedWork work, SubmitResult result) {
-                told.add("submitted " + chain + " " + work.height() + " " + result.outcome());
+                events.add("submitted " + chain + " " + work.height() + " " + result.outcome());
             }
         };
     }
@@ -179,13 +179,13 @@ class MergedMiningTest {
     }
 
     private FakeMergedNode.Proof proof() throws InterruptedException {
-        return Objects.requireNonNull(easy.proofs.poll(SOON.toSeconds(), TimeUnit.SECONDS), "no proof came");
+        return Objects.requireNonNull(easy.proofs.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "no proof came");
     }
 
     /** Otherwise a crash right after submission would leave a block in the chain that the ledger never learns of. */
     @Test
-    void aBlockThatTheJournalRefusesWaitsForTheArchiveOrUntilItsTimeIsOver() throws Exception {
-        books = CompletableFuture.failedFuture(new JournalException("the disk is full"));
+    void blockRejectedByJournalWaitsForArchiveOrTimeout() throws Exception {
+        journaled = CompletableFuture.failedFuture(new JournalException("the disk is full"));
         AtomicInteger height = new AtomicInteger();
         List<Hash256> early = new CopyOnWriteArrayList<>();
         easy.onSubmit = block -> {
@@ -199,20 +199,20 @@ class MergedMiningTest {
             solve(job(), i);
             assertThat(proof().block()).isEqualTo(easy.work("e").hash());
             int before = changes.get();
-            easy.grow();
+            easy.advanceTip();
             await().pollInterval(Duration.ofMillis(5)).until(() -> changes.get() > before);
         }
         assertThat(early).isEmpty();
     }
 
     @Test
-    void aShareThatIsNoBlockOfThePoolSolvesOneOfAMergedChainOnce() throws Exception {
+    void shareBelowPrimaryDifficultySolvesMergedBlockOnce() throws Exception {
         Job job = job();
         assertThat(job.easiestTarget()).isEqualTo(Target.ofCompact(FakeNode.EASY_BITS));
         solve(job, 1);
         solve(job, 2);
-        easy.grow();
-        await().atMost(SOON).until(() -> changes.get() == 3);
+        easy.advanceTip();
+        await().atMost(TIMEOUT).until(() -> changes.get() == 3);
         solve(job(), 3);
 
         MergedWork first = new FakeMergedNode(98, FakeNode.EASY_BITS).work("e");
@@ -221,8 +221,8 @@ class MergedMiningTest {
         assertThat(AuxPowRules.fault(proof.bytes(), first.hash(), 98, Target.ofCompact(first.bits()), SHA.newHasher()))
                 .isEmpty();
         assertThat(proof().block()).isEqualTo(easy.work("e").hash());
-        await().atMost(SOON).until(() -> told.size() == 4);
-        assertThat(told)
+        await().atMost(TIMEOUT).until(() -> events.size() == 4);
+        assertThat(events)
                 .containsExactlyInAnyOrder(
                         "found 1 1 job 1 worker 7",
                         "submitted 1 1 ACCEPTED",
@@ -231,27 +231,27 @@ class MergedMiningTest {
         assertThat(hard.proofs).isEmpty();
     }
 
-    private String untaken() {
+    private String unacceptedBlocks() {
         return mining.health().parts().get(1).facts().get("untakenBlocks");
     }
 
     @Test
-    void blocksThatADaemonRefusesAreCountedUntilItTakesOne() {
-        easy.answer = new SubmitResult(Outcome.REJECTED, "block hash unknown");
+    void rejectedBlocksAreCountedUntilOneIsAccepted() {
+        easy.submitResult = new SubmitResult(Outcome.REJECTED, "block hash unknown");
         for (int height = 1; height <= 4; height++) {
             String answer = "submitted 1 " + height + (height < 4 ? " REJECTED" : " ACCEPTED");
             solve(job(), height);
-            await().atMost(SOON).until(() -> told.contains(answer));
+            await().atMost(TIMEOUT).until(() -> events.contains(answer));
             if (height == 3) {
-                assertThat(untaken()).isEqualTo("3");
+                assertThat(unacceptedBlocks()).isEqualTo("3");
                 assertThat(mining.health().parts().get(1).cause()).contains("not accepting the pool's blocks");
-                easy.answer = SubmitResult.ACCEPTED;
+                easy.submitResult = SubmitResult.ACCEPTED;
             }
             int before = changes.get();
-            easy.grow();
-            await().atMost(SOON).until(() -> changes.get() > before);
+            easy.advanceTip();
+            await().atMost(TIMEOUT).until(() -> changes.get() > before);
         }
-        assertThat(untaken()).isEqualTo("0");
+        assertThat(unacceptedBlocks()).isEqualTo("0");
         assertThat(metrics.snapshot().counters())
                 .containsEntry("merged.blocks.found", 4L)
                 .containsEntry("merged.blocks.refused", 3L);
@@ -259,37 +259,37 @@ class MergedMiningTest {
 
     /** A parent block whose version has the child's chain ID is not a valid proof on that chain. */
     @Test
-    void aProofThatBreaksARuleIsToldAndNotSent() {
+    void invalidProofIsReportedAndNotSent() {
         solve(job(98 << 16), 1);
-        await().atMost(SOON).until(() -> told.contains("submitted 1 1 REJECTED"));
-        assertThat(untaken()).isEqualTo("1");
+        await().atMost(TIMEOUT).until(() -> events.contains("submitted 1 1 REJECTED"));
+        assertThat(unacceptedBlocks()).isEqualTo("1");
         assertThat(easy.proofs).isEmpty();
     }
 
     @Test
-    void anOldJobSolvesTheBlockThatItNames() throws Exception {
+    void oldJobSolvesBlockItCommittedTo() throws Exception {
         Job old = job();
         Hash256 named = easy.work("e").hash();
-        easy.grow();
-        await().atMost(SOON).until(() -> changes.get() == 3);
+        easy.advanceTip();
+        await().atMost(TIMEOUT).until(() -> changes.get() == 3);
         solve(old, 1);
         assertThat(proof().block()).isEqualTo(named);
     }
 
     @Test
-    void aDaemonThatIsAwayIsLeftOutOfTheNextJobAndTakesItsBlockLater() throws Exception {
+    void unreachableDaemonIsOmittedFromNextJobAndGetsItsBlockLater() throws Exception {
         Job job = job();
-        easy.away(true);
-        await().atMost(SOON).until(() -> mining.health().status() == Status.DEGRADED);
+        easy.setUnreachable(true);
+        await().atMost(TIMEOUT).until(() -> mining.health().status() == Status.DEGRADED);
         assertThat(mining.health().parts())
                 .extracting(part -> part.component() + " " + part.status())
                 .containsExactly("Hard UP", "Easy DOWN");
         assertThat(job().easiestTarget()).isEqualTo(Target.ofCompact(FakeNode.HARD_BITS));
         solve(job, 1);
-        await().atMost(SOON).until(() -> told.contains("found 1 1 job 1 worker 7"));
-        easy.away(false);
+        await().atMost(TIMEOUT).until(() -> events.contains("found 1 1 job 1 worker 7"));
+        easy.setUnreachable(false);
         assertThat(proof().block()).isEqualTo(easy.work("e").hash());
-        await().atMost(SOON).until(() -> mining.health().status() == Status.UP);
+        await().atMost(TIMEOUT).until(() -> mining.health().status() == Status.UP);
         assertThat(job().easiestTarget()).isEqualTo(Target.ofCompact(FakeNode.EASY_BITS));
     }
 
@@ -298,41 +298,41 @@ class MergedMiningTest {
      * have missed it.
      */
     @Test
-    void aProofOutlivesThePool() throws Exception {
+    void unsubmittedProofSurvivesRestart() throws Exception {
         Job job = job();
         Hash256 block = easy.work("e").hash();
-        easy.away(true);
+        easy.setUnreachable(true);
         solve(job, 1);
         Path file = directory.resolve("98/1-" + block + ".block");
-        await().atMost(SOON).until(() -> Files.exists(file));
+        await().atMost(TIMEOUT).until(() -> Files.exists(file));
         mining.close();
         assertThat(file).exists();
 
-        easy.away(false);
+        easy.setUnreachable(false);
         mining = open();
         assertThat(proof().block()).isEqualTo(block);
-        await().atMost(SOON).until(() -> !Files.exists(file));
-        assertThat(told).containsExactly("found 1 1 job 1 worker 7", "recovered a.rig 1 1 job 1 worker 7");
+        await().atMost(TIMEOUT).until(() -> !Files.exists(file));
+        assertThat(events).containsExactly("found 1 1 job 1 worker 7", "recovered a.rig 1 1 job 1 worker 7");
     }
 
     /** The process may die after the daemon has accepted the block but before the journal has it. */
     @Test
-    void aProofStaysUntilTheBooksHaveItsBlock() throws Exception {
-        books = new CompletableFuture<>();
+    void proofIsKeptUntilLedgerHasItsBlock() throws Exception {
+        journaled = new CompletableFuture<>();
         Path file = directory.resolve("98/1-" + easy.work("e").hash() + ".block");
         solve(job(), 1);
-        await().atMost(SOON).until(() -> told.contains("submitted 1 1 ACCEPTED") && Files.exists(file));
+        await().atMost(TIMEOUT).until(() -> events.contains("submitted 1 1 ACCEPTED") && Files.exists(file));
         mining.close();
         assertThat(file).exists();
 
-        books = CompletableFuture.completedFuture(null);
+        journaled = CompletableFuture.completedFuture(null);
         mining = open();
-        await().atMost(SOON).until(() -> !Files.exists(file));
-        assertThat(told).endsWith("recovered a.rig 1 1 job 1 worker 7");
+        await().atMost(TIMEOUT).until(() -> !Files.exists(file));
+        assertThat(events).endsWith("recovered a.rig 1 1 job 1 worker 7");
     }
 
     @Test
-    void aProofThatAnOlderVersionLeftIsSentAndRecorded() throws Exception {
+    void legacyProofFileIsSentAndRecorded() throws Exception {
         mining.close();
         byte[] proof = Vectors.of("merged_block.txt").bytes("auxpow");
         BlockClaim claim = listener().claim(1, easy.work("e"), 5, 7);
@@ -342,76 +342,76 @@ class MergedMiningTest {
         mining = open();
 
         assertThat(proof().bytes()).isEqualTo(proof);
-        await().atMost(SOON).until(() -> !Files.exists(file));
-        assertThat(told).containsExactly("recovered a.rig 1 1 job 5 worker 7");
+        await().atMost(TIMEOUT).until(() -> !Files.exists(file));
+        assertThat(events).containsExactly("recovered a.rig 1 1 job 5 worker 7");
     }
 
     @Test
-    void aDamagedProofOfAnOlderVersionIsATrouble() throws Exception {
+    void damagedLegacyProofIsHealthIssue() throws Exception {
         mining.close();
         Files.write(directory.resolve("98-" + Hash256.ZERO + ".auxpow"), new byte[3]);
 
         mining = open();
 
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() -> mining.health().parts().get(1).cause().equals("the file of a found block cannot be read"));
         errors.clear();
     }
 
     @Test
-    void aFolderThatTakesNoProofsIsATroubleUntilItDoes() throws Exception {
+    void unwritableProofDirectoryIsHealthIssueUntilFixed() throws Exception {
         mining.close();
         directory = directory.resolve("other");
         Files.writeString(directory, "a file, no directory");
 
         mining = open();
 
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() -> mining.health().parts().stream()
                         .allMatch(part -> part.cause().contains("cannot be saved")));
         Files.delete(directory);
-        await().atMost(SOON).until(() -> mining.health().status() == Status.UP);
+        await().atMost(TIMEOUT).until(() -> mining.health().status() == Status.UP);
         errors.clear();
     }
 
     @Test
-    void booksThatNeverAnswerHoldNoBlockBack() throws Exception {
-        books = new CompletableFuture<>();
+    void unresponsiveLedgerDoesNotHoldBackBlock() throws Exception {
+        journaled = new CompletableFuture<>();
         solve(job(), 1);
         assertThat(proof().block()).isEqualTo(easy.work("e").hash());
     }
 
     @Test
-    void booksThatTakeNothingHoldNoBlockBack() throws Exception {
-        busy = new CompletableFuture<>();
+    void fullLedgerRingDoesNotHoldBackBlock() throws Exception {
+        ringAvailable = new CompletableFuture<>();
         solve(job(), 1);
         assertThat(proof().block()).isEqualTo(easy.work("e").hash());
-        assertThat(told).doesNotContain("found 1 1 job 1 worker 7");
-        busy.complete(null);
-        await().atMost(SOON).until(() -> told.contains("found 1 1 job 1 worker 7"));
+        assertThat(events).doesNotContain("found 1 1 job 1 worker 7");
+        ringAvailable.complete(null);
+        await().atMost(TIMEOUT).until(() -> events.contains("found 1 1 job 1 worker 7"));
     }
 
     /** A block found just before shutdown waits for the ledger like any other. */
     @Test
-    void aBlockThatStillWaitsForTheBooksIsHandedOverAtTheEnd() throws Exception {
-        books = new CompletableFuture<>();
+    void blockWaitingForLedgerIsSubmittedOnClose() throws Exception {
+        journaled = new CompletableFuture<>();
         solve(job(), 1);
         mining.close();
         assertThat(proof().block()).isEqualTo(easy.work("e").hash());
     }
 
     @Test
-    void withoutAnyDaemonThereIsNothingToCommitTo() {
-        easy.away(true);
-        hard.away(true);
-        await().atMost(SOON).until(() -> mining.commitment() == null);
+    void noCommitmentWhenAllDaemonsAreUnreachable() {
+        easy.setUnreachable(true);
+        hard.setUnreachable(true);
+        await().atMost(TIMEOUT).until(() -> mining.commitment() == null);
         MergedCommitment none = job().merged();
         assertThat(none).isNull();
     }
 
     /** The height, the commitment and the widest extranonce leave 17 of the script's 100 bytes for the tag. */
     @Test
-    void aLongTagIsCutBesideMergedChains() {
+    void longTagIsTruncatedWhenMergedMining() {
         String suffix = Hex.encode(job().variants().get(0).coinbaseSuffix());
         assertThat(suffix).startsWith("11" + Hex.encode("/a tag that is fo".getBytes(StandardCharsets.US_ASCII)));
     }

@@ -21,13 +21,13 @@ class ExpectedBlocksTest {
     private final WorkerStatistics statistics = new WorkerStatistics();
 
     @Test
-    void aShareAsHardAsABlockIsOne() {
+    void shareAtNetworkDifficultyCountsAsOneExpectedBlock() {
         Work work = Work.of(Target.ofCompact(MAINNET));
         statistics.accepted(0, work.hi(), work.lo(), MAINNET, true);
-        BlockExpectation seen = statistics.blockExpectation();
-        assertThat(seen.expectedBlocks()).isCloseTo(1, within(1e-12));
-        assertThat(seen.blocks()).isEqualTo(1);
-        assertThat(seen.work() / work.toBigInteger().doubleValue()).isCloseTo(1, within(1e-12));
+        BlockExpectation expectation = statistics.blockExpectation();
+        assertThat(expectation.expectedBlocks()).isCloseTo(1, within(1e-12));
+        assertThat(expectation.blocks()).isEqualTo(1);
+        assertThat(expectation.work() / work.toBigInteger().doubleValue()).isCloseTo(1, within(1e-12));
     }
 
     @Test
@@ -44,10 +44,10 @@ class ExpectedBlocksTest {
             exact = exact.add(new BigDecimal(work.toBigInteger()).divide(network, MathContext.DECIMAL128));
             total = total.add(work.toBigInteger());
         }
-        BlockExpectation seen = statistics.blockExpectation();
-        assertThat(seen.expectedBlocks() / exact.doubleValue()).isCloseTo(1, within(1e-12));
-        assertThat(seen.work() / total.doubleValue()).isCloseTo(1, within(1e-12));
-        assertThat(seen.blocks()).isZero();
+        BlockExpectation expectation = statistics.blockExpectation();
+        assertThat(expectation.expectedBlocks() / exact.doubleValue()).isCloseTo(1, within(1e-12));
+        assertThat(expectation.work() / total.doubleValue()).isCloseTo(1, within(1e-12));
+        assertThat(expectation.blocks()).isZero();
         assertThat(statistics.acceptedShares()).isEqualTo(20_000);
     }
 
@@ -60,7 +60,7 @@ class ExpectedBlocksTest {
     }
 
     @Test
-    void refusalsAreCountedByReason() {
+    void rejectionsAreCountedByReason() {
         statistics.rejected(RejectReason.STALE);
         statistics.rejected(RejectReason.DUPLICATE);
         statistics.rejected(RejectReason.DUPLICATE);

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 class FreeSpaceTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final AtomicLong disk = new AtomicLong(FreeSpace.LOW_BYTES);
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger queries = new AtomicInteger();
     private final FreeSpace space = new FreeSpace(
             () -> {
-                asked.incrementAndGet();
+                queries.incrementAndGet();
                 if (disk.get() < 0) {
                     throw new IOException("no such disk");
                 }
@@ -27,31 +27,31 @@ class FreeSpaceTest {
             },
             clock);
 
-    private ComponentHealth later() {
+    private ComponentHealth healthAfterCacheExpiry() {
         clock.advance(Duration.ofMillis(FreeSpace.FRESH_MS + 1));
         return space.health("disk");
     }
 
     @Test
-    void littleRoomIsDegradedFromTheLimitOn() {
+    void degradedBelowLowSpaceThreshold() {
         assertThat(space.health("disk").status()).isEqualTo(Status.UP);
         assertThat(space.health("disk").facts()).containsEntry("freeBytes", "" + FreeSpace.LOW_BYTES);
         disk.set(FreeSpace.LOW_BYTES - 1);
-        assertThat(later().status()).isEqualTo(Status.DEGRADED);
+        assertThat(healthAfterCacheExpiry().status()).isEqualTo(Status.DEGRADED);
         assertThat(space.isLow()).isTrue();
     }
 
     @Test
-    void anAnswerIsGoodForAWhile() {
+    void resultIsCachedBriefly() {
         space.bytes();
         disk.set(7);
         assertThat(space.bytes()).isEqualTo(FreeSpace.LOW_BYTES);
-        assertThat(asked).hasValue(1);
-        assertThat(later().facts()).containsEntry("freeBytes", "7");
+        assertThat(queries).hasValue(1);
+        assertThat(healthAfterCacheExpiry().facts()).containsEntry("freeBytes", "7");
     }
 
     @Test
-    void aDiskThatDoesNotSayIsDegradedAndNotLow() {
+    void failedQueryIsDegradedButNotLow() {
         disk.set(-1);
         assertThat(space.health("disk").status()).isEqualTo(Status.DEGRADED);
         assertThat(space.bytes()).isEqualTo(FreeSpace.UNKNOWN);
@@ -59,20 +59,20 @@ class FreeSpaceTest {
     }
 
     @Test
-    void onADiskThatHangsNobodyWaitsForEver() {
-        CompletableFuture<Long> answer = new CompletableFuture<>();
-        FreeSpace hanging = new FreeSpace(answer::join, clock);
+    void queryOfHangingDiskTimesOut() {
+        CompletableFuture<Long> response = new CompletableFuture<>();
+        FreeSpace hanging = new FreeSpace(response::join, clock);
         try {
             assertThat(CompletableFuture.supplyAsync(hanging::bytes))
                     .succeedsWithin(Duration.ofMinutes(1))
                     .isEqualTo(FreeSpace.UNKNOWN);
         } finally {
-            answer.complete(42L);
+            response.complete(42L);
         }
     }
 
     @Test
-    void onADiskThatHangsTheSecondCallerDoesNotWait() throws InterruptedException {
+    void secondCallerDoesNotWaitForHangingDisk() throws InterruptedException {
         CountDownLatch inside = new CountDownLatch(1);
         CountDownLatch hangs = new CountDownLatch(1);
         FreeSpace hanging = new FreeSpace(

@@ -24,7 +24,7 @@ class HashrateEstimateTest {
 
     @ParameterizedTest
     @EnumSource(HashrateWindow.class)
-    void nothingIsKnownBeforeTheSecondShare(HashrateWindow window) {
+    void estimateIsZeroBeforeSecondShare(HashrateWindow window) {
         assertThat(estimate.hashesPerSecond(window, START)).isZero();
         estimate.add(START, 0, WORK);
         assertThat(estimate.hashesPerSecond(window, START)).isZero();
@@ -33,7 +33,7 @@ class HashrateEstimateTest {
 
     @ParameterizedTest
     @EnumSource(HashrateWindow.class)
-    void rule29_aConstantRateIsRightFromTheStart(HashrateWindow window) {
+    void rule29_constantRateIsAccurateFromStart(HashrateWindow window) {
         double rate = WORK / 0.1;
         estimate.add(now, 0, WORK);
         for (int i = 1; i <= 36_000; i++) {
@@ -67,7 +67,7 @@ class HashrateEstimateTest {
     }
 
     @Test
-    void twoSharesInOneMillisecondAreNoMeasurement() {
+    void twoSharesInOneMillisecondDoNotSpikeEstimate() {
         estimate.add(START, 0, WORK);
         estimate.add(START, 0, WORK);
         double rate = estimate.hashesPerSecond(HashrateWindow.ONE_DAY, START);
@@ -75,7 +75,7 @@ class HashrateEstimateTest {
     }
 
     @Test
-    void aStepIsFollowedWithTheTimeConstantOfEachWindow() {
+    void stepResponseFollowsEachWindowsTimeConstant() {
         feed(24 * 60 * 5, 1000);
         double before = WORK;
         feed(5, 100);
@@ -88,7 +88,7 @@ class HashrateEstimateTest {
     }
 
     @Test
-    void silenceDecays() {
+    void estimateDecaysWithoutShares() {
         feed(60, 1000);
         double before = estimate.hashesPerSecond(HashrateWindow.FIVE_MINUTES, now);
         double after = estimate.hashesPerSecond(HashrateWindow.FIVE_MINUTES, now + 5 * MINUTE);
@@ -101,7 +101,7 @@ class HashrateEstimateTest {
     }
 
     @Test
-    void comesBackAfterAYearOfSilence() {
+    void recoversAfterYearWithoutShares() {
         feed(10, 1000);
         now += 365L * 24 * 60 * MINUTE;
         feed(5, 1000);
@@ -110,7 +110,7 @@ class HashrateEstimateTest {
     }
 
     @Test
-    void oneDayIsRightAfterTwoDays() {
+    void oneDayWindowIsAccurateAfterTwoDays() {
         feed(48 * 60, 1000);
         HashrateSnapshot snapshot = estimate.snapshot(now);
         assertThat(snapshot.oneDay()).isCloseTo(WORK, Percentage.withPercentage(0.1));
@@ -121,7 +121,7 @@ class HashrateEstimateTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-1, -1000, -3_600_000, -86_400_000_000L})
-    void aClockThatGoesBackIsNoTimePassed(long stepMs) {
+    void backwardClockStepCountsAsNoElapsedTime(long stepMs) {
         feed(60, 1000);
         double before = estimate.hashesPerSecond(HashrateWindow.ONE_HOUR, now);
         now += stepMs;
@@ -151,7 +151,7 @@ class HashrateEstimateTest {
     }
 
     @Test
-    void workIsUnsignedAndOf128Bits() {
+    void workIsUnsigned128Bit() {
         estimate.add(START, 0, 1);
         estimate.add(START + 10_000, 1, -1L);
         double expected = (0x1p64 + 0x1p64) / 10;

@@ -56,7 +56,7 @@ class InMemoryMetricsTest extends MetricsSinkContract {
     }
 
     @Test
-    void aCountNeverFalls() {
+    void counterNeverDecreases() {
         metrics.counter("a", "").add(5);
         metrics.counter("a", "").add(-3);
         assertThat(countOf("a")).isEqualTo(5);

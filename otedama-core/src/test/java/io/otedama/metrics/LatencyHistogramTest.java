@@ -13,7 +13,7 @@ class LatencyHistogramTest {
     private final LatencyHistogram histogram = new LatencyHistogram();
 
     @Test
-    void nothingRecordedIsAllZero() {
+    void emptyHistogramIsAllZero() {
         assertThat(histogram.snapshot()).isEqualTo(LatencySnapshot.EMPTY);
     }
 
@@ -27,7 +27,7 @@ class LatencyHistogramTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 63, 64, 127, 128, 129, 255, 256, 1_000_000, 1_000_000_007, (1L << 42) - 1})
-    void oneValueIsReadBackExactlyBecauseTheMaximumIs(long value) {
+    void singleValueIsExactBecauseMaximumIsExact(long value) {
         histogram.record(value);
         assertThat(histogram.snapshot()).isEqualTo(new LatencySnapshot(1, value, value, value, value));
     }
@@ -46,7 +46,7 @@ class LatencyHistogramTest {
     }
 
     @Test
-    void valuesFromTheLimitOnShareTheLastBucketAndTheMaximumStaysExact() {
+    void valuesAtOrAboveLimitShareLastBucketAndMaximumStaysExact() {
         long limit = 1L << LatencyHistogram.MAX_BITS;
         histogram.record(limit);
         histogram.record(limit + 1);

@@ -13,7 +13,7 @@ class TeeMetricsTest extends MetricsSinkContract {
     private final TeeMetrics tee = new TeeMetrics(own, host);
 
     @AfterEach
-    void bothShowTheSame() {
+    void assertSinksAgree() {
         assertThat(own.snapshot()).isEqualTo(host.snapshot());
     }
 

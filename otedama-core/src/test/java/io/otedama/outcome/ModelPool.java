@@ -367,10 +367,10 @@ final class ModelPool implements BooksGate, AutoCloseable {
     }
 
     @Override
-    public <T> CompletableFuture<T> query(Function<Accounting, T> question) {
+    public <T> CompletableFuture<T> query(Function<Accounting, T> query) {
         return isLedgerWedged
                 ? CompletableFuture.failedFuture(new PoolException("no response"))
-                : CompletableFuture.completedFuture(question.apply(ledger));
+                : CompletableFuture.completedFuture(query.apply(ledger));
     }
 
     @Override

@@ -62,18 +62,18 @@ class OutcomeChecksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 10})
-    void aLossOfThirtyPercentAmongThreeSlowMinersIsFoundWithinHours(int stepMinutes) {
+    void detectsThirtyPercentLossAmongThreeSlowMinersWithinHours(int stepMinutes) {
         assertThat(medianMinutesToFail(stepMinutes, pool -> pool.lossRate = 0.3))
                 .isLessThan(5 * HOUR);
     }
 
     @Test
-    void aHardwareFloorAtTwiceTheDifficultyIsFoundWithinHours() {
+    void detectsHardwareFloorAtTwiceTheDifficultyWithinHours() {
         assertThat(medianMinutesToFail(5, pool -> pool.addMiner(2).floor = 2)).isLessThan(4 * HOUR);
     }
 
     @Test
-    void anUpstreamThatRejectsThirtyPercentIsFoundWithinHours() {
+    void detectsUpstreamRejectingThirtyPercentWithinHours() {
         int minutes = medianMinutesToFail(5, pool -> {
             useUpstreamAtTheMinersDifficulty(pool);
             pool.upstreamRejectRate = 0.3;
@@ -82,7 +82,7 @@ class OutcomeChecksTest {
     }
 
     @Test
-    void anUpstreamThatNeverRespondsIsFoundWithinHours() {
+    void detectsUnresponsiveUpstreamWithinHours() {
         int minutes = medianMinutesToFail(5, pool -> {
             useUpstreamAtTheMinersDifficulty(pool);
             pool.upstreamBatch = Integer.MAX_VALUE;
@@ -91,7 +91,7 @@ class OutcomeChecksTest {
     }
 
     @Test
-    void aMinerThatWithholdsTheUpstreamsSharesIsFoundWithinHours() {
+    void detectsMinerWithholdingUpstreamSharesWithinHours() {
         int minutes = medianMinutesToFail(5, pool -> {
             pool.minesUpstream = true;
             pool.addMiner(0.1).withholds = true;
@@ -100,7 +100,7 @@ class OutcomeChecksTest {
     }
 
     @Test
-    void workWhoseUpstreamPaymentIsOverdueFailsPayabilityUntilItIsWrittenOff() {
+    void overdueUpstreamPaymentFailsPayabilityUntilWrittenOff() {
         try (ModelPool pool = new ModelPool(random, HOURLY)) {
             pool.shareEarnings("daily:overdue=2d");
             ModelPool.Miner miner = pool.addMiner(1);
@@ -145,7 +145,7 @@ class OutcomeChecksTest {
     }
 
     @Test
-    void aTinyMinerThatHarmsItselfIsToldButDoesNotDegradeHealth() {
+    void tinyMisconfiguredMinerGetsIssueWithoutDegradingHealth() {
         try (ModelPool pool = new ModelPool(random, HOURLY)) {
             pool.addMiner(0.1);
             ModelPool.Miner tiny = pool.addMiner(0.1);
@@ -159,7 +159,7 @@ class OutcomeChecksTest {
     }
 
     @Test
-    void oneUpstreamsClaimCountsOnlyOnceTheMinersTipIsImprobablyOld() {
+    void singleUpstreamsHigherTipCountsOnlyOnceOwnTipIsImprobablyOld() {
         try (ModelPool pool = poolOnOneBlock()) {
             pool.standby = List.of(claim("b", pool.height + 5));
             for (int minute = 0; minute < 100; minute += 5) {
@@ -171,7 +171,7 @@ class OutcomeChecksTest {
     }
 
     @Test
-    void twoUpstreamsThatAgreeOnAHigherTipAreEvidence() {
+    void twoUpstreamsAgreeingOnHigherTipFailCheck() {
         try (ModelPool pool = poolOnOneBlock()) {
             pool.standby = List.of(claim("b", pool.height + 1), claim("c", pool.height + 1));
             pool.step(5);
@@ -192,7 +192,7 @@ class OutcomeChecksTest {
     }
 
     @Test
-    void aLedgerThatDoesNotRespondFailsThePaymentCheckAndSilencesNoOther() {
+    void unresponsiveLedgerFailsPaymentCheckWithoutSuppressingOthers() {
         try (ModelPool pool = new ModelPool(random, HOURLY)) {
             pool.addMiner(0.1);
             pool.step(5);

@@ -25,10 +25,10 @@ class CancelledPaymentsTest {
 
     @BeforeEach
     void bumpAndEvict() throws Exception {
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.dueRound();
-        rig.order(run -> run.raise(1));
-        versions = rig.ask(books -> books.payments().open().get(0).transactions());
+        rig.runCommand(run -> run.raise(1));
+        versions = rig.query(accounting -> accounting.payments().open().get(0).transactions());
         rig.wallet.restart();
     }
 
@@ -52,23 +52,24 @@ class CancelledPaymentsTest {
         String other = txid(1 - abandoned).toString();
         rig.wallet.abandoned.add(txid(abandoned));
         assertThat(rig.round().reason()).contains("abandontransaction", other);
-        assertThatThrownBy(() -> rig.order(run -> run.cancel(1))).hasMessageContainingAll("abandontransaction", other);
+        assertThatThrownBy(() -> rig.runCommand(run -> run.cancel(1)))
+                .hasMessageContainingAll("abandontransaction", other);
         assertThat(rig.balance(1, Bucket.PAYING)).isEqualTo(50_000);
 
         rig.wallet.abandoned.add(txid(1 - abandoned));
-        rig.order(run -> run.cancel(1));
+        rig.runCommand(run -> run.cancel(1));
         rig.settle(1);
     }
 
     @Test
-    void aManualPaymentReplacesItOnlyWhenEveryVersionIsAbandoned() {
+    void manualPaymentReplacesPaymentOnlyWhenEveryVersionIsAbandoned() {
         rig.wallet.abandoned.add(txid(1));
-        Hash256 manual = rig.sendElsewhere(1, 50_000);
-        assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of(manual))))
+        Hash256 manual = rig.sendExternally(1, 50_000);
+        assertThatThrownBy(() -> rig.runCommand(run -> run.bookSends(List.of(manual))))
                 .hasMessageContainingAll("abandontransaction", txid(0).toString());
 
         rig.wallet.abandoned.add(txid(0));
-        rig.order(run -> run.bookSends(List.of(manual)));
+        rig.runCommand(run -> run.bookSends(List.of(manual)));
         rig.settle(1);
     }
 
@@ -83,7 +84,7 @@ class CancelledPaymentsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void aVersionThatReturnsRightAfterTheCancellationHoldsPayments(int version) throws Exception {
+    void versionReappearingRightAfterCancellationHoldsPayouts(int version) throws Exception {
         rig.wallet.abandoned.addAll(List.of(txid(0), txid(1)));
         rig.run.start();
         rig.run.hold("until the version is back");
@@ -101,14 +102,14 @@ class CancelledPaymentsTest {
     @ValueSource(booleans = {true, false})
     void theNextPaymentSpendsTheCancelledInputs(boolean afterRestart) throws Exception {
         rig.wallet.abandoned.addAll(List.of(txid(0), txid(1)));
-        rig.wallet.prefersNewCoins = true;
+        rig.wallet.prefersNewUtxos = true;
         rig.run.start();
         rig.run.cancel(1).get(10, TimeUnit.SECONDS);
         rig.run.close();
         if (afterRestart) {
             rig.reboot();
         }
-        rig.owe(1, 10_000); // Otherwise the new transaction would be identical to the first version.
+        rig.credit(1, 10_000); // Otherwise the new transaction would be identical to the first version.
         rig.settle(1);
         assertThat(rebroadcast(0).isSuccess()).isFalse();
         assertThat(rebroadcast(1).isSuccess()).isFalse();
@@ -116,7 +117,7 @@ class CancelledPaymentsTest {
 
     @Test
     void fundsIncludeTheChangeOfAPaymentThatHasLeftTheMempool() throws Exception {
-        rig.wallet.refusal = "mempool full";
+        rig.wallet.rejectionReason = "mempool full";
         rig.run.start();
         rig.run.refresh().get(10, TimeUnit.SECONDS);
         long funds = rig.run.funds().get(10, TimeUnit.SECONDS);

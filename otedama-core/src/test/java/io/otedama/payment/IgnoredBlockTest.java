@@ -37,11 +37,11 @@ class IgnoredBlockTest {
     @BeforeEach
     void mineABlockThatIsLostLater() throws Exception {
         long now = rig.clock.epochMillis();
-        rig.beginNewestRules();
+        rig.bootWithNewestRules();
         rig.publish(new ConfigRecord().encodeKeeping(PayoutRig.bytes(), now, "tides", "", 0, 0, ""));
         rig.login(1);
-        rig.owe(1, OLDER_BALANCE);
-        int[] payees = {rig.ask(ledger -> ledger.accounts().find(FakeAddresses.of(1)))};
+        rig.credit(1, OLDER_BALANCE);
+        int[] payees = {rig.query(ledger -> ledger.accounts().find(FakeAddresses.of(1)))};
         long[] amounts = {OUTPUT};
         long[] carried = {OLDER_BALANCE};
         rig.publish(
@@ -62,12 +62,12 @@ class IgnoredBlockTest {
     }
 
     private void ignore() {
-        rig.order(run -> run.ignoreSends(List.of(BLOCK), "our loss"));
+        rig.runCommand(run -> run.ignoreSends(List.of(BLOCK), "our loss"));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theWalletPaysWhatTheCoinbasePaidOnce(boolean isLossJournaled) throws Exception {
+    void walletPaysLostCoinbaseOutputOnce(boolean isLossJournaled) throws Exception {
         if (isLossJournaled) {
             record(Status.LOST);
         }
@@ -99,8 +99,8 @@ class IgnoredBlockTest {
         rig.dueRound();
         assertThat(rig.received(2)).isEqualTo(50_000);
 
-        rig.owe(3, 50_000);
-        rig.order(run -> run.raise(1));
+        rig.credit(3, 50_000);
+        rig.runCommand(run -> run.raise(1));
         rig.wallet.mine(3);
 
         assertThat(rig.dueRound().reason()).contains("ledger reverse");
@@ -120,7 +120,7 @@ class IgnoredBlockTest {
 
     private void payBeforeTheLoss() throws Exception {
         rig.chain = block -> BlockPosition.inChain(200);
-        rig.owe(2, 50_000);
+        rig.credit(2, 50_000);
         rig.dueRound();
         rig.chain = block -> BlockPosition.STALE;
     }
@@ -128,7 +128,7 @@ class IgnoredBlockTest {
     @Test
     void theOutputIsOwedOnlyWhileTheBlockIsLost() throws Exception {
         ignore();
-        rig.deleteRecords();
+        rig.pruneJournal();
 
         record(Status.MATURE);
         assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
@@ -144,7 +144,7 @@ class IgnoredBlockTest {
         ignore();
         rig.dueRound();
         record(Status.MATURE);
-        rig.owe(1, OUTPUT + 1);
+        rig.credit(1, OUTPUT + 1);
 
         assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(1);
     }
@@ -152,7 +152,7 @@ class IgnoredBlockTest {
     @Test
     void aCommandThatWasInterruptedCanBeRepeated() throws Exception {
         record(Status.LOST);
-        List<CoinbasePayment> payments = rig.ask(ledger ->
+        List<CoinbasePayment> payments = rig.query(ledger ->
                 List.of(new CoinbasePayment(ledger.accounts().find(FakeAddresses.of(1)), SHARE, OLDER_BALANCE)));
         rig.publish(ReversalRecord.ofReissue(rig.clock.epochMillis(), BLOCK, payments, "the first of two records"));
 

@@ -59,8 +59,8 @@ class MergedSendsTest {
             clock,
             new InMemoryMetrics(),
             (where, error, isFatal) -> {});
-    private final MergedBooks books = new MergedBooks(journal, CHAIN.name(), "COIN");
-    private final MergedGate gate = new MergedGate(pipeline, books);
+    private final MergedBooks mergedLedger = new MergedBooks(journal, CHAIN.name(), "COIN");
+    private final MergedGate gate = new MergedGate(pipeline, mergedLedger);
     private final PayoutRun run =
             new PayoutRun(gate, wallet, PayoutRig.POLICY, CHAIN, clock, (where, error, isFatal) -> {});
 
@@ -68,7 +68,7 @@ class MergedSendsTest {
     void start() throws Exception {
         wallet.fund(1_000_000);
         wallet.now = clock::epochMillis;
-        pipeline.merged().add(books);
+        pipeline.merged().add(mergedLedger);
         pipeline.start();
         pipeline.publish(new BootRecord().encode(bytes(), clock.epochMillis(), 1, Hash256.ZERO, "test"), null)
                 .get();
@@ -88,11 +88,11 @@ class MergedSendsTest {
         gate.publish(record).get();
     }
 
-    private void sendElsewhere() {
+    private void sendExternally() {
         wallet.pay(List.of(new TxOutPoint(Hash256.ZERO, 1)), List.of(new PaymentOutput(MINER, 500_000)));
     }
 
-    private void mergeAndOwe() throws Exception {
+    private void addCoinAndCredit() throws Exception {
         publish(new ConfigRecord().encodeKeeping(bytes(), clock.epochMillis(), "prop", "", 0, 0, ""));
         String miner = FakeAddresses.of(1);
         publish(new CorrectionRecord().encode(bytes(), clock.epochMillis(), 300_000, "pool:fee", miner, "test"));
@@ -105,19 +105,19 @@ class MergedSendsTest {
     }
 
     @Test
-    void aCorrectionThatIsRepeatedAfterARestoreIsPaidOnce() throws Exception {
+    void correctionRepeatedAfterRestoreIsPaidOnce() throws Exception {
         pipeline.write(new BootRecord()
                 .encode(bytes(), clock.epochMillis(), 2, Hash256.ZERO, "test")
                 .withNewestRules());
         journal.restoredSequence = journal.durableSequence();
-        sendElsewhere();
+        sendExternally();
         clock.advance(Duration.ofHours(1));
 
         assertThat(dueRound()).isEqualTo(State.HELD);
         run.start();
         assertThat(run.bookSends(List.of()).get().state()).isEqualTo(State.IDLE);
         run.close();
-        mergeAndOwe();
+        addCoinAndCredit();
 
         assertThat(gate.ask(PaymentPlanner.Owed::all)).isEmpty();
     }
@@ -125,12 +125,12 @@ class MergedSendsTest {
     /** This holds even while the coin has no block yet. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whatItSentBeforeTheCoinCameIsNobodysBusiness(boolean tellsHeights) throws Exception {
-        wallet.tellsHeights = tellsHeights;
-        sendElsewhere();
+    void sendsFromBeforeCoinWasAddedAreIgnored(boolean reportsHeights) throws Exception {
+        wallet.reportsHeights = reportsHeights;
+        sendExternally();
         wallet.mine(10);
         clock.advance(Duration.ofMinutes(1));
-        mergeAndOwe();
+        addCoinAndCredit();
         assertThat(dueRound()).isEqualTo(State.IDLE);
         assertThat(wallet.received(MINER)).isEqualTo(800_000);
     }
@@ -143,9 +143,9 @@ class MergedSendsTest {
 
     /** The block is older than the payment, but its last record is newer. */
     @Test
-    void whatItSentBeforeTheJournalBeginsIsOldWhateverMaturesLater() throws Exception {
-        wallet.tellsHeights = true;
-        mergeAndOwe();
+    void sendsFromBeforeJournalStartAreIgnoredWhateverMaturesLater() throws Exception {
+        wallet.reportsHeights = true;
+        addCoinAndCredit();
         wallet.mine(10);
         publishBlock(Status.IN_CHAIN, 10, 1);
         assertThat(dueRound()).isEqualTo(State.IDLE);
@@ -158,7 +158,7 @@ class MergedSendsTest {
         next.round();
         assertThat(next.status().state()).isEqualTo(State.IDLE);
 
-        sendElsewhere();
+        sendExternally();
         wallet.mine(1);
         clock.advance(Duration.ofHours(1));
         next.round();
@@ -167,12 +167,12 @@ class MergedSendsTest {
 
     /** A restored backup whose pruned journal had no block of that coin, and has one by the next start. */
     @Test
-    void whatItSentAfterTheJournalBeginsIsNotOldBecauseOfALaterBlock() throws Exception {
-        wallet.tellsHeights = true;
-        mergeAndOwe();
+    void sendsAfterJournalStartAreNotIgnoredBecauseOfLaterBlock() throws Exception {
+        wallet.reportsHeights = true;
+        addCoinAndCredit();
         journal.first = journal.durableSequence();
         clock.advance(Duration.ofDays(1));
-        sendElsewhere();
+        sendExternally();
         wallet.mine(10);
         publishBlock(Status.IN_CHAIN, 10, 1);
         assertThat(dueRound()).isEqualTo(State.HELD);
@@ -181,10 +181,10 @@ class MergedSendsTest {
 
     /** The same applies to a restored backup that never paid. */
     @Test
-    void whatItSentSinceThenHoldsTheFirstPayment() throws Exception {
-        mergeAndOwe();
+    void sendsSinceCoinWasAddedHoldFirstPayment() throws Exception {
+        addCoinAndCredit();
         clock.advance(Duration.ofDays(30));
-        sendElsewhere();
+        sendExternally();
         assertThat(dueRound()).isEqualTo(State.HELD);
         assertThat(wallet.received(MINER)).isEqualTo(500_000);
     }

@@ -21,22 +21,22 @@ import org.junit.jupiter.api.Timeout;
 /** Many payments at once, and payments with more than one transaction. */
 @Timeout(300)
 class PaymentLimitsTest {
-    private static List<Payment> open(PayoutRig rig) {
-        return rig.ask(books -> books.payments().open());
+    private static List<Payment> openPayments(PayoutRig rig) {
+        return rig.query(accounting -> accounting.payments().open());
     }
 
     @Test
-    void onePaymentMoreThanMayBeOpenWaits() throws Exception {
+    void paymentBeyondOpenPaymentLimitWaits() throws Exception {
         int miners = PaymentMaker.MAX_OPEN + 1;
         try (PayoutRig rig = new PayoutRig(PayoutRig.POLICY.withMaxOutputs(1))) {
             for (int miner = 1; miner <= miners; miner++) {
                 rig.wallet.fund(1_000_000);
-                rig.owe(miner, 20_000);
+                rig.credit(miner, 20_000);
             }
             PayoutStatus full = rig.dueRound();
             assertThat(full.state()).isEqualTo(State.RETRYING);
             assertThat(full.reason()).startsWith(PaymentMaker.MAX_OPEN + " payments are unconfirmed");
-            assertThat(open(rig)).hasSize(PaymentMaker.MAX_OPEN);
+            assertThat(openPayments(rig)).hasSize(PaymentMaker.MAX_OPEN);
             assertThat(rig.received(miners)).isZero();
 
             rig.wallet.mine(3);
@@ -59,33 +59,33 @@ class PaymentLimitsTest {
                 .get(0)
                 .payees()
                 .get(0);
-        PreparedTransaction dearer = rig.wallet.prepare(
+        PreparedTransaction bumped = rig.wallet.prepare(
                 new TransactionPlan(List.of(payee.output()), FeeRate.fixed(50_000), FeePayer.WALLET, 1_000_000));
-        List<Input> inputs = dearer.inputs().stream()
+        List<Input> inputs = bumped.inputs().stream()
                 .map(i -> new Input(i.txid(), i.index()))
                 .toList();
-        ByteBuffer bytes = ByteBuffer.allocate(PaymentIntentRecord.bytes(inputs.size(), 1, dearer.raw().length))
+        ByteBuffer bytes = ByteBuffer.allocate(PaymentIntentRecord.bytes(inputs.size(), 1, bumped.raw().length))
                 .order(ByteOrder.LITTLE_ENDIAN);
         PaymentIntentRecord record = new PaymentIntentRecord()
-                .encode(bytes, 0, payment.id(), dearer.txid(), dearer.fee(), inputs, payment.outputs(), dearer.raw());
+                .encode(bytes, 0, payment.id(), bumped.txid(), bumped.fee(), inputs, payment.outputs(), bumped.raw());
         rig.pipeline.publish(record, null).get();
-        return dearer;
+        return bumped;
     }
 
     @Test
     void aPaymentIsPaidWhenAnyOfItsTransactionsConfirms() throws Exception {
         try (PayoutRig rig = new PayoutRig(PayoutRig.POLICY)) {
-            rig.owe(1, 50_000);
+            rig.credit(1, 50_000);
             rig.dueRound();
-            Payment first = open(rig).get(0);
+            Payment first = openPayments(rig).get(0);
             rig.wallet.restart();
-            PreparedTransaction dearer = replace(rig, first);
-            assertThat(open(rig).get(0).transactions()).hasSize(2);
+            PreparedTransaction bumped = replace(rig, first);
+            assertThat(openPayments(rig).get(0).transactions()).hasSize(2);
 
             // No node knows either version, so the newest is sent.
             assertThat(rig.round().state()).isEqualTo(State.IDLE);
             assertThat(rig.wallet.transactions()).hasSize(1);
-            assertThat(rig.wallet.transactions().get(0).txid()).isEqualTo(dearer.txid());
+            assertThat(rig.wallet.transactions().get(0).txid()).isEqualTo(bumped.txid());
             assertThat(rig.round().state()).isEqualTo(State.IDLE); // The first version lost to its own replacement.
             rig.wallet.mine(3);
             rig.round();
@@ -94,11 +94,11 @@ class PaymentLimitsTest {
     }
 
     @Test
-    void anOlderVersionMayWin() throws Exception {
+    void olderVersionMayConfirmInsteadOfReplacement() throws Exception {
         try (PayoutRig rig = new PayoutRig(PayoutRig.POLICY)) {
-            rig.owe(1, 50_000);
+            rig.credit(1, 50_000);
             rig.dueRound();
-            Payment first = open(rig).get(0);
+            Payment first = openPayments(rig).get(0);
             rig.wallet.restart();
             replace(rig, first);
             rig.wallet.broadcast(

@@ -19,7 +19,7 @@ class PaymentLogTest {
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
 
     @BeforeEach
-    void listen() {
+    void captureLog() {
         lines.start();
         logger.setLevel(Level.INFO);
         logger.addAppender(lines);
@@ -32,21 +32,22 @@ class PaymentLogTest {
         rig.close();
     }
 
-    private List<String> told() {
+    private List<String> loggedMessages() {
         return List.copyOf(lines.list).stream()
                 .map(ILoggingEvent::getFormattedMessage)
                 .toList();
     }
 
     @Test
-    void aPaymentIsToldWhenItIsSentAndWhenItIsFinal() throws Exception {
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
+    void paymentIsLoggedWhenSentAndWhenConfirmed() throws Exception {
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
         rig.dueRound();
-        assertThat(told()).containsExactly("payment 1 sends 0.00110000 to 2 accounts");
+        assertThat(loggedMessages()).containsExactly("payment 1 sends 0.00110000 to 2 accounts");
         rig.round();
         rig.wallet.mine(3);
         rig.round();
-        assertThat(told()).containsExactly("payment 1 sends 0.00110000 to 2 accounts", "payment 1 is CONFIRMED");
+        assertThat(loggedMessages())
+                .containsExactly("payment 1 sends 0.00110000 to 2 accounts", "payment 1 is CONFIRMED");
     }
 }

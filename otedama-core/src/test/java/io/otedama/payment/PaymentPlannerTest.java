@@ -35,7 +35,7 @@ class PaymentPlannerTest {
     }
 
     @Test
-    void whoIsOwedTheThresholdIsPaidAllOfIt() {
+    void balanceAtOrAboveThresholdIsPaidInFull() {
         PayoutPlan plan = plan(POLICY, owed(1, 10_000), owed(2, 9_999), owed(3, 0), owed(4, 70_001));
 
         assertThat(plan.batches()).hasSize(1);
@@ -58,23 +58,23 @@ class PaymentPlannerTest {
     }
 
     @Test
-    void everySpellingOfAnAddressHasItsThreshold() {
-        String small = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
-        String capitals = small.toUpperCase(Locale.ROOT);
-        for (String typed : List.of(small, capitals)) {
+    void thresholdAppliesToEverySpellingOfAddress() {
+        String lowerCase = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+        String upperCase = lowerCase.toUpperCase(Locale.ROOT);
+        for (String typed : List.of(lowerCase, upperCase)) {
             PaymentPolicy policy = POLICY.withThresholds(Map.of(typed, 50_000L, "rig.7", 1L));
-            for (String account : List.of(small, capitals)) {
+            for (String account : List.of(lowerCase, upperCase)) {
                 assertThat(plan(policy, new Owed(4, account, 49_999)).skipped())
                         .containsExactly(new Skipped(account, 49_999, Reason.BELOW_THRESHOLD));
                 assertThat(plan(policy, new Owed(4, account, 50_000)).total()).isEqualTo(50_000);
             }
         }
-        assertThat(POLICY.withThresholds(Map.of(small, 5L, capitals, 5L, "rig.7", 5L))
+        assertThat(POLICY.withThresholds(Map.of(lowerCase, 5L, upperCase, 5L, "rig.7", 5L))
                         .thresholdProblems(Network.BITCOIN_REGTEST))
                 .extracting(ConfigProblem::toString)
                 .satisfiesExactly(
                         same -> assertThat(same)
-                                .isEqualTo("payments.thresholds: " + small + " is the same address as " + capitals
+                                .isEqualTo("payments.thresholds: " + lowerCase + " is the same address as " + upperCase
                                         + ". List each address once"),
                         none -> assertThat(none).contains("address rig.7 is not valid", "bitcoin-regtest"));
     }
@@ -85,13 +85,13 @@ class PaymentPlannerTest {
         assertThat(plan(policy, owed(1, 999), owed(2, 1_000)).skipped())
                 .containsExactly(new Skipped(ALICE, 999, Reason.DUST));
 
-        PaymentPolicy payeesBear = policy.withFee(FeeRate.fixed(1_000), FeePayer.OUTPUTS, 5_000);
-        assertThat(plan(payeesBear, owed(1, 1_999), owed(2, 2_000)).skipped())
+        PaymentPolicy payeesPayFee = policy.withFee(FeeRate.fixed(1_000), FeePayer.OUTPUTS, 5_000);
+        assertThat(plan(payeesPayFee, owed(1, 1_999), owed(2, 2_000)).skipped())
                 .containsExactly(new Skipped(ALICE, 1_999, Reason.DUST));
     }
 
     @Test
-    void whatIsNoAddressOfTheNetworkIsLeftOut() {
+    void accountsThatAreNotAddressesOfNetworkAreSkipped() {
         String foreign = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
         PayoutPlan plan = plan(POLICY, new Owed(4, "rig.7", 50_000), new Owed(5, foreign, 60_000));
 
@@ -104,7 +104,7 @@ class PaymentPlannerTest {
 
     /** A transaction with such an output is rejected entirely, with {@code pegin-count-mismatch}. */
     @Test
-    void anMwebPegInStopsNobodyElsesPayment() {
+    void mwebPegInAddressDoesNotBlockOtherPayees() {
         String pegIn = "rltc1fzyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygsxdhr8t";
         String honest = "rltc1qw508d6qejxtdg4y5r3zarvary0c5xw7k693xs3";
         PayoutPlan plan = new PaymentPlanner(POLICY, Network.LITECOIN_REGTEST)
@@ -124,7 +124,7 @@ class PaymentPlannerTest {
     }
 
     @Test
-    void aBatchHasNoMorePayeesThanAllowed() {
+    void batchSizeIsLimitedByMaxOutputs() {
         PaymentPolicy policy = POLICY.withMaxOutputs(3);
         assertThat(sizes(policy, 3)).containsExactly(3);
         assertThat(sizes(policy, 4)).containsExactly(3, 1);
@@ -133,21 +133,21 @@ class PaymentPlannerTest {
     }
 
     @Test
-    void aBatchIsNoHeavierThanNodesRelay() {
+    void batchWeightStaysWithinRelayLimit() {
         String taproot = "bcrt1p0xlxvlhemja6c4dqv22uapctqupfhlxm9h8z3k2e72q4k9hcz7vqc8gma6";
         Owed[] owed = IntStream.range(0, 2_000)
                 .mapToObj(i -> new Owed(4 + i, taproot, 10_000))
                 .toArray(Owed[]::new);
         PayoutPlan plan = plan(POLICY, owed);
 
-        int most = (PaymentPlanner.MAX_WEIGHT - PaymentPlanner.RESERVED_WEIGHT) / (4 * 43);
-        assertThat(plan.batches().stream().map(b -> b.payees().size())).containsExactly(most, 2_000 - most);
+        int maxPayees = (PaymentPlanner.MAX_WEIGHT - PaymentPlanner.RESERVED_WEIGHT) / (4 * 43);
+        assertThat(plan.batches().stream().map(b -> b.payees().size())).containsExactly(maxPayees, 2_000 - maxPayees);
     }
 
     @Test
-    void everyMistakeOfAPolicyIsNamed() {
+    void reportsEveryInvalidPolicySetting() {
         assertThat(PaymentPolicy.defaults().problems()).isEmpty();
-        PaymentPolicy wrong = PaymentPolicy.defaults()
+        PaymentPolicy invalid = PaymentPolicy.defaults()
                 .withThreshold(0)
                 .withThresholds(Map.of(ALICE, -1L))
                 .withSchedule(Duration.ofNanos(5), Duration.ZERO)
@@ -155,7 +155,7 @@ class PaymentPlannerTest {
                 .withConfirmations(0)
                 .withDust(-1)
                 .withMaxOutputs(2_001);
-        assertThat(wrong.problems())
+        assertThat(invalid.problems())
                 .extracting(ConfigProblem::key)
                 .containsExactly(
                         "payments.threshold",

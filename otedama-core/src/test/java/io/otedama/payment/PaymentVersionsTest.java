@@ -34,11 +34,11 @@ class PaymentVersionsTest {
         rig.close();
     }
 
-    private List<Payment> open() {
-        return rig.ask(books -> books.payments().open());
+    private List<Payment> openPayments() {
+        return rig.query(accounting -> accounting.payments().open());
     }
 
-    private Hash256 waiting() {
+    private Hash256 newestTxid() {
         List<FakeTransaction> all = rig.wallet.transactions();
         return all.get(all.size() - 1).txid();
     }
@@ -50,27 +50,27 @@ class PaymentVersionsTest {
     }
 
     @Test
-    void aFeeThatTheOperatorRaisedIsTheSamePayment() throws Exception {
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
+    void operatorFeeBumpIsRecognisedAsSamePayment() throws Exception {
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
         rig.dueRound();
-        Hash256 dearer = rig.wallet.bumpFee(waiting(), 5_000);
+        Hash256 bumped = rig.wallet.bumpFee(newestTxid(), 5_000);
         assertThat(rig.round().state()).isEqualTo(State.IDLE);
-        assertThat(open().get(0).transactions())
+        assertThat(openPayments().get(0).transactions())
                 .extracting(t -> t.txid())
                 .hasSize(2)
-                .endsWith(dearer);
-        rig.owe(1, 70_000); // New payments are still made.
+                .endsWith(bumped);
+        rig.credit(1, 70_000); // New payments are still made.
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         settle(2);
         assertThat(rig.received(1)).isEqualTo(120_000);
     }
 
     @Test
-    void itIsRecognisedHoweverOftenAndLateItWasRaised() throws Exception {
-        rig.owe(1, 50_000);
+    void repeatedOrLateFeeBumpsAreRecognised() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
-        Hash256 second = rig.wallet.bumpFee(waiting(), 5_000);
+        Hash256 second = rig.wallet.bumpFee(newestTxid(), 5_000);
         rig.round();
         rig.wallet.bumpFee(second, 5_000);
         rig.reboot();
@@ -78,19 +78,19 @@ class PaymentVersionsTest {
         rig.round(); // This round recognises the replacement.
         assertThat(rig.round().openPayments()).isZero();
         rig.assertSettled(1);
-        long pool = rig.ask(books -> books.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
+        long pool = rig.query(accounting -> accounting.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
         assertThat(pool).as("the pool bears the dearer fee").isLessThan(-60_000);
     }
 
     @Test
-    void aPaymentIsNotCancelledWhileItsRivalPaysOneOfItsPayees() throws Exception {
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
+    void paymentIsNotCancelledWhileConflictingTransactionPaysOneOfItsPayees() throws Exception {
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
         rig.dueRound();
-        Payment payment = open().get(0);
+        Payment payment = openPayments().get(0);
         FakeTransaction first = rig.wallet.transactions().get(0);
         PaymentOutput half = first.outputs().get(0);
-        rig.wallet.dropBelow(Long.MAX_VALUE);
+        rig.wallet.raiseMempoolMinFee(Long.MAX_VALUE);
         rig.wallet.pay(first.inputs(), List.of(half)); // The rival pays one of the two payees.
         rig.wallet.mine(3);
         PayoutStatus status = rig.round();
@@ -101,7 +101,7 @@ class PaymentVersionsTest {
         assertThat(rig.balance(1, Bucket.PAYING) + rig.balance(2, Bucket.PAYING))
                 .isEqualTo(110_000);
 
-        rig.wallet.leastFee = 0;
+        rig.wallet.minFee = 0;
         assertThat(status.reason()).contains("payout book", "3 confirmations");
         assertThat(rig.run.bookSends(List.of()).get(10, TimeUnit.SECONDS).state())
                 .isEqualTo(State.IDLE);
@@ -112,24 +112,24 @@ class PaymentVersionsTest {
     }
 
     @Test
-    void whatTheMempoolDroppedForItsFeeIsRaisedByThePool() throws Exception {
-        rig.owe(1, 50_000);
+    void poolBumpsFeeOfPaymentEvictedFromMempool() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
-        rig.wallet.dropBelow(10_000);
+        rig.wallet.raiseMempoolMinFee(10_000);
         assertThat(rig.wallet.transactions()).isEmpty();
-        rig.owe(2, 60_000);
+        rig.credit(2, 60_000);
         assertThat(rig.dueRound().state()).isNotEqualTo(State.HELD);
         rig.round();
-        assertThat(open()).hasSize(2).allMatch(p -> p.status() == Status.BROADCAST);
+        assertThat(openPayments()).hasSize(2).allMatch(p -> p.status() == Status.BROADCAST);
         assertThat(rig.round().reason()).isEmpty();
         settle(2);
     }
 
     @Test
-    void aPaymentThatCannotBeRaisedHoldsNobodyElse() throws Exception {
-        rig.owe(1, 50_000);
+    void unbumpablePaymentDoesNotHoldOthers() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
-        rig.wallet.dropBelow(2_000_000); // The minimum fee exceeds the value of the payment's UTXO.
+        rig.wallet.raiseMempoolMinFee(2_000_000); // The minimum fee exceeds the value of the payment's UTXO.
         PayoutStatus status = rig.round();
         assertThat(status.state()).isEqualTo(State.IDLE);
         assertThat(status.reason()).contains("is refused by the node: mempool min fee not met");
@@ -137,49 +137,49 @@ class PaymentVersionsTest {
         rig.round();
         assertThat(rig.errors).hasSizeBetween(1, 2); // The error is reported, but not repeated.
 
-        rig.wallet.leastFee = 0;
-        rig.owe(2, 60_000);
+        rig.wallet.minFee = 0;
+        rig.credit(2, 60_000);
         assertThat(rig.dueRound().reason()).isEmpty();
         settle(2);
     }
 
     @Test
-    void aPaymentThatWaitsForLongIsRaisedWithinItsBound() throws Exception {
-        rig.owe(1, 50_000);
+    void longUnconfirmedPaymentIsBumpedUpToVersionLimit() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE.minusSeconds(1));
         rig.round();
-        assertThat(open().get(0).transactions()).hasSize(1);
+        assertThat(openPayments().get(0).transactions()).hasSize(1);
         for (int day = 0; day < 10; day++) {
             rig.clock.advance(Duration.ofDays(1));
             rig.round();
         }
-        assertThat(open().get(0).transactions()).hasSize(PaymentVersions.MAX_VERSIONS);
+        assertThat(openPayments().get(0).transactions()).hasSize(PaymentVersions.MAX_VERSIONS);
         assertThat(rig.wallet.transactions()).hasSize(1);
         settle(1);
     }
 
     @Test
-    void whereNothingIsReplacedTheFirstVersionGoesOn() throws Exception {
-        rig.wallet.replaces = false;
-        rig.owe(1, 50_000);
+    void originalVersionStaysWhenReplacementIsRejected() throws Exception {
+        rig.wallet.allowsReplacement = false;
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         PayoutStatus status = rig.round();
         assertThat(status.state()).isEqualTo(State.IDLE);
         assertThat(status.reason()).contains("cannot be bumped: txn-mempool-conflict");
-        assertThat(open().get(0).transactions()).hasSize(1);
+        assertThat(openPayments().get(0).transactions()).hasSize(1);
         settle(1);
     }
 
     @Test
-    void theOperatorMayRaiseAtAnyTime() throws Exception {
-        rig.owe(1, 50_000);
+    void operatorCanBumpFeeOfAnyUnconfirmedPayment() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
-        long id = open().get(0).id();
+        long id = openPayments().get(0).id();
         rig.run.start();
         assertThat(rig.run.raise(id).get(10, TimeUnit.SECONDS).openPayments()).isEqualTo(1);
-        assertThat(open().get(0).transactions()).hasSize(2);
+        assertThat(openPayments().get(0).transactions()).hasSize(2);
         rig.wallet.mine(1);
         assertThatThrownBy(() -> rig.run.raise(id).get(10, TimeUnit.SECONDS))
                 .hasMessageContaining("in a block already");
@@ -190,46 +190,46 @@ class PaymentVersionsTest {
     }
 
     @Test
-    void aCoinOfADearerVersionThatMayNotBeSentIsFreeAgain() throws Exception {
-        long funds = fundsWhenARaiseIsDue();
+    void utxoOfUnsentFeeBumpIsUnlocked() throws Exception {
+        long funds = fundsWhenBumpIsDue();
         rig.wallet.lag = "it reads its blocks again";
 
         rig.round();
 
-        assertThat(open().get(0).transactions()).hasSize(1);
+        assertThat(openPayments().get(0).transactions()).hasSize(1);
         assertThat(rig.wallet.spendable()).isEqualTo(funds);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theBooksSayWhoseCoinItIsWhenTheJournalWasSilent(boolean isKept) throws Exception {
-        long funds = fundsWhenARaiseIsDue();
+    void ledgerDecidesUtxoLockAfterJournalTimeout(boolean isJournaled) throws Exception {
+        long funds = fundsWhenBumpIsDue();
         rig.payThrough(record -> {
-            CompletableFuture<Long> answer =
-                    isKept ? rig.pipeline.publish(record) : CompletableFuture.completedFuture(0L);
-            return answer.thenCompose(sequence -> CompletableFuture.failedFuture(new TimeoutException()));
+            CompletableFuture<Long> response =
+                    isJournaled ? rig.pipeline.publish(record) : CompletableFuture.completedFuture(0L);
+            return response.thenCompose(sequence -> CompletableFuture.failedFuture(new TimeoutException()));
         });
         rig.round();
         assertThat(rig.wallet.spendable()).as("while nobody knows").isLessThan(funds);
 
         rig.round();
 
-        assertThat(open().get(0).transactions()).hasSize(isKept ? 2 : 1);
-        assertThat(rig.wallet.spendable()).isEqualTo(isKept ? funds - 1_000_000 : funds);
+        assertThat(openPayments().get(0).transactions()).hasSize(isJournaled ? 2 : 1);
+        assertThat(rig.wallet.spendable()).isEqualTo(isJournaled ? funds - 1_000_000 : funds);
     }
 
-    private long fundsWhenARaiseIsDue() throws Exception {
-        rig.owe(1, 50_000);
+    private long fundsWhenBumpIsDue() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
-        rig.wallet.raisesWithCoin = true;
+        rig.wallet.feeBumpAddsInput = true;
         rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         return rig.wallet.spendable();
     }
 
     /** The pool crashes between journaling and broadcasting, so the next start sends the transaction. */
     @Test
-    void aDearerVersionThatWasNeverSentIsSentLater() throws Exception {
-        rig.owe(1, 50_000);
+    void journaledButUnsentFeeBumpIsSentLater() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         long before = rig.wallet.calls();
@@ -241,12 +241,12 @@ class PaymentVersionsTest {
         };
         rig.round();
         rig.wallet.before = call -> {};
-        Payment payment = open().get(0);
+        Payment payment = openPayments().get(0);
         assertThat(payment.transactions()).hasSize(2);
-        assertThat(waiting()).isEqualTo(payment.transactions().get(0).txid());
+        assertThat(newestTxid()).isEqualTo(payment.transactions().get(0).txid());
         rig.reboot();
         rig.round();
-        assertThat(waiting()).isEqualTo(payment.transactions().get(1).txid());
+        assertThat(newestTxid()).isEqualTo(payment.transactions().get(1).txid());
         settle(1);
     }
 }

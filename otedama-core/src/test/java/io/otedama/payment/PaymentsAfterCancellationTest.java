@@ -34,13 +34,13 @@ class PaymentsAfterCancellationTest {
 
     @BeforeEach
     void payEvictAndAbandon() throws Exception {
-        rig.owe(1, OWED);
-        rig.owe(2, OWED);
+        rig.credit(1, OWED);
+        rig.credit(2, OWED);
         beforePayment = rig.journal.durableSequence();
         rig.dueRound();
-        abandoned = rig.ask(ledger -> ledger.payments().open().get(0).newest());
-        rig.wallet.dropBelow(Long.MAX_VALUE);
-        rig.wallet.leastFee = 0;
+        abandoned = rig.query(ledger -> ledger.payments().open().get(0).newest());
+        rig.wallet.raiseMempoolMinFee(Long.MAX_VALUE);
+        rig.wallet.minFee = 0;
         rig.wallet.abandoned.add(abandoned.txid());
     }
 
@@ -50,7 +50,7 @@ class PaymentsAfterCancellationTest {
     }
 
     private void cancel() {
-        rig.order(run -> {
+        rig.runCommand(run -> {
             run.hold("the test makes the next run");
             return run.cancel(1);
         });
@@ -70,7 +70,7 @@ class PaymentsAfterCancellationTest {
     }
 
     private void mineAbandonedInsteadOf(Hash256 rival) {
-        rig.wallet.takeBack(rival, false);
+        rig.wallet.reorgOut(rival, false);
         rig.wallet.abandoned.clear();
         assertThat(rig.wallet.broadcast(abandoned.raw(), abandoned.txid()).isSuccess())
                 .isTrue();
@@ -79,7 +79,7 @@ class PaymentsAfterCancellationTest {
 
     @ParameterizedTest
     @EnumSource
-    void nobodyIsPaidTwiceIfItConfirmsAfterARunOfSeveralTransactions(Source source) {
+    void noDoublePaymentIfCancelledPaymentConfirmsAfterMultiTransactionRun(Source source) {
         runInSeveralTransactions(source);
         List<FakeTransaction> rivals = rig.wallet.transactions().stream()
                 .filter(t -> t.inputs().containsAll(PaymentTransactions.inputs(abandoned)))
@@ -109,7 +109,7 @@ class PaymentsAfterCancellationTest {
     }
 
     @Test
-    void nobodyIsPaidTwiceIfItConfirmsInsteadOfAWithdrawalThatSpentItsInput() {
+    void noDoublePaymentIfCancelledPaymentDisplacesWithdrawal() {
         cancel();
         Hash256 withdrawal = rig.wallet.spendElsewhere(PaymentTransactions.inputs(abandoned));
         rig.dueRound();
@@ -127,7 +127,8 @@ class PaymentsAfterCancellationTest {
                 throw FakeWallet.unreachable(call);
             }
         };
-        rig.order(run -> run.cancel(1).exceptionallyCompose(crash -> CompletableFuture.completedFuture(run.status())));
+        rig.runCommand(
+                run -> run.cancel(1).exceptionallyCompose(crash -> CompletableFuture.completedFuture(run.status())));
 
         assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(OWED);
         assertThat(rig.wallet.hasLocks()).isFalse();

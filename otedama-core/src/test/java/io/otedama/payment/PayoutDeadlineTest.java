@@ -39,7 +39,7 @@ class PayoutDeadlineTest {
         CompletableFuture<Void> done = new CompletableFuture<>();
         repeat(request, done);
         try {
-            rig.owe(1, 50_000);
+            rig.credit(1, 50_000);
             await().atMost(Duration.ofSeconds(30)).until(() -> rig.received(1) == 50_000);
         } finally {
             done.complete(null);
@@ -53,13 +53,13 @@ class PayoutDeadlineTest {
     }
 
     @Test
-    void aWalletThatInterruptsTheThreadDoesNotEndPayouts() throws Exception {
+    void walletInterruptingThreadDoesNotStopPayouts() throws Exception {
         rig.run.start();
         rig.wallet.before = call -> Thread.currentThread().interrupt();
         rig.run.spendable().join();
         rig.wallet.before = call -> {};
 
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         await().atMost(Duration.ofSeconds(30)).until(() -> rig.received(1) == 50_000);
     }
 
@@ -71,7 +71,7 @@ class PayoutDeadlineTest {
             entered.complete(null);
             released.join();
         };
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.run.start();
         entered.join();
         ComponentHealth atTheLimit;

@@ -43,13 +43,13 @@ class PayoutFairnessTest {
     /** Ten UTXOs allow ten payments in each run, and fourteen miners are due every time. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void thoseWhomARunDidNotReachComeFirstInTheNext(boolean restarts) throws Exception {
+    void minersMissedByOneRunArePaidFirstInNext(boolean restarts) throws Exception {
         open(FeePayer.WALLET, 1);
-        rig.beginNewestRules();
+        rig.bootWithNewestRules();
         for (int run = 1; run <= 3; run++) {
             List<Long> before = received(14);
             for (int miner = 1; miner <= 14; miner++) {
-                rig.owe(miner, 20_000);
+                rig.credit(miner, 20_000);
             }
             assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
             for (int miner = 1; miner <= 14 && run > 1; miner++) {
@@ -71,11 +71,11 @@ class PayoutFairnessTest {
      * overflowed.
      */
     @Test
-    void theOrderOfWaitingOutlastsTheLedgersMemoryOfPayments() throws Exception {
+    void waitingOrderOutlastsLedgersPaymentHistory() throws Exception {
         open(FeePayer.WALLET, 1);
         for (int run = 1; run <= 3; run++) {
             for (int miner = 1; miner <= 30; miner++) {
-                rig.owe(miner, 20_000);
+                rig.credit(miner, 20_000);
             }
             rig.dueRound();
             rig.wallet.mine(3);
@@ -87,26 +87,26 @@ class PayoutFairnessTest {
     @Test
     void aShortfallDoesNotAlwaysFallOnTheLargestBalance() throws Exception {
         open(FeePayer.WALLET, 100);
-        rig.owe(1, 1_000_000);
-        rig.owe(2, 9_000_000);
+        rig.credit(1, 1_000_000);
+        rig.credit(2, 9_000_000);
         rig.dueRound();
         assertThat(received(2)).containsExactly(1_000_000L, 0L);
 
         rig.wallet.mine(3);
         rig.wallet.fund(10_000_000);
-        rig.owe(1, 1_000_000);
-        rig.owe(2, 9_000_000);
+        rig.credit(1, 1_000_000);
+        rig.credit(2, 9_000_000);
         rig.dueRound();
 
         assertThat(received(2)).containsExactly(1_000_000L, 18_000_000L);
     }
 
     @Test
-    void theLongestWaitingDoesNotBlockOthersWhenOnlyItsFeeIsNotCovered() throws Exception {
+    void longestWaitingMinerDoesNotBlockOthersWhenOnlyFeeIsUncovered() throws Exception {
         open(FeePayer.WALLET, 100);
-        rig.owe(1, 10_000_000);
+        rig.credit(1, 10_000_000);
         rig.dueRound();
-        rig.owe(2, 50_000);
+        rig.credit(2, 50_000);
         rig.dueRound();
 
         assertThat(rig.received(2)).isEqualTo(50_000);
@@ -114,9 +114,9 @@ class PayoutFairnessTest {
 
     @ParameterizedTest
     @EnumSource(FeePayer.class)
-    void aBalanceAboveTheWalletsFundsGetsAPartFromItsSecondRunOn(FeePayer payer) throws Exception {
+    void balanceAboveWalletFundsIsPaidPartiallyFromSecondRun(FeePayer payer) throws Exception {
         open(payer, 100);
-        rig.owe(1, 12_000_000);
+        rig.credit(1, 12_000_000);
         rig.dueRound();
         assertThat(rig.received(1)).isZero();
 
@@ -134,8 +134,8 @@ class PayoutFairnessTest {
     void aBalanceThatNeedsTooManyInputsIsPaidInParts(FeePayer payer) throws Exception {
         open(payer, 100);
         rig.wallet.maxInputs = 2;
-        rig.owe(1, 7_000_001);
-        rig.owe(2, 50_000);
+        rig.credit(1, 7_000_001);
+        rig.credit(2, 50_000);
 
         PayoutStatus status = rig.dueRound();
 
@@ -153,7 +153,7 @@ class PayoutFairnessTest {
     void theRestOfABalanceIsPaidInTheSameRunOnceTheChangeIsSpendable() throws Exception {
         open(FeePayer.WALLET, 100);
         rig.wallet.maxInputs = 3;
-        rig.owe(1, 9_000_000);
+        rig.credit(1, 9_000_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
         assertThat(rig.received(1)).isBetween(1L, 8_999_999L);
 
@@ -168,10 +168,10 @@ class PayoutFairnessTest {
     }
 
     @Test
-    void ifNoPartFitsTheRunFailsWithTheWalletsReason() throws Exception {
+    void runFailsWithWalletsReasonIfNoPartialPaymentFits() throws Exception {
         open(FeePayer.WALLET, 100);
         rig.wallet.maxInputs = 0;
-        rig.owe(1, 7_000_000);
+        rig.credit(1, 7_000_000);
 
         assertThat(rig.dueRound().reason()).contains("too many inputs");
         assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(7_000_000);

@@ -102,14 +102,14 @@ class PayoutFaultsTest {
         } else {
             rig.wallet.before = hook;
         }
-        oweEverybody(rig);
+        creditAllMiners(rig);
         playRounds(rig);
         return hit[0];
     }
 
-    private static void oweEverybody(PayoutRig rig) throws Exception {
+    private static void creditAllMiners(PayoutRig rig) throws Exception {
         for (int miner = 1; miner <= MINERS; miner++) {
-            rig.owe(miner, 10_000L * miner);
+            rig.credit(miner, 10_000L * miner);
         }
     }
 
@@ -124,16 +124,16 @@ class PayoutFaultsTest {
             }
             rig.wallet.mine(1);
             if (round == 3) {
-                oweEverybody(rig); // Some of this is credited while payments are in flight.
+                creditAllMiners(rig); // Some of this is credited while payments are in flight.
             }
         }
     }
 
     /** An example is a class that can no longer be loaded. */
     @Test
-    void anErrorIsToldAndTheNextRoundPays() throws Exception {
+    void errorIsReportedAndNextRoundPays() throws Exception {
         try (PayoutRig rig = new PayoutRig(POLICY)) {
-            rig.owe(1, 20_000);
+            rig.credit(1, 20_000);
             rig.wallet.before = call -> {
                 throw new NoClassDefFoundError("gone");
             };
@@ -146,11 +146,11 @@ class PayoutFaultsTest {
     }
 
     @Test
-    void booksThatDoNotAnswerLeaveNoCoinLocked() throws Exception {
+    void unresponsiveLedgerLeavesNoUtxoLocked() throws Exception {
         try (PayoutRig rig = new PayoutRig(POLICY)) {
-            rig.owe(1, 20_000);
+            rig.credit(1, 20_000);
             long funds = rig.wallet.spendable();
-            BooksGate silentOnceCoinsAreLocked = new BooksGate() {
+            BooksGate unresponsiveAfterLocking = new BooksGate() {
                 @Override
                 public CompletableFuture<Long> publish(RecordView record) {
                     return rig.pipeline.publish(record);
@@ -169,7 +169,7 @@ class PayoutFaultsTest {
                 }
             };
             rig.run = new PayoutRun(
-                    silentOnceCoinsAreLocked,
+                    unresponsiveAfterLocking,
                     rig.wallet,
                     POLICY,
                     Network.BITCOIN_REGTEST,
@@ -184,9 +184,9 @@ class PayoutFaultsTest {
     }
 
     @Test
-    void coinsThatASilentWalletDidNotTakeBackAreFreedLater() throws Exception {
+    void utxosThatUnreachableWalletDidNotUnlockAreUnlockedLater() throws Exception {
         try (PayoutRig rig = new PayoutRig(POLICY)) {
-            rig.owe(1, 20_000);
+            rig.credit(1, 20_000);
             long funds = rig.wallet.spendable();
             rig.wallet.before = call -> {
                 if (rig.wallet.hasLocks()) {
@@ -204,27 +204,27 @@ class PayoutFaultsTest {
     }
 
     /** The journal operation that fails. */
-    private enum Refusal {
+    private enum JournalFailure {
         APPEND,
         FLUSH
     }
 
     @ParameterizedTest
-    @EnumSource(Refusal.class)
-    void aJournalThatRefusesLeavesNothingSentOrLocked(Refusal refusal) throws Exception {
+    @EnumSource(JournalFailure.class)
+    void journalFailureLeavesNothingSentOrLocked(JournalFailure failure) throws Exception {
         int tried = 0;
         boolean hit = true;
         for (int n = 1; hit; n++, tried++) {
             try (PayoutRig rig = new PayoutRig(POLICY)) {
-                oweEverybody(rig);
-                long begin = refusal == Refusal.APPEND ? rig.journal.appends() : rig.journal.flushes();
+                creditAllMiners(rig);
+                long begin = failure == JournalFailure.APPEND ? rig.journal.appends() : rig.journal.flushes();
                 long at = begin + n;
                 boolean[] failed = {false};
                 LongPredicate fails = count -> {
                     failed[0] |= count == at;
                     return count == at;
                 };
-                if (refusal == Refusal.APPEND) {
+                if (failure == JournalFailure.APPEND) {
                     rig.journal.failAppend = fails;
                 } else {
                     rig.journal.failFlush = fails;
@@ -238,19 +238,19 @@ class PayoutFaultsTest {
                 long fees = 10_000_000 - rig.wallet.spendable() - 150_000;
                 assertThat(fees).as("coins that stay locked").isBetween(1L, 50_000L);
             } catch (AssertionError e) {
-                throw new AssertionError(refusal + " number " + n, e);
+                throw new AssertionError(failure + " number " + n, e);
             }
         }
         assertThat(tried).isGreaterThan(8);
     }
 
     @ParameterizedTest
-    @EnumSource(Refusal.class)
-    void whileTheJournalRefusesNothingIsSent(Refusal refusal) throws Exception {
+    @EnumSource(JournalFailure.class)
+    void nothingIsSentWhileJournalFails(JournalFailure failure) throws Exception {
         try (PayoutRig rig = new PayoutRig(POLICY)) {
-            oweEverybody(rig);
-            rig.journal.failAppend = n -> refusal == Refusal.APPEND;
-            rig.journal.failFlush = n -> refusal == Refusal.FLUSH;
+            creditAllMiners(rig);
+            rig.journal.failAppend = n -> failure == JournalFailure.APPEND;
+            rig.journal.failFlush = n -> failure == JournalFailure.FLUSH;
             for (int i = 0; i < 3; i++) {
                 assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
                 assertThat(rig.wallet.transactions()).isEmpty();

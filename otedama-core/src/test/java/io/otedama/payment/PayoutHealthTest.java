@@ -23,8 +23,8 @@ class PayoutHealthTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
 
     @BeforeEach
-    void owe() throws Exception {
-        rig.owe(1, 50_000);
+    void creditMiner() throws Exception {
+        rig.credit(1, 50_000);
     }
 
     @AfterEach
@@ -32,7 +32,7 @@ class PayoutHealthTest {
         rig.close();
     }
 
-    private void assertSays(String cause, String remedy) {
+    private void assertDegraded(String cause, String remedy) {
         rig.dueRound();
         ComponentHealth health = rig.run.health();
         assertThat(health.status()).isEqualTo(Status.DEGRADED);
@@ -48,11 +48,11 @@ class PayoutHealthTest {
         "INSUFFICIENT_FUNDS, insufficient funds, Fund",
         "REFUSED, rejects, detail"
     })
-    void aWalletThatFails(Reason reason, String cause, String remedy) {
+    void reportsFailingWallet(Reason reason, String cause, String remedy) {
         rig.wallet.before = call -> {
             throw new WalletException(reason, "at 10.0.0.1");
         };
-        assertSays(cause, remedy);
+        assertDegraded(cause, remedy);
         rig.wallet.before = call -> {};
         rig.round();
         assertThat(rig.run.health().cause()).isEmpty();
@@ -60,45 +60,45 @@ class PayoutHealthTest {
     }
 
     @Test
-    void aWalletThatCoversAPart() throws Exception {
-        rig.owe(2, 50_000_000);
-        assertSays("insufficient funds", "Fund");
+    void reportsInsufficientFunds() throws Exception {
+        rig.credit(2, 50_000_000);
+        assertDegraded("insufficient funds", "Fund");
     }
 
     @Test
-    void aWalletThatIsBehind() {
+    void reportsWalletThatIsNotSynced() {
         rig.wallet.lag = "block 7 of 9";
-        assertSays("not caught up", "Wait");
+        assertDegraded("not caught up", "Wait");
     }
 
     @Test
-    void theOperatorsHold() {
+    void reportsOperatorHold() {
         rig.run.hold("until 12:00");
-        assertSays("held by the operator", "release");
+        assertDegraded("held by the operator", "release");
     }
 
     @Test
-    void aTransactionThatTheJournalLacks() {
-        rig.sendElsewhere(1, 7_000);
-        assertSays("not in the journal", "payout book");
+    void reportsTransactionMissingFromJournal() {
+        rig.sendExternally(1, 7_000);
+        assertDegraded("not in the journal", "payout book");
     }
 
     @Test
-    void aCoinThatWasSpentElsewhere() {
+    void reportsUtxoSpentElsewhere() {
         rig.dueRound();
         rig.wallet.restart();
-        rig.wallet.spendElsewhere(rig.ask(
-                books -> List.copyOf(PaymentTransactions.inputs(books.payments().open()))));
-        assertSays("spent elsewhere", "payout cancel");
+        rig.wallet.spendElsewhere(rig.query(accounting ->
+                List.copyOf(PaymentTransactions.inputs(accounting.payments().open()))));
+        assertDegraded("spent elsewhere", "payout cancel");
     }
 
     /** New payments are still made. */
     @Test
-    void aPaymentThatDoesNotGetIntoABlock() {
+    void reportsPaymentThatDoesNotConfirm() {
         rig.dueRound();
-        rig.wallet.replaces = false;
+        rig.wallet.allowsReplacement = false;
         rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
-        assertSays("not confirming", "payout raise");
+        assertDegraded("not confirming", "payout raise");
     }
 
     @Test
@@ -106,53 +106,53 @@ class PayoutHealthTest {
         rig.wallet.before = call -> {
             throw new WalletException(Reason.NOT_ASKED, "no space", new FileSystemException("wallet.locks"));
         };
-        assertSays("cannot be written", "disk space");
+        assertDegraded("cannot be written", "disk space");
     }
 
     /** On Monero, that is part of every run with more payees than one transaction holds. */
     @Test
     void waitingForTheChangeOfARecentPaymentIsNoIssueForAnHour() throws Exception {
-        rig.owe(1, 9_500_000);
+        rig.credit(1, 9_500_000);
         rig.dueRound();
-        rig.owe(2, 50_000);
+        rig.credit(2, 50_000);
 
-        rig.order(run -> {
+        rig.runCommand(run -> {
             var status = run.runNow();
             assertThat(status.join().reason()).contains("change");
             assertThat(run.health().status()).isEqualTo(Status.UP);
             return status;
         });
-        assertSays("insufficient funds", "Fund");
+        assertDegraded("insufficient funds", "Fund");
     }
 
     /** {@code payout book} rejects such a transaction. */
     @Test
-    void aSendWithUnknownPayeesMustBeBookedByHand() throws Exception {
-        rig.wallet.payeesUnknown.add(rig.sendElsewhere(1, 50_000));
-        assertSays("no record of its payees", "payout paid");
+    void sendWithUnknownPayeesMustBeRecordedManually() throws Exception {
+        rig.wallet.payeesUnknown.add(rig.sendExternally(1, 50_000));
+        assertDegraded("no record of its payees", "payout paid");
     }
 
     /** The next payment needs its change, but that wait will not end by itself. */
     @Test
     void aStuckPaymentIsReportedWhileOthersWaitForItsChange() throws Exception {
-        rig.owe(1, 9_500_000);
+        rig.credit(1, 9_500_000);
         rig.dueRound();
         rig.wallet.stuck = "flush it";
-        rig.owe(2, 50_000);
+        rig.credit(2, 50_000);
 
-        rig.order(run -> {
+        rig.runCommand(run -> {
             var status = run.runNow();
             assertThat(status.join().reason()).contains("payment 1", "flush it", "change");
             assertThat(run.health().cause()).contains("stuck in the mempool");
             return status;
         });
-        assertSays("stuck in the mempool", "detail");
+        assertDegraded("stuck in the mempool", "detail");
     }
 
     @Test
     void theReasonForAFailedFeeBumpStaysInTheStatus() {
         rig.dueRound();
-        rig.wallet.replaces = false;
+        rig.wallet.allowsReplacement = false;
         rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         rig.round();
         rig.clock.advance(Duration.ofSeconds(30));
@@ -161,12 +161,12 @@ class PayoutHealthTest {
     }
 
     @Test
-    void aWalletThatCannotAbandonIsNotAdvisedTo() {
+    void errorDoesNotAdviseAbandoningIfWalletCannot() {
         rig.dueRound();
         rig.wallet.rebroadcasts = false;
         rig.wallet.stuck = "flush it";
 
-        assertThatThrownBy(() -> rig.order(run -> run.cancel(1)))
+        assertThatThrownBy(() -> rig.runCommand(run -> run.cancel(1)))
                 .hasMessageContaining("cannot be cancelled")
                 .hasMessageContaining("flush it")
                 .hasMessageNotContaining("Abandon");

@@ -80,7 +80,7 @@ final class PayoutRig implements AutoCloseable {
         this(policy, PaymentLedger.TIMEOUT_MS);
     }
 
-    private int coin;
+    private int utxoIndex;
 
     PayoutRig(PaymentPolicy policy, long waitMs) {
         this.policy = policy;
@@ -93,21 +93,21 @@ final class PayoutRig implements AutoCloseable {
     }
 
     private void boot() {
-        Accounting books = new Accounting(journal);
+        Accounting accounting = new Accounting(journal);
         if (snapshot.length > 0) {
-            books.restore(snapshot);
+            accounting.restore(snapshot);
         }
         DuplicateFilter filter = new DuplicateFilter(SMALL.duplicateCapacity(), SMALL.maxSharesPerBlock());
         pipeline = new SharePipeline(
                 SMALL,
                 Objects.requireNonNull(ProofOfWorks.byName("sha256d")),
                 journal,
-                books,
+                accounting,
                 filter,
                 clock,
                 new InMemoryMetrics(),
                 (where, error, isFatal) -> (isFatal ? fatal : errors).add(error));
-        new JournalReplay(books, filter, new WorkerTable(10), pipeline.hashrate()).run(journal);
+        new JournalReplay(accounting, filter, new WorkerTable(10), pipeline.hashrate()).run(journal);
         pipeline.start();
         run = new PayoutRun(
                 new PaymentContext(
@@ -125,15 +125,15 @@ final class PayoutRig implements AutoCloseable {
 
     /** Makes the payout run send its records to this writer instead of the pipeline. */
     void payThrough(Function<RecordView, CompletableFuture<Long>> writer) {
-        BooksGate books = new BooksGate() {
+        BooksGate gate = new BooksGate() {
             @Override
             public CompletableFuture<Long> publish(RecordView record) {
                 return writer.apply(record);
             }
 
             @Override
-            public <T> CompletableFuture<T> query(Function<Accounting, T> question) {
-                return pipeline.query(question);
+            public <T> CompletableFuture<T> query(Function<Accounting, T> query) {
+                return pipeline.query(query);
             }
 
             @Override
@@ -142,7 +142,7 @@ final class PayoutRig implements AutoCloseable {
             }
         };
         run = new PayoutRun(
-                books, wallet, policy, Network.BITCOIN_REGTEST, clock, (where, error, isFatal) -> errors.add(error));
+                gate, wallet, policy, Network.BITCOIN_REGTEST, clock, (where, error, isFatal) -> errors.add(error));
     }
 
     /** Simulates a crash and a restart: only the journal and the wallet's state remain. */
@@ -152,11 +152,11 @@ final class PayoutRig implements AutoCloseable {
     }
 
     /** Like {@link #reboot}, but a day later, and with a snapshot replacing all records so far. */
-    void deleteRecords() throws Exception {
+    void pruneJournal() throws Exception {
         clock.advance(Duration.ofDays(1));
         publish(new CorrectionRecord()
                 .encode(bytes(), clock.epochMillis(), 1, "pool:rounding", "pool:reserve", "last"));
-        snapshot = ask(Accounting::state);
+        snapshot = query(Accounting::state);
         journal.first = journal.durableSequence();
         reboot();
     }
@@ -184,16 +184,16 @@ final class PayoutRig implements AutoCloseable {
         journal.restoredSequence = lastSequence;
     }
 
-    void owe(int miner, long amount) throws Exception {
-        owe(FakeAddresses.of(miner), amount);
+    void credit(int miner, long amount) throws Exception {
+        credit(FakeAddresses.of(miner), amount);
     }
 
-    void owe(String account, long amount) throws Exception {
+    void credit(String account, long amount) throws Exception {
         publish(new CorrectionRecord().encode(bytes(), clock.epochMillis(), amount, "pool:fee", account, "test"));
         credited += amount;
     }
 
-    void oweAdditionally(int miner, long amount) throws Exception {
+    void creditAdditionally(int miner, long amount) throws Exception {
         publish(new CorrectionRecord()
                 .encode(bytes(), clock.epochMillis(), amount, "pool:fee", FakeAddresses.of(miner), "test")
                 .asAdditional());
@@ -214,8 +214,8 @@ final class PayoutRig implements AutoCloseable {
     }
 
     /** Pays a miner from the same wallet, bypassing the pool. */
-    Hash256 sendElsewhere(int miner, long amount) {
-        TxOutPoint input = new TxOutPoint(Hash256.ZERO, ++coin);
+    Hash256 sendExternally(int miner, long amount) {
+        TxOutPoint input = new TxOutPoint(Hash256.ZERO, ++utxoIndex);
         return wallet.pay(List.of(input), List.of(output(miner, amount)));
     }
 
@@ -231,14 +231,14 @@ final class PayoutRig implements AutoCloseable {
         return run.status();
     }
 
-    <T> T ask(Function<Accounting, T> question) {
-        return pipeline.query(question).join();
+    <T> T query(Function<Accounting, T> query) {
+        return pipeline.query(query).join();
     }
 
     long balance(int miner, Bucket bucket) {
-        return ask(books -> {
-            int account = books.accounts().find(FakeAddresses.of(miner));
-            return account < 0 ? 0 : books.ledger().balance(account, bucket);
+        return query(accounting -> {
+            int account = accounting.accounts().find(FakeAddresses.of(miner));
+            return account < 0 ? 0 : accounting.ledger().balance(account, bucket);
         });
     }
 
@@ -259,24 +259,24 @@ final class PayoutRig implements AutoCloseable {
         publish(new WorkerRecord().encode(bytes(), clock.epochMillis(), miner, name, name));
     }
 
-    void beginNewestRules() throws Exception {
+    void bootWithNewestRules() throws Exception {
         publish(new BootRecord()
                 .encode(bytes(), clock.epochMillis(), 1, Hash256.ZERO, "test")
                 .withNewestRules());
     }
 
     /** Runs an operator command as the CLI does: starts the payout run, applies the command, and restarts. */
-    PayoutStatus order(Function<PayoutRun, CompletableFuture<PayoutStatus>> order) {
+    PayoutStatus runCommand(Function<PayoutRun, CompletableFuture<PayoutStatus>> command) {
         run.start();
         try {
-            return order.apply(run).join();
+            return command.apply(run).join();
         } finally {
             run.close();
             reboot();
         }
     }
 
-    void paidByHand(Hash256 txid, int miner, long amount) {
+    void recordManualPayment(Hash256 txid, int miner, long amount) {
         new HandPayments(pipeline, Network.BITCOIN_REGTEST, clock).book(txid, Map.of(FakeAddresses.of(miner), amount));
     }
 
@@ -301,14 +301,14 @@ final class PayoutRig implements AutoCloseable {
             assertThat(fees).isZero();
         } else {
             assertThat(fees).isBetween(1L, credited / 10);
-            long pool = ask(books -> books.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
+            long pool = query(accounting -> accounting.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
             assertThat(pool).isEqualTo(-credited);
         }
-        ask(books -> {
-            books.ledger().checkInvariant();
+        query(accounting -> {
+            accounting.ledger().checkInvariant();
             return true;
         });
-        List<Payment> open = ask(books -> books.payments().open());
+        List<Payment> open = query(accounting -> accounting.payments().open());
         assertThat(open).isEmpty();
         assertThat(fatal).isEmpty();
     }

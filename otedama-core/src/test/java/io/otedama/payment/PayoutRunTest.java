@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class PayoutRunTest {
     /** The timeout after which the ledger counts as unresponsive: many times what a busy host needs. */
-    private static final long SILENCE_MS = 1_000;
+    private static final long LEDGER_TIMEOUT_MS = 1_000;
 
     private PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
 
@@ -42,7 +42,7 @@ class PayoutRunTest {
     }
 
     private Payment onlyPayment() {
-        List<Payment> open = rig.ask(books -> books.payments().open());
+        List<Payment> open = rig.query(accounting -> accounting.payments().open());
         assertThat(open).hasSize(1);
         return open.get(0);
     }
@@ -53,8 +53,8 @@ class PayoutRunTest {
 
     @Test
     void aPaymentIsFinalWithEnoughConfirmations() throws Exception {
-        rig.owe(1, 50_000);
-        rig.owe(2, 9_999);
+        rig.credit(1, 50_000);
+        rig.credit(2, 9_999);
         assertThat(rig.round().completedRuns()).isZero(); // The run is not due yet.
         assertThat(rig.dueRound().completedRuns()).isEqualTo(1);
         assertThat(onlyPayment().status()).isEqualTo(Status.BROADCAST);
@@ -71,17 +71,17 @@ class PayoutRunTest {
     }
 
     @Test
-    void eachMinerIsPaidFromItsOwnThresholdOn() throws Exception {
+    void eachMinerIsPaidAtItsOwnThreshold() throws Exception {
         open(PayoutRig.POLICY.withThresholds(Map.of(FakeAddresses.of(1), 6_000L, FakeAddresses.of(2), 40_000L)));
-        oweThree(6_000);
+        creditThreeMiners(6_000);
         rig.dueRound();
         assertThat(rig.received(1)).isEqualTo(6_000);
         assertThat(rig.received(3)).isZero();
-        oweThree(20_000);
+        creditThreeMiners(20_000);
         rig.dueRound();
         assertThat(rig.received(2)).isZero();
         assertThat(rig.received(3)).isEqualTo(26_000);
-        oweThree(20_000);
+        creditThreeMiners(20_000);
         rig.dueRound();
         assertThat(rig.received(2)).isEqualTo(46_000);
         rig.wallet.mine(3);
@@ -89,19 +89,19 @@ class PayoutRunTest {
         rig.assertSettled(3);
     }
 
-    private void oweThree(long amount) throws Exception {
+    private void creditThreeMiners(long amount) throws Exception {
         for (int miner = 1; miner <= 3; miner++) {
-            rig.owe(miner, amount);
+            rig.credit(miner, amount);
         }
     }
 
     @Test
-    void aRunThatWasMissedWhileNobodyWasHereIsMadeUpFor() throws Exception {
-        rig.owe(1, 50_000);
+    void runMissedDuringDowntimeIsCaughtUp() throws Exception {
+        rig.credit(1, 50_000);
         rig.reboot();
         assertThat(rig.round().completedRuns()).isZero(); // The pool has never paid, so no run was missed.
         rig.dueRound();
-        rig.owe(2, 60_000);
+        rig.credit(2, 60_000);
         rig.reboot();
         assertThat(rig.round().completedRuns()).isZero(); // It is still the same hour.
         rig.clock.advance(Duration.ofHours(3));
@@ -112,12 +112,12 @@ class PayoutRunTest {
     }
 
     @Test
-    void aNodeThatForgotTheTransactionGetsItAgain() throws Exception {
-        rig.owe(1, 50_000);
+    void transactionForgottenByNodeIsRebroadcast() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.wallet.restart();
         assertThat(rig.wallet.transactions()).isEmpty();
-        rig.owe(2, 60_000);
+        rig.credit(2, 60_000);
         rig.dueRound();
         assertThat(rig.wallet.transactions()).hasSize(2);
         rig.wallet.mine(3);
@@ -126,10 +126,10 @@ class PayoutRunTest {
     }
 
     @Test
-    void aWalletThatForgetsItsLocksCannotSpendACoinUnderWay() throws Exception {
-        rig.owe(1, 50_000);
+    void walletThatLosesLocksCannotSpendInFlightUtxo() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
-        rig.owe(2, 60_000);
+        rig.credit(2, 60_000);
         long before = rig.wallet.calls();
         rig.wallet.before = call -> {
             // The wallet has been asked to lock and been queried; the next call prepares the transaction.
@@ -148,17 +148,17 @@ class PayoutRunTest {
 
     @Test
     void aConflictHoldsTheRunUntilItIsResolved() throws Exception {
-        rig.owe(1, 50_000);
-        rig.wallet.refusal = "min relay fee not met";
+        rig.credit(1, 50_000);
+        rig.wallet.rejectionReason = "min relay fee not met";
         rig.dueRound();
-        PayoutStatus refused = rig.round();
-        assertThat(refused.state()).isNotEqualTo(State.HELD); // The rejected payment does not hold up other payees.
-        assertThat(refused.reason()).contains("min relay fee not met");
+        PayoutStatus rejected = rig.round();
+        assertThat(rejected.state()).isNotEqualTo(State.HELD); // The rejected payment does not hold up other payees.
+        assertThat(rejected.reason()).contains("min relay fee not met");
 
         Payment payment = onlyPayment();
         rig.wallet.spendElsewhere(inputs(payment));
-        rig.wallet.refusal = null;
-        rig.owe(2, 60_000);
+        rig.wallet.rejectionReason = null;
+        rig.credit(2, 60_000);
         PayoutStatus held = rig.dueRound();
         assertThat(held.state()).isEqualTo(State.HELD);
         assertThat(held.reason()).contains("was spent elsewhere by");
@@ -181,7 +181,7 @@ class PayoutRunTest {
     @Test
     void aRunWaitsForApproval() throws Exception {
         open(PayoutRig.POLICY.withApproval(Approval.HELD).withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofHours(1)));
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.run.start();
         assertThat(rig.run.plan().total()).isEqualTo(50_000);
         PayoutStatus waits = rig.run.runNow().get(60, TimeUnit.SECONDS);
@@ -198,7 +198,7 @@ class PayoutRunTest {
         assertThat(released.state()).isNotEqualTo(State.HELD);
         assertThat(rig.received(1)).isEqualTo(50_000);
 
-        rig.owe(1, 70_000);
+        rig.credit(1, 70_000);
         assertThat(rig.run.runNow().get(60, TimeUnit.SECONDS).state()).isEqualTo(State.AWAITING_APPROVAL);
         rig.run.close();
         assertThatThrownBy(() -> rig.run.runNow().get(60, TimeUnit.SECONDS)).hasMessageContaining("closed");
@@ -207,7 +207,7 @@ class PayoutRunTest {
     @Test
     void theThreadFollowsTheSchedule() throws Exception {
         open(PayoutRig.POLICY.withSchedule(Duration.ofHours(1), PaymentPolicy.MIN_CHECK_INTERVAL));
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.run.start();
         rig.clock.advance(Duration.ofHours(1));
         await().until(() -> rig.received(1) == 50_000);
@@ -218,18 +218,18 @@ class PayoutRunTest {
     }
 
     @Test
-    void aScheduleForEverPaysOnRequest() throws Exception {
-        Duration forEver = ChronoUnit.FOREVER.getDuration();
-        open(PayoutRig.POLICY.withSchedule(forEver, forEver));
-        rig.owe(1, 50_000);
+    void infiniteIntervalPaysOnRequest() throws Exception {
+        Duration forever = ChronoUnit.FOREVER.getDuration();
+        open(PayoutRig.POLICY.withSchedule(forever, forever));
+        rig.credit(1, 50_000);
         rig.run.start();
         assertThat(rig.run.runNow().get(60, TimeUnit.SECONDS).openPayments()).isEqualTo(1);
         rig.run.close();
     }
 
     @Test
-    void whatTheWalletDoesNotHaveIsPaidLater() throws Exception {
-        rig.owe(1, 20_000_000);
+    void underfundedPaymentIsMadeOnceWalletIsFunded() throws Exception {
+        rig.credit(1, 20_000_000);
         PayoutStatus status = rig.dueRound();
         assertThat(status.state()).isEqualTo(State.RETRYING);
         rig.round();
@@ -240,12 +240,12 @@ class PayoutRunTest {
     }
 
     @Test
-    void anIntentWithoutAnswerIsLookedUpInTheBooks() throws Exception {
+    void timedOutIntentIsLookedUpInLedger() throws Exception {
         rig.close();
-        rig = new PayoutRig(PayoutRig.POLICY, SILENCE_MS);
-        rig.owe(1, 50_000);
+        rig = new PayoutRig(PayoutRig.POLICY, LEDGER_TIMEOUT_MS);
+        rig.credit(1, 50_000);
         CountDownLatch release = new CountDownLatch(1);
-        rig.journal.failAppend = n -> !awaits(release);
+        rig.journal.failAppend = n -> !awaitLatch(release);
         PayoutStatus status = rig.dueRound();
         assertThat(status.reason()).contains("did not confirm");
         assertThat(rig.wallet.transactions()).isEmpty();
@@ -253,7 +253,7 @@ class PayoutRunTest {
         assertThat(rig.round().state()).isEqualTo(State.RETRYING);
 
         release.countDown();
-        rig.ask(books -> true);
+        rig.query(accounting -> true);
         assertThat(rig.round().state()).isEqualTo(State.IDLE);
         assertThat(rig.wallet.transactions()).hasSize(1);
         rig.wallet.mine(3);
@@ -262,19 +262,19 @@ class PayoutRunTest {
     }
 
     @Test
-    void anIntentThatWasNotKeptAfterAllFreesItsCoins() throws Exception {
+    void timedOutIntentThatWasNotJournaledUnlocksItsUtxos() throws Exception {
         rig.close();
-        rig = new PayoutRig(PayoutRig.POLICY, SILENCE_MS);
-        rig.owe(1, 50_000);
+        rig = new PayoutRig(PayoutRig.POLICY, LEDGER_TIMEOUT_MS);
+        rig.credit(1, 50_000);
         CountDownLatch release = new CountDownLatch(1);
-        rig.journal.failAppend = n -> awaits(release);
+        rig.journal.failAppend = n -> awaitLatch(release);
         assertThat(rig.dueRound().reason()).contains("did not confirm");
         release.countDown();
-        rig.ask(books -> true);
+        rig.query(accounting -> true);
         rig.journal.failAppend = n -> false;
         assertThat(rig.round().state()).isEqualTo(State.IDLE);
         assertThat(rig.wallet.transactions()).hasSize(1);
-        long id = rig.ask(books -> books.payments().lastId());
+        long id = rig.query(accounting -> accounting.payments().lastId());
         assertThat(id).isEqualTo(1);
         rig.wallet.mine(3);
         rig.round();
@@ -282,7 +282,7 @@ class PayoutRunTest {
         assertThat(rig.wallet.spendable()).isBetween(9_900_000L, 9_950_000L);
     }
 
-    private static boolean awaits(CountDownLatch latch) {
+    private static boolean awaitLatch(CountDownLatch latch) {
         try {
             return latch.await(60, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
@@ -292,14 +292,14 @@ class PayoutRunTest {
     }
 
     @Test
-    void closingAnswersThoseWhoWait() throws Exception {
+    void closeFailsPendingRequests() throws Exception {
         CountDownLatch inside = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.wallet.before = call -> {
             inside.countDown();
-            awaits(release);
+            awaitLatch(release);
         };
         rig.run.start();
         assertThat(inside.await(60, TimeUnit.SECONDS)).isTrue();
@@ -311,12 +311,12 @@ class PayoutRunTest {
     }
 
     @Test
-    void aWalletThatDoesNotAnswerIsSeenInHealth() throws Exception {
+    void unresponsiveWalletShowsInHealth() throws Exception {
         rig.wallet.before = call -> {
             throw FakeWallet.unreachable(call);
         };
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE); // Nothing is owed, so the wallet is not called.
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.dueRound();
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
         assertThat(rig.run.health().detail()).contains("without an answer");

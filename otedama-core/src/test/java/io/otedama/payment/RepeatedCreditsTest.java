@@ -62,16 +62,16 @@ class RepeatedCreditsTest {
 
     @BeforeEach
     void start() throws Exception {
-        rig.wallet.tellsHeights = true;
+        rig.wallet.reportsHeights = true;
         rig.chain = block -> BlockPosition.inChain(rig.wallet.incoming.isEmpty() ? 1 : 100);
-        rig.beginNewestRules();
+        rig.bootWithNewestRules();
         rig.publish(new ConfigRecord().encodeKeeping(PayoutRig.bytes(), now(), "solo", "direct=no", 0, 0, ""));
         rig.job(height);
     }
 
     @AfterEach
     void checkThatTheStateSurvivesASnapshot() {
-        byte[] state = rig.ask(Accounting::state);
+        byte[] state = rig.query(Accounting::state);
         try (Accounting restored = new Accounting(rig.journal)) {
             restored.restore(state);
             assertThat(restored.state()).isEqualTo(state);
@@ -112,16 +112,16 @@ class RepeatedCreditsTest {
         } else {
             rig.restoreCopy(backup);
         }
-        rig.beginNewestRules();
+        rig.bootWithNewestRules();
     }
 
-    private void bookAll() {
+    private void recordAllSends() {
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
-        assertThat(rig.order(run -> run.bookSends(List.of())).state()).isEqualTo(State.IDLE);
+        assertThat(rig.runCommand(run -> run.bookSends(List.of())).state()).isEqualTo(State.IDLE);
     }
 
     private long fees() {
-        return rig.ask(books -> books.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
+        return rig.query(accounting -> accounting.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
     }
 
     @ParameterizedTest
@@ -135,29 +135,29 @@ class RepeatedCreditsTest {
         "true, false, false",
         "true, false, true"
     })
-    void aRepeatedCorrectionIsPaidOnce(boolean hasAccount, boolean isMarked, boolean isBookedFirst) throws Exception {
+    void aRepeatedCorrectionIsPaidOnce(boolean hasAccount, boolean isMarked, boolean isRecordedFirst) throws Exception {
         rig.login(hasAccount ? 1 : 2);
         confirm();
         backUp();
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         pay();
         long fees = fees();
         restore(isMarked);
 
-        if (isBookedFirst) {
-            bookAll();
-            rig.deleteRecords();
-            rig.owe(1, 50_000);
+        if (isRecordedFirst) {
+            recordAllSends();
+            rig.pruneJournal();
+            rig.credit(1, 50_000);
         } else {
             assertThat(rig.round().state()).isEqualTo(State.HELD);
-            rig.owe(1, 50_000);
-            bookAll();
+            rig.credit(1, 50_000);
+            recordAllSends();
         }
         pay();
 
         assertThat(rig.received(1)).isEqualTo(50_000);
         assertThat(fees()).isEqualTo(fees);
-        rig.owe(1, 20_000);
+        rig.credit(1, 20_000);
         pay();
         assertThat(rig.received(1)).as("a new correction").isEqualTo(70_000);
     }
@@ -166,15 +166,15 @@ class RepeatedCreditsTest {
     @Test
     void anUnmarkedCopyWithoutMinersHoldsTheRepeatedCorrection() throws Exception {
         backUp();
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         pay();
         restore(false);
         rig.round();
         confirm();
         rig.job(height);
 
-        rig.owe(1, 50_000);
-        bookAll();
+        rig.credit(1, 50_000);
+        recordAllSends();
         pay();
 
         assertThat(rig.received(1)).isEqualTo(50_000);
@@ -182,35 +182,35 @@ class RepeatedCreditsTest {
 
     /** No start of the pool follows the payment in the journal. */
     @Test
-    void aCommandOnAnUnmarkedCopyDoesNotTakeALostPaymentForAWithdrawal() throws Exception {
-        rig.owe(2, 5_000);
+    void commandOnUnmarkedCopyDoesNotMistakeLostPaymentForWithdrawal() throws Exception {
+        rig.credit(2, 5_000);
         backUp();
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         pay();
         rig.clock.advance(Duration.ofMinutes(1));
         rig.restoreCopy(backup);
 
-        bookAll();
-        rig.owe(1, 50_000);
+        recordAllSends();
+        rig.credit(1, 50_000);
         pay();
 
         assertThat(rig.received(1)).isEqualTo(50_000);
     }
 
     @Test
-    void aWalletThatCannotTellOriginsStillHasItsLostPaymentsOffset() throws Exception {
-        rig.wallet.tellsOrigins = false;
+    void lostPaymentsAreOffsetEvenIfWalletReportsNoOrigins() throws Exception {
+        rig.wallet.reportsOrigins = false;
 
         aRepeatedCorrectionIsPaidOnce(true, false, true);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aWithdrawalWhileThePoolIsStoppedHoldsNothing(boolean tellsOrigins) throws Exception {
-        rig.wallet.tellsOrigins = tellsOrigins;
-        rig.owe(1, 50_000);
+    void withdrawalWhilePoolIsStoppedDoesNotHoldPayouts(boolean reportsOrigins) throws Exception {
+        rig.wallet.reportsOrigins = reportsOrigins;
+        rig.credit(1, 50_000);
         rig.clock.advance(Duration.ofMinutes(1));
-        rig.sendElsewhere(9, 7_000);
+        rig.sendExternally(9, 7_000);
         restart();
 
         pay();
@@ -219,8 +219,8 @@ class RepeatedCreditsTest {
     }
 
     @Test
-    void aPaymentOfAnotherPoolWhileThisOneRunsHoldsNothing() throws Exception {
-        rig.owe(1, 50_000);
+    void anotherPoolsPaymentWhileRunningDoesNotHoldPayouts() throws Exception {
+        rig.credit(1, 50_000);
         rig.clock.advance(Duration.ofMinutes(1));
         payAsAnotherPool(8);
         pay();
@@ -241,13 +241,13 @@ class RepeatedCreditsTest {
     private void restart() throws Exception {
         rig.clock.advance(Duration.ofMinutes(1));
         rig.reboot();
-        rig.beginNewestRules();
+        rig.bootWithNewestRules();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anOverpaymentByHandReducesNoCorrectionInAPoolThatWasNeverRestored(boolean isStopped) throws Exception {
-        rig.owe(1, 5_000);
+    void manualOverpaymentDoesNotOffsetCorrectionWithoutRestore(boolean isStopped) throws Exception {
+        rig.credit(1, 5_000);
         rig.clock.advance(Duration.ofMinutes(1));
         rig.wallet.pay(
                 List.of(new TxOutPoint(newHash(), 0)),
@@ -258,26 +258,26 @@ class RepeatedCreditsTest {
             rig.clock.advance(Duration.ofMinutes(1));
             rig.job(height);
         }
-        bookAll();
+        recordAllSends();
         confirm();
 
-        rig.owe(1, 20_000);
+        rig.credit(1, 20_000);
 
         assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(20_000);
         assertThat(rig.balance(9, Bucket.PAID)).as("a payee that is no miner").isZero();
     }
 
     @Test
-    void aRepeatedCorrectionCoversTheFeeThatItsPayeeBore() throws Exception {
+    void repeatedCorrectionIsOffsetIncludingFeePaidByPayee() throws Exception {
         rig.policy = rig.policy.withFee(rig.policy.feeRate(), FeePayer.OUTPUTS, rig.policy.maxFee());
         rig.reboot();
         backUp();
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         pay();
         restore(true);
-        bookAll();
+        recordAllSends();
 
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
 
         assertThat(rig.received(1)).isLessThan(50_000);
         assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
@@ -286,13 +286,13 @@ class RepeatedCreditsTest {
     @Test
     void anAdditionalCorrectionIsPaidInFull() throws Exception {
         backUp();
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         pay();
         restore(true);
-        bookAll();
+        recordAllSends();
 
-        rig.oweAdditionally(1, 20_000);
-        rig.owe(1, 50_000);
+        rig.creditAdditionally(1, 20_000);
+        rig.credit(1, 50_000);
         pay();
 
         assertThat(rig.received(1)).isEqualTo(70_000);
@@ -301,17 +301,17 @@ class RepeatedCreditsTest {
     @Test
     void anOffsetCreditIsOwedAgainIfThePaymentIsCancelled() throws Exception {
         backUp();
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.dueRound();
         restore(true);
-        bookAll();
-        rig.owe(1, 50_000);
+        recordAllSends();
+        rig.credit(1, 50_000);
         assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
 
-        Payment payment = rig.ask(books -> books.payments().open().get(0));
+        Payment payment = rig.query(accounting -> accounting.payments().open().get(0));
         rig.wallet.restart();
         rig.wallet.abandoned.add(payment.newest().txid());
-        rig.order(run -> run.cancel(payment.id()));
+        rig.runCommand(run -> run.cancel(payment.id()));
         pay();
 
         assertThat(rig.received(1)).isEqualTo(50_000);
@@ -319,18 +319,18 @@ class RepeatedCreditsTest {
 
     @Test
     void aWithdrawalHoldsPayoutsOnlyUntilTheRestoreIsReconciled() throws Exception {
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         backUp();
-        Hash256 withdrawal = rig.sendElsewhere(9, 7_000);
+        Hash256 withdrawal = rig.sendExternally(9, 7_000);
         restore(true);
         rig.publish(PaymentNoteRecord.restored(now()));
         rig.journal.restoredSequence = 0; // Another cluster node has taken over.
         rig.reboot();
 
         assertThat(rig.dueRound().reason()).contains("restored", withdrawal.toString(), "payout ignore");
-        rig.order(run -> run.ignoreSends(List.of(withdrawal), "mine"));
+        rig.runCommand(run -> run.ignoreSends(List.of(withdrawal), "mine"));
         rig.journal.restoredSequence = backup;
-        rig.sendElsewhere(8, 7_000);
+        rig.sendExternally(8, 7_000);
         pay();
 
         assertThat(rig.received(1)).isEqualTo(50_000);
@@ -338,23 +338,23 @@ class RepeatedCreditsTest {
 
     /** Assignments are rejected until then, and a careful operator makes them with payouts on hold. */
     @Test
-    void bookingEndsARestoreWhileTheOperatorHoldsPayouts() throws Exception {
+    void recordingSendsReconcilesRestoreDuringOperatorHold() throws Exception {
         backUp();
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         pay();
         restore(true);
         rig.run.hold("checking the restore");
 
-        rig.order(run -> run.bookSends(List.of()));
+        rig.runCommand(run -> run.bookSends(List.of()));
 
-        assertThat(rig.<Boolean>ask(books -> books.restoreStatus().isUnreconciled()))
+        assertThat(rig.<Boolean>query(accounting -> accounting.restoreStatus().isUnreconciled()))
                 .isFalse();
     }
 
     @Test
-    void aWithdrawalThatTheBackupKnowsHoldsNothing() throws Exception {
-        rig.owe(1, 5_000);
-        rig.sendElsewhere(9, 7_000);
+    void withdrawalKnownToBackupDoesNotHoldPayouts() throws Exception {
+        rig.credit(1, 5_000);
+        rig.sendExternally(9, 7_000);
         pay();
         backUp();
         restore(true);
@@ -363,15 +363,15 @@ class RepeatedCreditsTest {
     }
 
     @Test
-    void aJournalOfAnOlderFormatBooksNoExcess() throws Exception {
+    void olderJournalFormatRejectsRecordingOverpayment() throws Exception {
         try (PayoutRig old = new PayoutRig(PayoutRig.POLICY)) {
-            old.owe(1, 5_000);
+            old.credit(1, 5_000);
             long copy = old.journal.durableSequence();
-            old.owe(1, 7_000);
+            old.credit(1, 7_000);
             old.dueRound();
             old.restoreCopy(copy);
 
-            assertThatThrownBy(() -> old.order(run -> run.bookSends(List.of())))
+            assertThatThrownBy(() -> old.runCommand(run -> run.bookSends(List.of())))
                     .hasMessageContaining("Start the pool once");
             assertThat(old.balance(1, Bucket.PAYABLE)).isEqualTo(5_000);
         }
@@ -379,7 +379,7 @@ class RepeatedCreditsTest {
 
     /** This happens when an orphan is reconnected, or a block is recovered from its file. */
     @Test
-    void anOldBlockThatIsCreditedAfterTheBookingIsPaidOnce() throws Exception {
+    void oldBlockCreditedAfterReconciliationIsPaidOnce() throws Exception {
         rig.login(1);
         confirm();
         Hash256 block = newHash();
@@ -389,7 +389,7 @@ class RepeatedCreditsTest {
         publishBlock(block, 1, BlockRecord.Status.MATURE);
         pay();
         restore(true);
-        bookAll();
+        recordAllSends();
 
         publishBlock(block, 1, BlockRecord.Status.MATURE);
         assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
@@ -468,19 +468,20 @@ class RepeatedCreditsTest {
             confirm();
         }
         restore(isMarked);
-        bookAll();
+        recordAllSends();
 
         rig.publish(assignment(txid));
         pay();
 
         assertThat(rig.received(1)).isEqualTo(4 * SHARE);
-        assertThat(rig.<Long>ask(books -> books.earnings().unassigned())).isZero();
+        assertThat(rig.<Long>query(accounting -> accounting.earnings().unassigned()))
+                .isZero();
         assertThat(fees()).as("only the transaction fee").isBetween(-SHARE / 10, 0L);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRepeatedAssignmentIsPaidOnce(boolean isBookedFirst) throws Exception {
+    void aRepeatedAssignmentIsPaidOnce(boolean isRecordedFirst) throws Exception {
         useUpstream("daily");
         mine(1, 4);
         Hash256 txid = receive(3 * SHARE, false);
@@ -489,12 +490,12 @@ class RepeatedCreditsTest {
         pay();
         restore(false);
 
-        if (isBookedFirst) {
-            bookAll();
+        if (isRecordedFirst) {
+            recordAllSends();
             rig.publish(assignment(txid));
         } else {
             rig.publish(assignment(txid));
-            bookAll();
+            recordAllSends();
         }
         pay();
 
@@ -504,7 +505,7 @@ class RepeatedCreditsTest {
                         && event.reference().equals(txid.toString()))
                 .as("the offset, whose number would be read as a payment's")
                 .extracting(EntryEvent::number)
-                .isEqualTo(isBookedFirst ? List.of(0L) : List.of());
+                .isEqualTo(isRecordedFirst ? List.of(0L) : List.of());
     }
 
     private List<EntryEvent> statementEvents() {
@@ -535,9 +536,9 @@ class RepeatedCreditsTest {
         Hash256 txid = receive((20 + lostShares) * SHARE, pays.equals("blocks"));
         pay();
         restore(isMarked);
-        bookAll();
+        recordAllSends();
 
-        if (rig.ask(books -> books.earnings().unassigned()) > 0) {
+        if (rig.query(accounting -> accounting.earnings().unassigned()) > 0) {
             rig.publish(assignment(txid));
         }
         pay();
@@ -547,7 +548,7 @@ class RepeatedCreditsTest {
     }
 
     @Test
-    void whatAReceiptHasNotPaidYetStaysOwed() throws Exception {
+    void unpaidPartOfReceiptStaysOwed() throws Exception {
         rig.policy = rig.policy.withThreshold(2 * SHARE);
         rig.reboot();
         useUpstream("daily");
@@ -556,11 +557,11 @@ class RepeatedCreditsTest {
         rig.clock.advance(Duration.ofDays(1));
         upstreamJob();
         backUp();
-        rig.owe(3, 2 * SHARE); // This overpayment is unrelated to the receipt.
+        rig.credit(3, 2 * SHARE); // This overpayment is unrelated to the receipt.
         receive(5 * SHARE, false);
         pay();
         restore(true);
-        bookAll();
+        recordAllSends();
         pay();
 
         assertThat(receivedBy(3)).containsExactly(4 * SHARE, 0L, 2 * SHARE);
@@ -572,10 +573,10 @@ class RepeatedCreditsTest {
         useUpstream("daily");
         mine(1, 2);
         backUp();
-        rig.owe(1, SHARE);
+        rig.credit(1, SHARE);
         pay();
         restore(true);
-        bookAll();
+        recordAllSends();
 
         receive(2 * SHARE, false);
         pay();
@@ -589,10 +590,10 @@ class RepeatedCreditsTest {
         mine(1, 4);
         Hash256 txid = receive(SHARE, false);
         backUp();
-        rig.owe(1, SHARE);
+        rig.credit(1, SHARE);
         pay();
         restore(true);
-        bookAll();
+        recordAllSends();
 
         rig.publish(assignment(txid).asAdditional());
         pay();
@@ -601,13 +602,14 @@ class RepeatedCreditsTest {
     }
 
     @Test
-    void waitingReceiptsAreSharedByTheNextRoundOnceTheyMatch() throws Exception {
+    void waitingReceiptsAreDistributedByNextRoundOnceTheyMatch() throws Exception {
         useUpstream("daily");
         mine(1, 4);
         Hash256 tooSmall = receive(2 * SHARE, false);
         mine(2, 4);
         receive(4 * SHARE, false);
-        assertThat(rig.<Long>ask(books -> books.earnings().unassigned())).isEqualTo(6 * SHARE);
+        assertThat(rig.<Long>query(accounting -> accounting.earnings().unassigned()))
+                .isEqualTo(6 * SHARE);
 
         rig.publish(assignment(tooSmall));
         pay();

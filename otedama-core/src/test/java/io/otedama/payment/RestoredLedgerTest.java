@@ -40,8 +40,8 @@ class RestoredLedgerTest {
 
     @BeforeEach
     void startPayPerShare() throws Exception {
-        rig.wallet.tellsHeights = true;
-        rig.beginNewestRules();
+        rig.wallet.reportsHeights = true;
+        rig.bootWithNewestRules();
         rig.publish(new ConfigRecord()
                 .encodeKeeping(PayoutRig.bytes(), rig.clock.epochMillis(), "pps", "reserve=100000000", 0, 0, ""));
         rig.login(1);
@@ -83,16 +83,16 @@ class RestoredLedgerTest {
         rig.restoreCopy(backup);
     }
 
-    private void bookAfterRestart() {
+    private void recordSendsAfterRestart() {
         rig.reboot();
-        assertThat(rig.order(run -> run.bookSends(List.of())).state()).isEqualTo(State.IDLE);
+        assertThat(rig.runCommand(run -> run.bookSends(List.of())).state()).isEqualTo(State.IDLE);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void sharesAfterTheRestoreStayOwed(boolean isConfirmed) throws Exception {
         forgetAPayment(isConfirmed);
-        rig.beginNewestRules();
+        rig.bootWithNewestRules();
         rig.job(height);
         share();
         if (isConfirmed) {
@@ -100,7 +100,7 @@ class RestoredLedgerTest {
         } else {
             rig.job(++height); // The new block does not contain the payment.
         }
-        bookAfterRestart();
+        recordSendsAfterRestart();
         rig.dueRound();
         assertThat(rig.received(1)).isEqualTo(3 * SHARE);
     }
@@ -110,20 +110,20 @@ class RestoredLedgerTest {
     void anAdditionalCorrectionAfterTheRestoreStaysOwed(boolean beforeTheStart) throws Exception {
         forgetAPayment(true);
         if (beforeTheStart) {
-            rig.oweAdditionally(1, 30_000);
+            rig.creditAdditionally(1, 30_000);
         }
         rig.job(height);
         if (!beforeTheStart) {
-            rig.oweAdditionally(1, 30_000);
+            rig.creditAdditionally(1, 30_000);
         }
-        bookAfterRestart();
+        recordSendsAfterRestart();
         rig.dueRound();
         assertThat(rig.received(1)).isEqualTo(2 * SHARE + 30_000);
     }
 
     @Test
     void sharesAfterTheRestoreStayOwedInAPrunedJournal() throws Exception {
-        rig.deleteRecords();
+        rig.pruneJournal();
         rig.job(height);
         sharesAfterTheRestoreStayOwed(true);
     }
@@ -131,7 +131,7 @@ class RestoredLedgerTest {
     @Test
     void aLaterBlockThatWasReversedDoesNotKeepOldDebtsOwed() throws Exception {
         rig.publish(new ConfigRecord().encodeKeeping(PayoutRig.bytes(), rig.clock.epochMillis(), "prop", "", 0, 0, ""));
-        rig.owe(1, SHARE);
+        rig.credit(1, SHARE);
         long backup = rig.journal.durableSequence();
         rig.dueRound();
         nextBlock();
@@ -150,7 +150,7 @@ class RestoredLedgerTest {
                 UnpaidCredits.of(new OfflineReplay(rig.journal, null), block).credits(),
                 "lost"));
 
-        bookAfterRestart();
+        recordSendsAfterRestart();
         rig.dueRound();
 
         assertThat(rig.received(1)).isEqualTo(SHARE);
@@ -159,9 +159,10 @@ class RestoredLedgerTest {
     @Test
     void sharesThatTheBackupHasNotCreditedYetAreNotPaidAgain() throws Exception {
         forgetAPayment(true);
-        assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining("not credited");
+        assertThatThrownBy(() -> rig.runCommand(run -> run.bookSends(List.of())))
+                .hasMessageContaining("not credited");
         rig.job(height);
-        bookAfterRestart();
+        recordSendsAfterRestart();
         assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
     }
 
@@ -171,7 +172,7 @@ class RestoredLedgerTest {
         rig.wallet.now = () -> 1_000;
         forgetAPayment(true);
         rig.job(height);
-        bookAfterRestart();
+        recordSendsAfterRestart();
         assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
     }
 }

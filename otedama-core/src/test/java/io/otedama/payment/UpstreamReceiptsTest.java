@@ -48,57 +48,57 @@ class UpstreamReceiptsTest {
         rig.wallet.incoming.put(TXID, new WalletReceipt(TXID, ADDRESS, 700, block, HEIGHT, 0, coinbase, confirmations));
     }
 
-    private long bookedAfterRound() {
+    private long recordedAfterRound() {
         rig.round();
-        return rig.ask(books -> books.earnings().unassigned());
+        return rig.query(accounting -> accounting.earnings().unassigned());
     }
 
     @Test
-    void aReceiptIsBookedOnceWhenItIsFinalInThePoolsChain() {
+    void receiptIsRecordedOnceWhenFinalInPoolsChain() {
         long beforeReceipt = rig.journal.durableSequence();
         confirm(BLOCK, false, 2);
-        assertThat(bookedAfterRound()).isZero();
+        assertThat(recordedAfterRound()).isZero();
         confirm(BLOCK, false, 3);
         positions.put(BLOCK, BlockPosition.UNKNOWN);
-        assertThat(bookedAfterRound()).isZero();
+        assertThat(recordedAfterRound()).isZero();
 
         positions.clear();
-        assertThat(bookedAfterRound()).isEqualTo(700);
-        assertThat(bookedAfterRound()).isEqualTo(700);
+        assertThat(recordedAfterRound()).isEqualTo(700);
+        assertThat(recordedAfterRound()).isEqualTo(700);
         rig.reboot();
-        assertThat(bookedAfterRound()).isEqualTo(700);
+        assertThat(recordedAfterRound()).isEqualTo(700);
         assertThat(rig.journal.durableSequence()).isEqualTo(beforeReceipt + 1);
         rig.restoreCopy(beforeReceipt); // This also covers a new leader that never received the record.
-        assertThat(bookedAfterRound()).isEqualTo(700);
+        assertThat(recordedAfterRound()).isEqualTo(700);
     }
 
     @Test
-    void aCoinbaseWaitsForMaturityAndThePoolsOwnIsNoReceipt() throws Exception {
+    void coinbaseReceiptWaitsForMaturityAndPoolsOwnCoinbaseIsIgnored() throws Exception {
         confirm(BLOCK, true, MATURITY - 1);
-        assertThat(bookedAfterRound()).isZero();
+        assertThat(recordedAfterRound()).isZero();
 
         rig.publish(
                 new BlockRecord().encode(PayoutRig.bytes(), 0, BlockRecord.Status.FOUND, 5, BLOCK, 1, 1, 0, 700, 0));
         confirm(BLOCK, true, MATURITY);
-        assertThat(bookedAfterRound()).isZero();
+        assertThat(recordedAfterRound()).isZero();
 
         confirm(hash(3), true, MATURITY);
-        assertThat(bookedAfterRound()).isEqualTo(700);
+        assertThat(recordedAfterRound()).isEqualTo(700);
     }
 
     @Test
     void aLostReceiptHoldsPayoutsUntilItIsConfirmedAgain() throws Exception {
-        lose();
+        loseReceipt();
 
         confirm(hash(3), false, 3);
         assertThat(rig.round().state()).isEqualTo(State.IDLE);
         assertThat(rig.balance(1, Bucket.PAYING)).isEqualTo(20_000);
-        assertThat(bookedAfterRound()).isEqualTo(700);
+        assertThat(recordedAfterRound()).isEqualTo(700);
     }
 
     @Test
     void theOperatorMayAcceptTheLoss() throws Exception {
-        lose();
+        loseReceipt();
 
         rig.run.start();
         assertThat(rig.run.ignoreSends(List.of(TXID), "we pay").get().state()).isEqualTo(State.IDLE);
@@ -108,16 +108,16 @@ class UpstreamReceiptsTest {
     }
 
     @Test
-    void aReceiptIsLostOnceAnotherBlockHasTheHeightOfOneThatTheNodeDiscarded() throws Exception {
+    void receiptInDiscardedBlockIsLostOnceChainReachesItsHeight() throws Exception {
         confirm(BLOCK, false, 3);
-        assertThat(bookedAfterRound()).isEqualTo(700);
+        assertThat(recordedAfterRound()).isEqualTo(700);
         rig.wallet.incoming.clear();
 
-        rig.owe(1, 20_000);
+        rig.credit(1, 20_000);
         rig.chain = discardedUpTo(HEIGHT - 1);
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
 
-        rig.owe(2, 20_000);
+        rig.credit(2, 20_000);
         rig.chain = discardedUpTo(HEIGHT);
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
         assertThat(rig.run.status().reason()).contains(TXID.toString());
@@ -138,10 +138,10 @@ class UpstreamReceiptsTest {
         };
     }
 
-    private void lose() throws Exception {
-        rig.owe(1, 20_000);
+    private void loseReceipt() throws Exception {
+        rig.credit(1, 20_000);
         confirm(BLOCK, false, 3);
-        assertThat(bookedAfterRound()).isEqualTo(700);
+        assertThat(recordedAfterRound()).isEqualTo(700);
         rig.wallet.incoming.clear();
         positions.put(BLOCK, BlockPosition.STALE);
 

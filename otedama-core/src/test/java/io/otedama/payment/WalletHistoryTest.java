@@ -30,24 +30,24 @@ class WalletHistoryTest {
 
     /** Another pool has paid from this wallet for years. */
     @Test
-    void aHistoryThatTakesLongToReadHoldsNoPaymentForEver() throws Exception {
+    void slowHistoryScanDoesNotHoldPayoutsForever() throws Exception {
         for (int i = 0; i < 20; i++) {
-            rig.sendElsewhere(100 + i, 1_000);
+            rig.sendExternally(100 + i, 1_000);
         }
         rig.wallet.mine(10);
         rig.clock.advance(Duration.ofHours(1));
         rig.wallet.onRead = () -> rig.clock.advance(Duration.ofSeconds(1));
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.round();
         assertThat(rig.received(1)).isEqualTo(50_000);
     }
 
     @Test
-    void whatAnOldWalletSentBeforeThePoolBeganIsNobodysBusiness() throws Exception {
-        rig.sendElsewhere(1, 1_000_000);
+    void sendsFromBeforePoolsFirstStartAreIgnored() throws Exception {
+        rig.sendExternally(1, 1_000_000);
         rig.clock.advance(Duration.ofMinutes(1));
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.wallet.pay(
                 List.of(new TxOutPoint(Hash256.ZERO, 99)), List.of(new PaymentOutput(new byte[] {0x52}, 5_000_000)));
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
@@ -56,22 +56,22 @@ class WalletHistoryTest {
 
     /** The pool had the same miners and kept every reward, and its operator occasionally paid them manually. */
     @Test
-    void whatWasSentBeforeThereWerePayoutsIsNobodysBusinessEither() throws Exception {
+    void sendsFromBeforePayoutsWereEnabledAreIgnored() throws Exception {
         String miner = FakeAddresses.of(1);
         rig.publish(new WorkerRecord().encode(PayoutRig.bytes(), rig.clock.epochMillis(), 1, miner, miner));
         rig.clock.advance(Duration.ofDays(100));
-        rig.sendElsewhere(1, 7_000);
+        rig.sendExternally(1, 7_000);
         rig.clock.advance(Duration.ofDays(1));
         rig.publish(new ConfigRecord().encodeKeeping(PayoutRig.bytes(), rig.clock.epochMillis(), "prop", "", 0, 0, ""));
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         assertThat(rig.received(1)).isEqualTo(57_000);
     }
 
     @Test
-    void paymentsThatAreOverAreFoundInTheJournal() throws Exception {
+    void finishedPaymentsAreFoundInJournal() throws Exception {
         for (int i = 0; i < 5; i++) {
-            rig.owe(1, 50_000);
+            rig.credit(1, 50_000);
             rig.clock.advance(Duration.ofMinutes(20));
             rig.dueRound();
             rig.wallet.mine(3);
@@ -83,33 +83,33 @@ class WalletHistoryTest {
     }
 
     @Test
-    void whatAShortenedJournalCannotTellHoldsNothing() throws Exception {
-        rig.owe(1, 50_000);
+    void sendsOlderThanPrunedJournalDoNotHoldPayouts() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.wallet.mine(3);
         rig.round();
         rig.clock.advance(Duration.ofDays(100));
-        rig.owe(2, 60_000);
+        rig.credit(2, 60_000);
         rig.journal.first = rig.journal.durableSequence(); // The payment is now older than the journal.
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
-        rig.sendElsewhere(2, 1_000);
-        rig.owe(2, 60_000);
+        rig.sendExternally(2, 1_000);
+        rig.credit(2, 60_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
     }
 
     /** A rescanned wallet does not know when it sent a transaction, only when it was mined. */
     @Test
-    void aWalletThatWasReadInAnewIsUnderstood() throws Exception {
-        rig.owe(1, 50_000);
+    void rescannedWalletDoesNotHoldPayouts() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.clock.advance(Duration.ofDays(2));
-        rig.owe(1, 70_000);
+        rig.credit(1, 70_000);
         rig.dueRound();
         rig.wallet.mine(3);
-        rig.wallet.readIn();
+        rig.wallet.rescan();
         rig.reboot();
         rig.round();
-        rig.owe(1, 90_000);
+        rig.credit(1, 90_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         rig.wallet.mine(3);
         rig.round();
@@ -118,37 +118,37 @@ class WalletHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"running", "restarted", "pruned"})
-    void aWithdrawalStaysPassedWhenSomebodyMinesToItsAddress(String pool) throws Exception {
-        rig.beginNewestRules();
-        rig.wallet.tellsHeights = true;
-        rig.owe(1, 50_000);
-        rig.sendElsewhere(9, 7_000);
+    void withdrawalStaysIgnoredWhenItsAddressBecomesMiner(String pool) throws Exception {
+        rig.bootWithNewestRules();
+        rig.wallet.reportsHeights = true;
+        rig.credit(1, 50_000);
+        rig.sendExternally(9, 7_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         rig.login(9);
         if (pool.equals("restarted")) {
             rig.reboot();
         } else if (pool.equals("pruned")) {
-            rig.deleteRecords();
+            rig.pruneJournal();
         }
-        rig.owe(1, 60_000);
+        rig.credit(1, 60_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         assertThat(rig.received(1)).isEqualTo(110_000);
 
-        rig.sendElsewhere(9, 7_000);
+        rig.sendExternally(9, 7_000);
         assertThat(rig.dueRound().state()).as("now it is a miner's address").isEqualTo(State.HELD);
     }
 
     @Test
-    void aWithdrawalThatIsOlderThanTheAccountHoldsNothingEvenIfNoRunCameBetween() throws Exception {
-        rig.wallet.tellsHeights = true;
-        rig.owe(1, 50_000);
+    void withdrawalOlderThanAccountIsIgnoredEvenWithoutInterveningRun() throws Exception {
+        rig.wallet.reportsHeights = true;
+        rig.credit(1, 50_000);
         rig.job(1);
-        rig.sendElsewhere(9, 7_000);
+        rig.sendExternally(9, 7_000);
         rig.login(9); // The miner logs in as soon as the withdrawal is public.
         rig.wallet.mine(1);
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
 
-        rig.sendElsewhere(9, 7_000);
+        rig.sendExternally(9, 7_000);
         rig.wallet.mine(1);
         assertThat(rig.dueRound().state()).as("this one is younger").isEqualTo(State.HELD);
     }
@@ -156,17 +156,17 @@ class WalletHistoryTest {
     @Test
     void aFeeBumpDoesNotReadTheWholeHistory() throws Exception {
         for (int i = 0; i < 50; i++) {
-            rig.sendElsewhere(100 + i, 1_000);
+            rig.sendExternally(100 + i, 1_000);
         }
         rig.wallet.mine(10);
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.dueRound();
         AtomicInteger read = new AtomicInteger();
         rig.wallet.onRead = read::incrementAndGet;
         rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         rig.round();
-        assertThat(rig.<Integer>ask(
-                        books -> books.payments().open().get(0).transactions().size()))
+        assertThat(rig.<Integer>query(accounting ->
+                        accounting.payments().open().get(0).transactions().size()))
                 .isEqualTo(2);
         assertThat(read).hasValueLessThan(10);
     }

@@ -17,31 +17,31 @@ class BlockWeightsTest {
 
     private final Random random = new Random(SEED);
 
-    private TreeMap<Integer, BigInteger> some() {
-        TreeMap<Integer, BigInteger> some = new TreeMap<>();
+    private TreeMap<Integer, BigInteger> randomWeights() {
+        TreeMap<Integer, BigInteger> weights = new TreeMap<>();
         for (int i = random.nextInt(20); i > 0; i--) {
-            some.put(random.nextInt(30), new BigInteger(random.nextInt(200), random));
+            weights.put(random.nextInt(30), new BigInteger(random.nextInt(200), random));
         }
-        return some;
+        return weights;
     }
 
-    private static void check(BlockWeights found, Map<Integer, BigInteger> expected, BigInteger retained) {
+    private static void check(BlockWeights actual, Map<Integer, BigInteger> expected, BigInteger retained) {
         TreeMap<Integer, BigInteger> positive = new TreeMap<>(expected);
         positive.values().removeIf(weight -> weight.signum() == 0);
-        assertThat(found.byAccount()).as("seed " + SEED).isEqualTo(positive);
-        assertThat(found.size()).isEqualTo(positive.size());
-        assertThat(found.retained()).isEqualTo(retained);
-        assertThat(found.total()).isEqualTo(positive.values().stream().reduce(retained, BigInteger::add));
+        assertThat(actual.byAccount()).as("seed " + SEED).isEqualTo(positive);
+        assertThat(actual.size()).isEqualTo(positive.size());
+        assertThat(actual.retained()).isEqualTo(retained);
+        assertThat(actual.total()).isEqualTo(positive.values().stream().reduce(retained, BigInteger::add));
         for (int account = 0; account < 31; account++) {
-            assertThat(found.weight(account)).isEqualTo(positive.getOrDefault(account, BigInteger.ZERO));
+            assertThat(actual.weight(account)).isEqualTo(positive.getOrDefault(account, BigInteger.ZERO));
         }
     }
 
     @Test
     void keepsAndAddsWeightsOfAnySize() {
         for (int i = 0; i < 300; i++) {
-            TreeMap<Integer, BigInteger> one = some();
-            TreeMap<Integer, BigInteger> other = some();
+            TreeMap<Integer, BigInteger> one = randomWeights();
+            TreeMap<Integer, BigInteger> other = randomWeights();
             BigInteger retained = new BigInteger(random.nextInt(100), random);
             BlockWeights weights = BlockWeights.of(one, retained);
             check(weights, one, retained);
@@ -55,7 +55,7 @@ class BlockWeightsTest {
     }
 
     @Test
-    void refusesWhatIsNegative() {
+    void rejectsNegativeWeights() {
         Map<Integer, BigInteger> negative = Map.of(7, BigInteger.ONE.negate());
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> BlockWeights.of(negative, BigInteger.ZERO))

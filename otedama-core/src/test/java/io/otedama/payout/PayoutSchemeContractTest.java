@@ -44,14 +44,14 @@ class PayoutSchemeContractTest {
     }
 
     private static final class ContractOf extends PayoutSchemeContract {
-        private final Function<SchemeContext, PayoutBook> books;
+        private final Function<SchemeContext, PayoutBook> bookFactory;
 
-        ContractOf(Supplier<PayoutBook> books) {
-            this(context -> books.get());
+        ContractOf(Supplier<PayoutBook> bookFactory) {
+            this(context -> bookFactory.get());
         }
 
-        ContractOf(Function<SchemeContext, PayoutBook> books) {
-            this.books = books;
+        ContractOf(Function<SchemeContext, PayoutBook> bookFactory) {
+            this.bookFactory = bookFactory;
         }
 
         @Override
@@ -64,7 +64,7 @@ class PayoutSchemeContractTest {
 
                 @Override
                 public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
-                    return books.apply(context);
+                    return bookFactory.apply(context);
                 }
             };
         }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class PayoutSchemesTest {
     /** Otherwise the order of the jars would decide who is paid. */
     @Test
-    void ofTwoSchemesWithOneNameNoneIsTaken() {
+    void rejectsAmbiguousSchemeName() {
         List<PayoutScheme> schemes = List.of(new SoloScheme(), new Other(), new PropScheme());
 
         assertThatThrownBy(() -> PayoutSchemes.byName("solo", schemes))
@@ -21,7 +21,7 @@ class PayoutSchemesTest {
     }
 
     @Test
-    void aSchemeThatIsMissingMayBeOneOfTheJournal() {
+    void missingSchemeErrorMentionsEarlierSharesInJournal() {
         assertThatThrownBy(() -> PayoutSchemes.byName("mine"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("\"mine\"")
@@ -49,7 +49,7 @@ class PayoutSchemesTest {
     }
 
     @Test
-    void anObjectIsFoundByNameUntilItsLastRegistrationIsClosed() {
+    void registeredSchemeIsFoundUntilLastRegistrationIsClosed() {
         PayoutSchemes.Registration first = PayoutSchemes.register(List.of(new Named("object", 1)));
         PayoutSchemes.Registration second = PayoutSchemes.register(List.of(new Named("object", 1)));
         first.close();
@@ -62,7 +62,7 @@ class PayoutSchemesTest {
     }
 
     @Test
-    void aNameHasOneMeaningAtATime() {
+    void rejectsConflictingOrInvalidSchemeNames() {
         PayoutSchemes.Registration held = PayoutSchemes.register(List.of(new Named("held", 1)));
         for (Named wrong : List.of(new Named("held", 2), new Named("pplns", 1), new Named("a:b", 1))) {
             assertThatThrownBy(() -> PayoutSchemes.register(List.of(new Named("beside", 1), wrong)))

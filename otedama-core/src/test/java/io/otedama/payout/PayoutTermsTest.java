@@ -10,49 +10,49 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PayoutTermsTest {
-    private static List<String> keys(String text) {
-        ConfigurationException refused =
+    private static List<String> problemKeys(String text) {
+        ConfigurationException error =
                 catchThrowableOfType(ConfigurationException.class, () -> PayoutTerms.parse(text));
-        assertThat(refused).as(text).isNotNull();
-        return refused.problems().stream().map(ConfigProblem::key).toList();
+        assertThat(error).as(text).isNotNull();
+        return error.problems().stream().map(ConfigProblem::key).toList();
     }
 
     @Test
-    void everyMistakeIsListedAtOnce() {
-        assertThat(keys("pplns:window=abc,underfull=x,foo=1,fee=99999"))
+    void reportsAllErrorsAtOnce() {
+        assertThat(problemKeys("pplns:window=abc,underfull=x,foo=1,fee=99999"))
                 .containsExactlyInAnyOrder(
                         "payout.pplns.window", "payout.pplns.underfull", "payout.pplns.foo", "payout.pplns.fee");
-        assertThat(keys("tides:window=2,direct=maybe,donation=-1,foo,window=0"))
+        assertThat(problemKeys("tides:window=2,direct=maybe,donation=-1,foo,window=0"))
                 .containsExactlyInAnyOrder(
                         "payout.tides",
                         "payout.tides.window", // The window is given twice.
                         "payout.tides.window", // The second window is 0.
                         "payout.tides.direct",
                         "payout.tides.donation");
-        assertThat(keys("pps:reserve=1.5")).containsExactly("payout.pps.reserve");
+        assertThat(problemKeys("pps:reserve=1.5")).containsExactly("payout.pps.reserve");
     }
 
     @Test
-    void digitsThatTheJournalDoesNotKeepAreRefused() {
-        assertThat(keys("pplns:window=\uFF12")).containsExactly("payout.pplns.window");
-        assertThat(keys("pps:reserve=\u0665")).containsExactly("payout.pps.reserve");
+    void rejectsNonAsciiDigits() {
+        assertThat(problemKeys("pplns:window=\uFF12")).containsExactly("payout.pplns.window");
+        assertThat(problemKeys("pps:reserve=\u0665")).containsExactly("payout.pps.reserve");
     }
 
     @Test
-    void feeAndDonationTogetherLeaveSomethingAndADonationNeedsAnAddress() {
-        assertThat(keys("prop:fee=6000,donation=5000"))
+    void feePlusDonationIsBoundedAndDonationNeedsAddress() {
+        assertThat(problemKeys("prop:fee=6000,donation=5000"))
                 .containsExactlyInAnyOrder("payout.prop.fee", "payout.prop.donation-to");
     }
 
     @Test
-    void anUnknownSchemeIsRefusedWithTheNamesOfThoseThereAre() {
-        ConfigurationException refused =
+    void unknownSchemeErrorListsAvailableSchemes() {
+        ConfigurationException error =
                 catchThrowableOfType(ConfigurationException.class, () -> PayoutTerms.parse("pplnt:window=2"));
-        assertThat(refused).hasMessageContaining("pplnt").hasMessageContaining("pplns, pps, prop, solo, tides");
+        assertThat(error).hasMessageContaining("pplnt").hasMessageContaining("pplns, pps, prop, solo, tides");
     }
 
     @Test
-    void whatIsParsedIsWhatTheJournalRemembers() {
+    void parsedTermsRoundTripThroughJournalText() {
         PayoutTerms terms = PayoutTerms.parse("pplns:window=3,underfull=scale,fee=150,donation=50,donation-to=xyz");
         assertThat(terms)
                 .isEqualTo(new PayoutTerms("pplns", Map.of("window", "3", "underfull", "scale"), 150, 50, "xyz"));

@@ -32,7 +32,7 @@ class PplnsSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void theShareThatCrossesTheWindowCountsForThePartThatFits() {
+    void shareCrossingWindowBoundaryCountsPartially() {
         SchemeBench bench = bench();
         bench.terms(NetworkBits.ofWork(1000), 1000);
         bench.share(A, 400);
@@ -48,7 +48,7 @@ class PplnsSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void whatAnUnderFullWindowLeavesIsRetained() {
+    void remainderOfUnderfullWindowIsRetained() {
         SchemeBench bench = bench();
         bench.terms(NetworkBits.ofWork(1000), 1000);
         bench.share(A, 400);
@@ -57,7 +57,7 @@ class PplnsSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void anUnderFullWindowIsSharedByThoseWhoAreThereWhenTheOperatorSaysSo() {
+    void underfullWindowIsScaledWhenConfigured() {
         SchemeBench bench = new SchemeBench(scheme(), Map.of("underfull", "scale"), 0);
         bench.terms(NetworkBits.ofWork(1000), 1000);
         bench.share(A, 400);
@@ -66,7 +66,7 @@ class PplnsSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void scoresKeepTheDifficultyOfTheirOwnTime() {
+    void scoresUseDifficultyAtTimeOfShare() {
         SchemeBench bench = new SchemeBench(scheme(), Map.of("window", "1"), 0);
         bench.terms(NetworkBits.ofWork(10_000), 1000);
         for (int i = 0; i < 10; i++) {
@@ -81,7 +81,7 @@ class PplnsSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void windowsIgnoreWhereBlocksAre() {
+    void blocksDoNotResetWindow() {
         SchemeBench bench = bench();
         bench.terms(NetworkBits.ofWork(1000), 1000);
         bench.share(A, 1500);
@@ -91,7 +91,7 @@ class PplnsSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void aShareThatIsGreaterThanTheWindowFillsIt() {
+    void shareLargerThanWindowFillsIt() {
         SchemeBench bench = bench();
         bench.terms(NetworkBits.ofWork(1000), 1000);
         bench.share(A, 1999);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class PpsSchemeTest extends PayoutSchemeContract {
     private static final int A = 1;
     private static final int TWO_PERCENT = 200;
-    private static final long RICH = 1_000_000_000_000L;
+    private static final long LARGE_RESERVE = 1_000_000_000_000L;
 
     @Override
     protected PayoutScheme scheme() {
@@ -18,7 +18,7 @@ class PpsSchemeTest extends PayoutSchemeContract {
 
     @Override
     protected Map<String, String> parameters() {
-        return Map.of("reserve", Long.toString(RICH));
+        return Map.of("reserve", Long.toString(LARGE_RESERVE));
     }
 
     private static void settle(SchemeBench bench, long subsidy) {
@@ -35,7 +35,7 @@ class PpsSchemeTest extends PayoutSchemeContract {
         }
         settle(bench, 31_250);
         assertThat(bench.credited()).isEqualTo(Map.of(A, 3_062_500L));
-        assertThat(bench.balance()).isEqualTo(RICH - 3_062_500);
+        assertThat(bench.balance()).isEqualTo(LARGE_RESERVE - 3_062_500);
     }
 
     /** Each share is worth 0.200704 base units. */
@@ -66,7 +66,7 @@ class PpsSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void aFractionSurvivesWhileOthersWorkAndTheAccountRests() {
+    void fractionSurvivesWhileAccountIsIdle() {
         SchemeBench bench = bench();
         bench.terms(NetworkBits.ofWork(1000), 500);
         bench.share(100, 1);
@@ -85,11 +85,11 @@ class PpsSchemeTest extends PayoutSchemeContract {
         bench.share(A, 10);
         assertThat(bench.block(A).byAccount()).isEmpty();
         assertThat(bench.book().bearsRisk()).isTrue();
-        assertThat(bench.book().deposit()).isEqualTo(RICH);
+        assertThat(bench.book().deposit()).isEqualTo(LARGE_RESERVE);
     }
 
     @Test
-    void sharesAreRefusedWhenTheReserveIsSpentUntilItIsFilledAgain() {
+    void sharesAreRejectedWhileReserveIsExhausted() {
         SchemeBench bench = new SchemeBench(scheme(), Map.of("reserve", "10"), 0);
         settle(bench, 10_000); // Each hash is worth one base unit.
         for (int i = 0; i < 10; i++) {
@@ -106,7 +106,7 @@ class PpsSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void aShareIsWorthWhatTheDifficultyOfItsOwnJobSays() {
+    void shareIsPricedAtItsOwnJobsDifficulty() {
         SchemeBench bench = bench();
         bench.terms(NetworkBits.ofWork(1000), 1000);
         CreditedShare late = new CreditedShare().set(1, A, 0, 6, NetworkBits.ofWork(500), 1000);
@@ -116,7 +116,7 @@ class PpsSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void aShareIsWorthWhatTheSubsidyOfItsOwnJobSays() {
+    void shareIsPricedAtItsOwnJobsSubsidy() {
         SchemeBench bench = bench(TWO_PERCENT);
         int bits = NetworkBits.ofWork(1000);
         bench.terms(bits, 200_000);
@@ -137,7 +137,7 @@ class PpsSchemeTest extends PayoutSchemeContract {
      * B·ln(1/δ)/(2f)} (Rosenfeld).
      */
     @Test
-    void theStatedRuinProbabilityIsRosenfelds() {
+    void documentedRuinProbabilitiesMatchRosenfeld() {
         assertThat(Math.log(1000) / (2 * 0.01)).isEqualTo(345.4, within(0.05));
         assertThat(Math.log(1000) / (2 * 0.02)).isEqualTo(172.7, within(0.05));
         assertThat(Math.log(1000) / (2 * 0.05)).isEqualTo(69.1, within(0.05));

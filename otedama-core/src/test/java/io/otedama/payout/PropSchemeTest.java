@@ -20,7 +20,7 @@ class PropSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void aBlockIsSharedByTheWorkOfItsRound() {
+    void rewardIsDividedByWorkInRound() {
         SchemeBench bench = bench();
         bench.share(A, 700);
         bench.share(B, 250);

@@ -14,7 +14,7 @@ final class SchemeHistory {
     private static final Duration YEAR = Duration.ofDays(365);
 
     /** The sizes of backward clock steps: a correction, a new leader, a wrong time zone, a dead battery. */
-    private static final List<Duration> BACK =
+    private static final List<Duration> BACKWARD_STEPS =
             List.of(Duration.ofMillis(1), Duration.ofSeconds(40), Duration.ofHours(2), YEAR);
 
     private final List<Step> steps;
@@ -50,7 +50,9 @@ final class SchemeHistory {
     }
 
     SchemeHistory withStepsBack() {
-        return withError(i -> i % 101 == 100 ? BACK.get(i / 101 % BACK.size()).negated() : Duration.ZERO);
+        return withError(i -> i % 101 == 100
+                ? BACKWARD_STEPS.get(i / 101 % BACKWARD_STEPS.size()).negated()
+                : Duration.ZERO);
     }
 
     /** Returns this history with the clock a year ahead during its second third. */
@@ -60,12 +62,12 @@ final class SchemeHistory {
     }
 
     private SchemeHistory withError(IntFunction<Duration> errorAt) {
-        List<Step> wrong = new ArrayList<>();
+        List<Step> skewed = new ArrayList<>();
         for (Step step : steps) {
-            Duration time = step.after.plus(errorAt.apply(wrong.size()));
-            wrong.add(new Step(step.kind, step.miner, step.worker, step.work, time));
+            Duration time = step.after.plus(errorAt.apply(skewed.size()));
+            skewed.add(new Step(step.kind, step.miner, step.worker, step.work, time));
         }
-        return new SchemeHistory(wrong);
+        return new SchemeHistory(skewed);
     }
 
     int length() {

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 class ScoreTableTest {
     private static final int HARDEST = 0x170331db;
     private static final int[] BITS = {0x1d00ffff, 0x1a01aa3d, HARDEST};
-    private static final int LOOKS = 200_000;
+    private static final int LOOKUPS = 200_000;
 
     private final SeededRandom random = SeededRandom.forTest(getClass());
     private final ScoreTable table = new ScoreTable();
     private final CreditedShare[] shares = new CreditedShare[2 * ScoreTable.MAX_ENTRIES];
 
-    private void shares() {
+    private void generateShares() {
         for (int i = 0; i < shares.length; i++) {
             int bits = BITS[random.nextInt(BITS.length)];
             long hi = bits == HARDEST ? random.nextInt(1 << 8) : 0;
@@ -28,7 +28,7 @@ class ScoreTableTest {
 
     @Test
     void scoresAreExactHoweverManyDifficultiesThereAre() {
-        shares();
+        generateShares();
         for (int i = 0; i < 10 * shares.length; i++) {
             CreditedShare share = shares[random.nextInt(shares.length)];
             table.lookUp(share);
@@ -40,17 +40,17 @@ class ScoreTableTest {
     }
 
     @Test
-    void asManyAsFitAllocateNothingOnceTheyAreKnown() {
-        shares();
+    void cachedLookupsAllocateNothing() {
+        generateShares();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long thread = Thread.currentThread().getId();
         for (int i = 0; i < ScoreTable.MAX_ENTRIES; i++) {
             table.lookUp(shares[i]);
         }
         long before = threads.getThreadAllocatedBytes(thread);
-        for (int i = 0; i < LOOKS; i++) {
+        for (int i = 0; i < LOOKUPS; i++) {
             table.lookUp(shares[i % ScoreTable.MAX_ENTRIES]);
         }
-        assertThat(threads.getThreadAllocatedBytes(thread) - before).isLessThan(LOOKS);
+        assertThat(threads.getThreadAllocatedBytes(thread) - before).isLessThan(LOOKUPS);
     }
 }

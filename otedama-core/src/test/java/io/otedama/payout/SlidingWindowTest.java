@@ -57,7 +57,7 @@ class SlidingWindowTest {
     }
 
     @Test
-    void aShareLeavesWhenItIsAsOldAsTheWindowIsLong() {
+    void shareLeavesWindowWhenItsAgeReachesWindowLength() {
         share(Duration.ZERO, A);
         share(HOUR.minusMillis(1), B);
         assertInside(1, 1);
@@ -70,7 +70,7 @@ class SlidingWindowTest {
     }
 
     @Test
-    void aStepBackTakesNoTimeAndTheWindowGoesOnFromThere() {
+    void backwardClockStepCountsAsNoElapsedTime() {
         share(Duration.ZERO, A);
         share(Duration.ofMinutes(30), A);
         share(YEAR.negated(), B);
@@ -80,7 +80,7 @@ class SlidingWindowTest {
     }
 
     @Test
-    void aJumpIsAPauseAndItsCorrectionDoesNotStopTheWindow() {
+    void forwardClockJumpAndItsCorrectionDoNotStallWindow() {
         share(Duration.ZERO, A);
         share(YEAR, B);
         assertInside(0, 1);
@@ -92,7 +92,7 @@ class SlidingWindowTest {
     }
 
     @Test
-    void aWorkerIsItsNameInItsAccountWhateverItsId() {
+    void workerIsIdentifiedByAccountAndNameNotId() {
         bench.share(A, "x", BigInteger.ONE);
         bench.returns(A, "x");
         bench.share(A, "x", BigInteger.TWO);
@@ -109,11 +109,11 @@ class SlidingWindowTest {
                         BigInteger.ONE));
     }
 
-    private record Plain(Worker worker, long work, long millisPassed) {}
+    private record ReferenceShare(Worker worker, long work, long millisPassed) {}
 
     @Test
-    void byTimeItHasWhatAWalkOverAllSharesFinds() {
-        List<Plain> all = new ArrayList<>();
+    void timeWindowMatchesReferenceScan() {
+        List<ReferenceShare> all = new ArrayList<>();
         long passed = 0;
         for (int i = 0; i < 5_000; i++) {
             long step =
@@ -130,9 +130,9 @@ class SlidingWindowTest {
     }
 
     @Test
-    void byWorkSharesComeBackWithTheirWorkersAndTheOldestIsCut() {
+    void workWindowRestoresSharesWithTheirWorkersAndTruncatesOldest() {
         bench = bench(context -> SlidingWindow.byWork(context, BigDecimal.ONE).perWorker());
-        List<Plain> all = new ArrayList<>();
+        List<ReferenceShare> all = new ArrayList<>();
         int limit = 0;
         for (int i = 0; i < 3_000; i++) {
             if (i % 300 == 0) {
@@ -141,19 +141,19 @@ class SlidingWindowTest {
             }
             all.add(share(0));
             Map<Worker, BigInteger> inside = new TreeMap<>();
-            long left = limit;
-            for (int at = i; at >= 0 && left > 0; at--) {
-                long part = Math.min(left, all.get(at).work);
+            long remaining = limit;
+            for (int at = i; at >= 0 && remaining > 0; at--) {
+                long part = Math.min(remaining, all.get(at).work);
                 inside.merge(all.get(at).worker, BigInteger.valueOf(part), BigInteger::add);
-                left -= part;
+                remaining -= part;
             }
-            assertThat(window().weights().retained()).isEqualTo(left);
+            assertThat(window().weights().retained()).isEqualTo(remaining);
             assertWindowHas(inside);
         }
     }
 
-    private Plain share(long millisPassed) {
-        Plain share = new Plain(
+    private ReferenceShare share(long millisPassed) {
+        ReferenceShare share = new ReferenceShare(
                 new Worker(A + random.nextInt(4), "rig" + random.nextInt(3)), 1 + random.nextInt(30), millisPassed);
         if (random.nextInt(50) == 0) {
             bench.returns(share.worker.account(), share.worker.name());
@@ -173,7 +173,7 @@ class SlidingWindowTest {
     }
 
     @Test
-    void misuseIsToldWithItsRemedy() {
+    void misuseErrorsStateRemedy() {
         assertThatThrownBy(() -> bench(context -> SlidingWindow.byTime(context, Duration.ZERO)))
                 .hasMessageContaining("at least one millisecond");
         assertThatThrownBy(() -> bench(context -> SlidingWindow.byScore(context, BigDecimal.ZERO)))

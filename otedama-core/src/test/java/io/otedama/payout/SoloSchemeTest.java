@@ -13,7 +13,7 @@ class SoloSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void theFinderGetsAllOfIt() {
+    void finderGetsWholeReward() {
         SchemeBench bench = bench();
         bench.terms(NetworkBits.ofWork(1000), 312_500_000);
         bench.share(1, 900);
@@ -22,7 +22,7 @@ class SoloSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void theCoinbasePaysTheFinderUnlessTheOperatorWantsItOtherwise() {
+    void coinbasePaysFinderUnlessDirectIsDisabled() {
         assertThat(bench().book().direct()).isEqualTo(DirectPayment.OWNER);
         assertThat(new SchemeBench(scheme(), Map.of("direct", "no"), 0).book().direct())
                 .isEqualTo(DirectPayment.NONE);

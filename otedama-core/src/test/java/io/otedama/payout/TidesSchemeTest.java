@@ -27,7 +27,7 @@ class TidesSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void eightTimesTheDifficultySharesSubsidyAndFeesAndTheOldestShareIsCut() {
+    void rewardIsDividedOverEightTimesDifficultyWithOldestShareTruncated() {
         assertThat(SchemeBench.divide(314_000_000, filled().block(C)))
                 .isEqualTo(Map.of(C, 58_875_000L, A, 176_625_000L, B, 78_500_000L));
     }
@@ -40,7 +40,7 @@ class TidesSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void sharesThatHadLeftComeBackWhenTheDifficultyRises() {
+    void evictedSharesReturnWhenDifficultyRises() {
         SchemeBench bench = filled();
         bench.terms(NetworkBits.ofWork(25), 312_500_000);
         assertThat(SchemeBench.divide(200, bench.block(C))).isEqualTo(Map.of(C, 150L, A, 50L));
@@ -49,7 +49,7 @@ class TidesSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void aWindowThatGrowsBackwardsOverManyMarksIsTheOneThatWasThereBefore() {
+    void windowRegrownOverManyMarksEqualsOriginal() {
         SchemeBench changing = bench();
         SchemeBench constant = bench();
         for (SchemeBench bench : new SchemeBench[] {changing, constant}) {
@@ -70,7 +70,7 @@ class TidesSchemeTest extends PayoutSchemeContract {
 
     /** Models a small pool, with few shares between two retargets. */
     @Test
-    void twoRetargetsDownByFourAndTwoUpAgainGiveTheWindowThatWasThereBefore() {
+    void windowIsRestoredAfterTwoFourfoldRetargetsDownAndUp() {
         SchemeBench bench = bench();
         long[] sums = new long[7];
         bench.terms(NetworkBits.ofWork(16_000), 1000);
@@ -107,7 +107,7 @@ class TidesSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void theCoinbasePaysByWeightUnlessTheOperatorWantsItOtherwise() {
+    void coinbasePaysByWeightUnlessDirectIsDisabled() {
         assertThat(bench().book().direct()).isEqualTo(DirectPayment.BY_WEIGHT);
         assertThat(new SchemeBench(scheme(), Map.of("direct", "no"), 0).book().direct())
                 .isEqualTo(DirectPayment.NONE);

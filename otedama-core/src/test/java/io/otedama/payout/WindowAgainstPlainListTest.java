@@ -25,37 +25,37 @@ class WindowAgainstPlainListTest {
     private static final int SCORE_BITS = 96;
 
     private final SeededRandom random = SeededRandom.forTest(getClass());
-    private final List<Plain> plain = new ArrayList<>();
+    private final List<ReferenceShare> allShares = new ArrayList<>();
     private int networkWork;
     private boolean steep;
     private int level = STEEP_WORK.length - 1;
     private int retargetsBelow;
 
-    private record Plain(int account, BigInteger work, BigInteger score) {}
+    private record ReferenceShare(int account, BigInteger work, BigInteger score) {}
 
     @Test
-    void tidesWhateverTheDifficultyDoes() {
+    void tidesMatchesReferenceUnderRandomRetargets() {
         run(new TidesScheme(), Map.of(), false);
     }
 
     @Test
-    void tidesThatFallsAndRisesByFourAgainAndAgain() {
+    void tidesMatchesReferenceUnderRepeatedFourfoldRetargets() {
         steep = true;
         run(new TidesScheme(), Map.of(), false);
     }
 
     @Test
-    void tidesWithAWindowOfFewShares() {
+    void tidesMatchesReferenceWithTinyWindow() {
         run(new TidesScheme(), Map.of("window", "0.05"), false);
     }
 
     @Test
-    void pplnsWhateverTheDifficultyDoes() {
+    void pplnsMatchesReferenceUnderRandomRetargets() {
         run(new PplnsScheme(), Map.of("window", "8"), true);
     }
 
     @Test
-    void pplnsWithAWindowOfFewShares() {
+    void pplnsMatchesReferenceWithTinyWindow() {
         run(new PplnsScheme(), Map.of("window", "0.05"), true);
     }
 
@@ -76,7 +76,7 @@ class WindowAgainstPlainListTest {
                 BigInteger unit = byScore ? BigInteger.ONE.shiftLeft(SCORE_BITS) : BigInteger.valueOf(networkWork);
                 BigInteger limit = unit.multiply(hundredths).divide(BigInteger.valueOf(100));
                 assertThat(bench.block(0).byAccount())
-                        .as("after share %d", plain.size())
+                        .as("after share %d", allShares.size())
                         .isEqualTo(walk(limit, byScore));
             }
         }
@@ -99,18 +99,19 @@ class WindowAgainstPlainListTest {
         int account = random.nextInt(30);
         BigInteger work =
                 BigInteger.valueOf(random.nextInt(500) == 0 ? 1 + random.nextInt(400) : 1 + random.nextInt(9));
-        plain.add(new Plain(account, work, work.shiftLeft(SCORE_BITS).divide(BigInteger.valueOf(networkWork))));
+        allShares.add(
+                new ReferenceShare(account, work, work.shiftLeft(SCORE_BITS).divide(BigInteger.valueOf(networkWork))));
         bench.share(account, work);
     }
 
     private Map<Integer, BigInteger> walk(BigInteger limit, boolean byScore) {
         TreeMap<Integer, BigInteger> weights = new TreeMap<>();
-        BigInteger left = limit;
-        for (int i = plain.size() - 1; i >= 0 && left.signum() > 0; i--) {
-            Plain share = plain.get(i);
-            BigInteger used = (byScore ? share.score : share.work).min(left);
+        BigInteger remaining = limit;
+        for (int i = allShares.size() - 1; i >= 0 && remaining.signum() > 0; i--) {
+            ReferenceShare share = allShares.get(i);
+            BigInteger used = (byScore ? share.score : share.work).min(remaining);
             weights.merge(share.account, used, BigInteger::add);
-            left = left.subtract(used);
+            remaining = remaining.subtract(used);
         }
         return weights;
     }

@@ -32,7 +32,7 @@ class WindowHistoryTest {
     }
 
     @Test
-    void theGreatestOfTheLastLimitsCounts() {
+    void largestRecentLimitDeterminesRetention() {
         history.onLimit(work(50_000));
         for (int i = 1; i < WindowHistory.LIMITS; i++) {
             history.onLimit(work(10));
@@ -45,13 +45,13 @@ class WindowHistoryTest {
     }
 
     @Test
-    void nothingIsForgottenBeforeTheFirstLimit() {
+    void nothingIsEvictedBeforeFirstLimit() {
         add(100_000);
         assertThat(history.firstSequence()).isEqualTo(1);
     }
 
     @Test
-    void marksAreThinnedAndStillLeadRightBeforeTheWindow() {
+    void thinnedMarksStillPointJustBeforeWindow() {
         long limit = 3_000_000;
         history.onLimit(work(limit));
         long step = WindowHistory.STEP;
@@ -74,7 +74,7 @@ class WindowHistoryTest {
     }
 
     @Test
-    void oneThatWasWrittenAndReadGoesOnTheSame() {
+    void restoredHistoryBehavesLikeOriginal() {
         history.onLimit(work(70_000));
         history.onLimit(work(20_000));
         add(123_456);

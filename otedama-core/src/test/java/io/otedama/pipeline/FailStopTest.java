@@ -20,7 +20,7 @@ class FailStopTest {
     }
 
     @RepeatedTest(20)
-    void rule27_behindAStageThatThrewNothingIsAcknowledged() {
+    void rule27_nothingIsAcknowledgedAfterStageThrows() {
         FaultyJournal journal = new FaultyJournal();
         journal.failFlush = n -> {
             if (n == 10) {
@@ -51,7 +51,7 @@ class FailStopTest {
     }
 
     @Test
-    void whoWaitsForARecordOrAnAnswerIsToldThatThePipelineHasEnded() throws Exception {
+    void pendingCallersFailWhenPipelineStops() throws Exception {
         FaultyJournal journal = new FaultyJournal();
         journal.failAppend = n -> {
             throw new IllegalStateException("a bug in the journal");
@@ -66,7 +66,7 @@ class FailStopTest {
     }
 
     @Test
-    void aQuestionThatThrowsIsTheAskersProblem() throws Exception {
+    void throwingQueryFailsOnlyItsCaller() throws Exception {
         try (PipelineRig rig = rig(new FaultyJournal(), 3)) {
             CompletableFuture<Long> bad = rig.pipeline.query(a -> {
                 throw new AssertionError("asker");
@@ -79,16 +79,16 @@ class FailStopTest {
     }
 
     @Test
-    void aFrontEndThatThrowsKeepsNoOtherFromItsJobs() {
+    void throwingFrontEndDoesNotBlockJobsForOthers() {
         try (PipelineRig rig = rig(new FaultyJournal(), 1)) {
-            int[] heard = new int[1];
+            int[] received = new int[1];
             rig.ingress.addJobListener(job -> {
                 throw new IllegalStateException("encoder");
             });
-            rig.ingress.addJobListener(job -> heard[0]++);
+            rig.ingress.addJobListener(job -> received[0]++);
             rig.issue(1);
             rig.issue(2);
-            assertThat(heard[0]).isEqualTo(2);
+            assertThat(received[0]).isEqualTo(2);
             assertThat(rig.errors).hasSize(2);
         }
     }

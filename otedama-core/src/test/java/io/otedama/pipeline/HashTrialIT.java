@@ -18,7 +18,7 @@ class HashTrialIT {
     private Path directory;
 
     @Test
-    void whereThereIsOneFormItIsTheQuickest() {
+    void algorithmWithoutVectorFormIsChosenAsIs() {
         ProofOfWork algorithm = new ScryptProofOfWork();
         assertThat(algorithm.wide()).isEmpty();
         assertThat(HashTrial.quickest(algorithm)).isSameAs(algorithm);
@@ -29,7 +29,7 @@ class HashTrialIT {
      * which vectors are slow.
      */
     @Test
-    void severalHeadersAtOnceHaveTheHashesOfEach() throws Exception {
+    void batchHashesEqualSingleHashes() throws Exception {
         Path output = directory.resolve("output");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
  */
 class HeldWakeUpTest {
     @Test
-    void whatIsNoShareIsWorkedOnWhileALoopHoldsItsOwn() throws Exception {
+    void queriesAreProcessedWhileEventLoopDefersWakeUp() throws Exception {
         PipelineConfig config = PipelineConfig.forCores(2).withWaitMode(WaitMode.BLOCKING);
         try (PipelineRig rig = new PipelineRig(config, PipelineRig.SHA256D, new InMemoryJournal()).started()) {
             PatientWaitStrategy strategy = Objects.requireNonNull(rig.pipeline.blockingStrategy);
             strategy.hold();
             for (int i = 0; i < 200; i++) { // The stage is asleep before most of these queries.
-                assertThat(rig.pipeline.query(books -> true).get(60, TimeUnit.SECONDS))
+                assertThat(rig.pipeline.query(accounting -> true).get(60, TimeUnit.SECONDS))
                         .isTrue();
             }
             strategy.release();

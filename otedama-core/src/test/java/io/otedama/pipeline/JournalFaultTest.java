@@ -29,23 +29,23 @@ class JournalFaultTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void rule27_whicheverAppendFailsNothingIsAcknowledgedThatIsNotInTheJournal(int threads) {
+    void rule27_onlyJournaledSharesAreAcknowledgedWhicheverAppendFails(int threads) {
         for (int n = 1; n <= 2 * SHARES; n++) {
-            int fails = n;
+            int failingCall = n;
             FaultyJournal journal = new FaultyJournal();
-            journal.failAppend = i -> i == fails;
+            journal.failAppend = i -> i == failingCall;
             run(journal, threads, "append " + n);
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void rule27_whicheverFlushFailsNothingIsAcknowledgedThatIsNotInTheJournal(int threads) {
+    void rule27_onlyJournaledSharesAreAcknowledgedWhicheverFlushFails(int threads) {
         for (int n = 1; n <= SHARES + 4; n++) {
             for (int kept = 0; kept <= 2; kept++) {
-                int fails = n;
+                int failingCall = n;
                 FaultyJournal journal = new FaultyJournal();
-                journal.failFlush = i -> i == fails;
+                journal.failFlush = i -> i == failingCall;
                 journal.keptByFailedFlush = kept;
                 run(journal, threads, "flush " + n + ", kept " + kept);
             }
@@ -54,7 +54,7 @@ class JournalFaultTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void rule31_aJournalThatIsDownForAWhileCostsNothingButTime(int threads) {
+    void rule31_temporaryJournalOutageOnlyDelaysShares(int threads) {
         FaultyJournal journal = new FaultyJournal();
         journal.failAppend = i -> i > 3 && i < 40;
         journal.failFlush = i -> i % 3 == 0;
@@ -103,22 +103,22 @@ class JournalFaultTest {
     }
 
     private static void compareWithReplay(PipelineRig rig, FaultyJournal journal, String name) {
-        Accounting again = new Accounting(journal);
+        Accounting replayed = new Accounting(journal);
         DuplicateFilter filter = new DuplicateFilter(1024, 1 << 20);
-        new JournalReplay(again, filter, new WorkerTable(1000), new HashrateEstimate()).run(journal);
-        assertThat(again.lastSequence()).as(name).isEqualTo(rig.accounting.lastSequence());
-        assertThat(again.credits().totalWork())
+        new JournalReplay(replayed, filter, new WorkerTable(1000), new HashrateEstimate()).run(journal);
+        assertThat(replayed.lastSequence()).as(name).isEqualTo(rig.accounting.lastSequence());
+        assertThat(replayed.credits().totalWork())
                 .as(name)
                 .isEqualTo(rig.accounting.credits().totalWork());
-        assertThat(again.credits().totalShares()).as(name).isEqualTo(SHARES);
-        assertThat(again.workers().names())
+        assertThat(replayed.credits().totalShares()).as(name).isEqualTo(SHARES);
+        assertThat(replayed.workers().names())
                 .as(name)
                 .isEqualTo(rig.accounting.workers().names());
-        assertThat(again.credits().workers())
+        assertThat(replayed.credits().workers())
                 .as(name)
                 .isEqualTo(rig.accounting.credits().workers());
-        assertThat(again.blocks().list()).extracting(BlockBook.Entry::hash).isEmpty();
-        again.credits().checkInvariant();
+        assertThat(replayed.blocks().list()).extracting(BlockBook.Entry::hash).isEmpty();
+        replayed.credits().checkInvariant();
         checkShares(journal, filter, name);
     }
 

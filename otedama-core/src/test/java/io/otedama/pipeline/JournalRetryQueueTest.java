@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Rule 31: records that the journal rejected are appended in their original order as soon as it recovers. */
 class JournalRetryQueueTest {
     private final List<Throwable> errors = new ArrayList<>();
-    private final JournalRetryQueue late = new JournalRetryQueue((where, error, fatal) -> errors.add(error));
+    private final JournalRetryQueue queue = new JournalRetryQueue((where, error, fatal) -> errors.add(error));
     private final FaultyJournal journal = new FaultyJournal();
 
     private static ByteBuffer bytes() {
@@ -53,53 +53,53 @@ class JournalRetryQueueTest {
     }
 
     @Test
-    void whatWasTakenBackComesBeforeWhatWasNeverTaken() {
-        late.add(block(3));
-        late.addFirst(block(2));
-        late.addFirst(block(1));
-        late.add(block(4));
+    void rolledBackRecordsPrecedeNeverAppendedOnes() {
+        queue.add(block(3));
+        queue.addFirst(block(2));
+        queue.addFirst(block(1));
+        queue.add(block(4));
         ShareEvent event = new ShareEvent();
-        late.appendTo(journal, event);
+        queue.appendTo(journal, event);
         assertThat(times()).containsExactly(1L, 2L, 3L, 4L);
         assertThat(event.preceding).extracting(RecordView::sequence).containsExactly(1L, 2L, 3L, 4L);
-        assertThat(late.size()).isZero();
+        assertThat(queue.size()).isZero();
     }
 
     @Test
-    void itStopsAtTheFirstThatIsRefusedAndGoesOnThere() {
+    void stopsAtFirstFailedAppendAndResumesThere() {
         for (int i = 1; i <= 5; i++) {
-            late.add(block(i));
+            queue.add(block(i));
         }
         journal.failAppend = n -> n == 3;
         ShareEvent event = new ShareEvent();
-        assertThatThrownBy(() -> late.appendTo(journal, event)).isInstanceOf(JournalException.class);
+        assertThatThrownBy(() -> queue.appendTo(journal, event)).isInstanceOf(JournalException.class);
         assertThat(event.preceding).hasSize(2);
-        late.appendTo(journal, event);
+        queue.appendTo(journal, event);
         assertThat(times()).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
     @Test
-    void introductionsSplitsAndBootsDoNotWait() {
-        assertThat(late.add(new WorkerRecord().encode(bytes(), 1, 1, "alice", "alice")))
+    void workerSplitAndBootRecordsAreNotQueued() {
+        assertThat(queue.add(new WorkerRecord().encode(bytes(), 1, 1, "alice", "alice")))
                 .isFalse();
-        assertThat(late.add(new SplitRecord().encode(bytes(), 1, 1, 1, 50, 0, new int[0], new long[0], new long[0])))
+        assertThat(queue.add(new SplitRecord().encode(bytes(), 1, 1, 1, 50, 0, new int[0], new long[0], new long[0])))
                 .isFalse();
-        assertThat(late.addFirst(new BootRecord().encode(bytes(), 1, 1, Hash256.ZERO, "otedama")))
+        assertThat(queue.addFirst(new BootRecord().encode(bytes(), 1, 1, Hash256.ZERO, "otedama")))
                 .isFalse();
-        assertThat(late.size()).isZero();
+        assertThat(queue.size()).isZero();
     }
 
     @Test
-    void ofACoinThatIsMinedAlongOnlyBlocksWait() {
-        assertThat(late.add(MergedRecord.of("dogecoin", block(7)))).isTrue();
-        assertThat(late.add(MergedRecord.of("dogecoin", new WorkerRecord().encode(bytes(), 1, 1, "alice", "alice"))))
+    void onlyBlockRecordsOfMergedCoinAreQueued() {
+        assertThat(queue.add(MergedRecord.of("dogecoin", block(7)))).isTrue();
+        assertThat(queue.add(MergedRecord.of("dogecoin", new WorkerRecord().encode(bytes(), 1, 1, "alice", "alice"))))
                 .isFalse();
-        late.appendTo(journal, new ShareEvent());
+        queue.appendTo(journal, new ShareEvent());
         assertThat(times()).containsExactly(7L);
     }
 
     @Test
-    void blocksThatStillWaitAtTheEndAreNamed() {
+    void blocksStillQueuedAtShutdownAreReported() {
         journal.failAppend = n -> true;
         PipelineRig rig = new PipelineRig(PipelineRig.config(), PipelineRig.SHA256D, journal).started();
         rig.issue(1);
@@ -111,23 +111,23 @@ class JournalRetryQueueTest {
     }
 
     @Test
-    void theDirectoryThatKeepsABlockIsNamed() {
-        late.add(block(7));
-        late.add(MergedRecord.of("dogecoin", block(8)));
-        late.reportUnwritten();
+    void shutdownErrorNamesDirectoryHoldingBlock() {
+        queue.add(block(7));
+        queue.add(MergedRecord.of("dogecoin", block(8)));
+        queue.reportUnwritten();
         assertThat(errors.get(0)).hasMessageContaining("at height 7").hasMessageContaining("keep the blocks/");
         assertThat(errors.get(1)).hasMessageContaining("at height 8").hasMessageContaining("keep the merged/");
     }
 
     @Test
-    void theOldestJobMakesRoomForABlockAndForANewerJob() {
+    void fullQueueDropsOldestJobForBlockOrNewerJob() {
         for (int i = 1; i <= JournalRetryQueue.MAX_QUEUED; i++) {
-            late.add(job(i));
+            queue.add(job(i));
         }
-        late.add(block(7));
-        late.add(job(JournalRetryQueue.MAX_QUEUED + 1));
-        late.addFirst(job(0)); // A rolled-back job is the oldest, so it is the one dropped.
-        late.appendTo(journal, new ShareEvent());
+        queue.add(block(7));
+        queue.add(job(JournalRetryQueue.MAX_QUEUED + 1));
+        queue.addFirst(job(0)); // A rolled-back job is the oldest, so it is the one dropped.
+        queue.appendTo(journal, new ShareEvent());
         assertThat(times())
                 .hasSize(JournalRetryQueue.MAX_QUEUED)
                 .startsWith(3L, 4L)
@@ -138,11 +138,11 @@ class JournalRetryQueueTest {
     @Test
     void aBlockBeyondTheLimitIsReported() {
         for (int i = 0; i < JournalRetryQueue.MAX_QUEUED; i++) {
-            late.add(block(i));
+            queue.add(block(i));
         }
         assertThat(errors).isEmpty();
-        assertThat(late.add(block(0))).isTrue();
-        assertThat(late.size()).isEqualTo(JournalRetryQueue.MAX_QUEUED);
+        assertThat(queue.add(block(0))).isTrue();
+        assertThat(queue.size()).isEqualTo(JournalRetryQueue.MAX_QUEUED);
         assertThat(errors).hasSize(1);
     }
 }

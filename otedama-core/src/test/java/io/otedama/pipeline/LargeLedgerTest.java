@@ -115,7 +115,7 @@ class LargeLedgerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void aRandomMixOfSharesBlocksAndQueriesGivesTheLedgerOfAReplay(int stageThreads) {
+    void randomMixOfSharesBlocksAndQueriesMatchesReplay(int stageThreads) {
         SeededRandom random = SeededRandom.forTest(LargeLedgerTest.class);
         start(stageThreads, EASY_BITS);
         PipelineRig.Miner[] miners = IntStream.range(0, 3)
@@ -127,7 +127,7 @@ class LargeLedgerTest {
         }
         for (int step = SeededRandom.rounds(1_500, 50_000); step > 0; step--) {
             PipelineRig.Miner one = miners[random.nextInt(miners.length)];
-            one.submitPatiently(job, step);
+            one.submitAndUnpark(job, step);
             one.loop.drainNow();
             if (random.nextInt(40) == 0) {
                 var unused = rig.pipeline.publish(block(random.nextInt(20), statuses[random.nextInt(4)]));
@@ -139,7 +139,7 @@ class LargeLedgerTest {
     }
 
     @Test
-    void aLedgerThatThrowsStopsThePipelineAndFailsEverybodyWhoWaits() {
+    void throwingLedgerStopsPipelineAndFailsPendingCallers() {
         start(1);
         var unused = occupyLedger();
         CompletableFuture<Long> invalid = rig.pipeline.publish(new BlockRecord()
@@ -171,7 +171,7 @@ class LargeLedgerTest {
 
     private void mine(PipelineRig.Miner one, int shares) {
         for (int i = 0; i < shares; i++) {
-            one.submitPatiently(job, one.tokens);
+            one.submitAndUnpark(job, one.tokens);
             one.loop.drainNow();
         }
         one.awaitAll();
@@ -192,8 +192,9 @@ class LargeLedgerTest {
     private RecordView block(int number, Status status) {
         byte[] hash = new byte[Hash256.BYTES];
         hash[0] = (byte) number;
-        Hash256 named = Hash256.ofInternal(hash);
-        return new BlockRecord().encode(bytes(), 1, status, number, named, job.number(), FIRST_IDLE_WORKER, 0, 625, 0);
+        Hash256 blockHash = Hash256.ofInternal(hash);
+        return new BlockRecord()
+                .encode(bytes(), 1, status, number, blockHash, job.number(), FIRST_IDLE_WORKER, 0, 625, 0);
     }
 
     private static RecordView correction(String from, String to) {

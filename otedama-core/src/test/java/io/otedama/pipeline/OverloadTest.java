@@ -68,7 +68,7 @@ class OverloadTest {
     }
 
     @Test
-    void oneWriteTakesAsManySharesAsItMay() {
+    void journalWritesAreBatchedUpToMaxBatch() {
         FaultyJournal journal = new FaultyJournal();
         open(PipelineRig.SHA256D, 0x1d00ffff, journal, PipelineRig.config().withMaxBatch(4));
         LongPredicate hang = journal.failFlush;
@@ -91,7 +91,7 @@ class OverloadTest {
     }
 
     @Test
-    void rule16_aFullRingParksOneShareAndAnswersTheNextWithAnError() {
+    void rule16_fullRingParksOneShareAndRejectsNext() {
         open(PipelineRig.SHA256D, 0x1d00ffff);
         Job job = rig.issue(1);
         PipelineRig.Loop loop = rig.loop();
@@ -118,7 +118,7 @@ class OverloadTest {
     }
 
     @Test
-    void vardiffDoesNotTakeAStalledJournalForASlowMiner() {
+    void vardiffDoesNotMistakeStalledJournalForSlowMiner() {
         VirtualClock clock = new VirtualClock(System.currentTimeMillis() / 1000);
         FaultyJournal journal = new FaultyJournal();
         PoissonVardiff vardiff =
@@ -153,7 +153,7 @@ class OverloadTest {
     }
 
     @Test
-    void neitherSharesNorQuestionsTakeTheRoomOfJobs() {
+    void sharesAndQueriesCannotTakeSlotsReservedForJobs() {
         open(
                 PipelineRig.SHA256D,
                 0x1d00ffff,
@@ -181,7 +181,7 @@ class OverloadTest {
     }
 
     @Test
-    void theShareOfABlockEntersTheRingBeforeThoseThatWait() {
+    void blockShareEntersRingBeforeParkedShares() {
         open(
                 PipelineRig.SHA256D,
                 0x1d00ffff,
@@ -206,7 +206,7 @@ class OverloadTest {
     }
 
     @Test
-    void rule13_aFullRingHidesNoBlock() {
+    void rule13_blocksAreDetectedWhileRingIsFull() {
         open(PipelineRig.SHA256D, 0x207fffff);
         Job job = rig.issue(1);
         PipelineRig.Loop loop = rig.loop();
@@ -223,7 +223,7 @@ class OverloadTest {
     }
 
     @Test
-    void rule13_aParkedShareOfAnExpensiveAlgorithmIsLookedAtWhenItsMinerLeaves() {
+    void rule13_parkedShareOfExpensiveAlgorithmIsHashedOnDisconnect() {
         open(FakeProofOfWork.alwaysBlock(), 0x1d00ffff);
         Job job = rig.issue(1);
         PipelineRig.Loop loop = rig.loop();

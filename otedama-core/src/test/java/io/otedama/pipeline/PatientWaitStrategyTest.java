@@ -24,7 +24,7 @@ class PatientWaitStrategyTest {
     private volatile boolean alerted;
 
     @AfterEach
-    void end() throws InterruptedException {
+    void stopStage() throws InterruptedException {
         barrier.alert();
         strategy.wake();
         stage.join(TimeUnit.SECONDS.toMillis(60));
@@ -56,7 +56,7 @@ class PatientWaitStrategyTest {
     }
 
     @Test
-    void aPublisherWakesWhoSleeps() {
+    void publishWakesSleepingStage() {
         startStage(0);
         awaitAsleep();
         publish();
@@ -64,7 +64,7 @@ class PatientWaitStrategyTest {
     }
 
     @Test
-    void whatIsHeldIsFoundTogetherAtTheRelease() {
+    void heldEntriesAreDeliveredTogetherOnRelease() {
         startStage(9);
         awaitAsleep();
         strategy.hold();
@@ -77,7 +77,7 @@ class PatientWaitStrategyTest {
     }
 
     @Test
-    void oneHoldOfSeveralIsEnoughToKeepItAsleepAndEveryReleaseWakes() {
+    void anyHoldDefersWakeUpAndEveryReleaseWakes() {
         startStage(1);
         awaitAsleep();
         strategy.hold();
@@ -94,7 +94,7 @@ class PatientWaitStrategyTest {
     }
 
     @Test
-    void aHoldDoesNotKeepTheEndFromAStage() {
+    void holdDoesNotDelayShutdownAlert() {
         startStage(0);
         awaitAsleep();
         strategy.hold();
@@ -105,7 +105,7 @@ class PatientWaitStrategyTest {
     }
 
     @Test
-    void nothingIsLostBetweenPublishersThatHoldAndAStageThatFallsAsleepAllTheTime() throws InterruptedException {
+    void noWakeUpIsLostUnderConcurrentHoldsAndSleeps() throws InterruptedException {
         int each = 20_000;
         startStage(2L * each - 1);
         CountDownLatch done = new CountDownLatch(2);

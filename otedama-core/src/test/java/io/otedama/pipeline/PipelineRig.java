@@ -210,7 +210,7 @@ final class PipelineRig implements AutoCloseable {
         final byte[] verdicts = new byte[MAX_TOKENS];
         final int[] counts = new int[ShareVerdict.values().length];
         int tokens;
-        int answered;
+        int verdictCount;
 
         private Miner(Loop loop, String user) {
             this.loop = loop;
@@ -233,7 +233,7 @@ final class PipelineRig implements AutoCloseable {
         }
 
         /** Submits a share as a front end would: returns only once a parked share has entered the ring buffer. */
-        ShareVerdict submitPatiently(Job job, long extranonce2) {
+        ShareVerdict submitAndUnpark(Job job, long extranonce2) {
             ShareVerdict verdict = submit(job, extranonce2);
             while (!loop.lane.retryParked(session)) {
                 loop.failIfStuck();
@@ -244,7 +244,7 @@ final class PipelineRig implements AutoCloseable {
         }
 
         void awaitAll() {
-            while (answered < tokens) {
+            while (verdictCount < tokens) {
                 loop.await();
             }
         }
@@ -264,7 +264,7 @@ final class PipelineRig implements AutoCloseable {
             }
             verdicts[(int) token] = (byte) (verdict.ordinal() + 1);
             counts[verdict.ordinal()]++;
-            answered++;
+            verdictCount++;
         }
 
         @Override

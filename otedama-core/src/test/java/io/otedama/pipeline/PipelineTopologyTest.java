@@ -59,7 +59,7 @@ class PipelineTopologyTest {
             int accepted = 0;
             for (Future<PipelineRig.Miner> miner : running) {
                 PipelineRig.Miner m = miner.get(5, TimeUnit.MINUTES);
-                assertThat(m.answered).isEqualTo(m.tokens);
+                assertThat(m.verdictCount).isEqualTo(m.tokens);
                 assertThat(m.count(ShareVerdict.ACCEPTED)).isEqualTo(each);
                 assertThat(m.count(ShareVerdict.DUPLICATE)).isEqualTo(each / 10);
                 assertThat(m.count(ShareVerdict.BAD_EXTRANONCE2)).isEqualTo(each / 10);
@@ -79,11 +79,11 @@ class PipelineTopologyTest {
         PipelineRig.Miner miner = rig.loop().miner(name);
         miner.session.assign(job);
         for (int i = 0; i < each; i++) {
-            miner.submitPatiently(job, i);
+            miner.submitAndUnpark(job, i);
             if (i % 10 == 9) {
-                miner.submitPatiently(job, i - 5);
+                miner.submitAndUnpark(job, i - 5);
                 miner.next.extranonce2Size = 7;
-                miner.submitPatiently(job, i);
+                miner.submitAndUnpark(job, i);
                 miner.next.extranonce2Size = 8;
             }
         }

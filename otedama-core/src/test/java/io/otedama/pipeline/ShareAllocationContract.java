@@ -123,12 +123,12 @@ public abstract class ShareAllocationContract {
     private static void mine(PipelineRig.Miner miner, Job job, int from, int count) {
         for (int i = 0; i < count; i++) {
             // This keeps shares from being parked, because that path may allocate.
-            while (miner.tokens - miner.answered >= 512) {
+            while (miner.tokens - miner.verdictCount >= 512) {
                 miner.loop.drainNow();
             }
-            miner.submitPatiently(job, from + i);
+            miner.submitAndUnpark(job, from + i);
         }
-        while (miner.answered < miner.tokens) {
+        while (miner.verdictCount < miner.tokens) {
             miner.loop.drainNow();
             Thread.onSpinWait();
         }

@@ -23,7 +23,7 @@ final class SteppedVerifier implements ProofOfWork, Puzzle {
     private static final int HEADER_NONCE = 76;
     private static final int TOP_BYTES = Hash256.BYTES - Long.BYTES;
 
-    private final Semaphore begun = new Semaphore(0);
+    private final Semaphore started = new Semaphore(0);
     private final Semaphore finished = new Semaphore(0);
 
     /** Returns the bound below which nonces meet this target. */
@@ -34,7 +34,7 @@ final class SteppedVerifier implements ProofOfWork, Puzzle {
     }
 
     void awaitHash() throws InterruptedException {
-        if (!begun.tryAcquire(60, TimeUnit.SECONDS)) {
+        if (!started.tryAcquire(60, TimeUnit.SECONDS)) {
             throw new IllegalStateException("no hash has begun");
         }
     }
@@ -48,7 +48,7 @@ final class SteppedVerifier implements ProofOfWork, Puzzle {
     }
 
     private void step() {
-        begun.release();
+        started.release();
         finished.acquireUninterruptibly();
     }
 

@@ -30,7 +30,7 @@ class TailThreadTest {
 
     @ParameterizedTest
     @CsvSource({"1, pplns:window=0.01", "3, pplns:window=0.01", "1, tides:window=0.01", "3, tides:window=0.04"})
-    void theBooksAreThoseOfAReplayAndNoThreadIsLeft(int stageThreads, String terms) {
+    void ledgerMatchesReplayAndNoThreadLeaks(int stageThreads, String terms) {
         threads.run(() -> {
             InMemoryJournal journal = new InMemoryJournal();
             journal.retain(1);
@@ -43,31 +43,31 @@ class TailThreadTest {
                 state = rig.pipeline.query(Accounting::state).join();
                 assertThat(rig.pipeline.query(Accounting::retainFrom).join()).isGreaterThan(1);
             }
-            Accounting again = new Accounting(journal);
+            Accounting replayed = new Accounting(journal);
             try (JournalCursor all = journal.readFrom(1)) {
                 while (all.next()) {
-                    again.apply(all.record());
+                    replayed.apply(all.record());
                 }
             }
-            assertThat(again.state()).isEqualTo(state);
+            assertThat(replayed.state()).isEqualTo(state);
         });
         assertThat(threads.alive()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"solo", "prop", "pps:reserve=1000000"})
-    void aSchemeWithoutAWindowNeedsNoSuchThread(String terms) {
+    void schemeWithoutWindowStartsNoTailThread(String terms) {
         threads.run(() -> {
             try (PipelineRig rig =
                     new PipelineRig(PipelineRig.config(), PipelineRig.SHA256D, new InMemoryJournal()).started()) {
-                choose(rig, terms);
+                setTerms(rig, terms);
                 assertThat(threads.alive()).isNotEmpty().noneMatch(name -> name.contains("tail"));
             }
         });
     }
 
     @Test
-    void aPipelineThatNeverStartedClosesToo() {
+    void unstartedPipelineClosesCleanly() {
         threads.run(() -> new PipelineRig(PipelineRig.config(), PipelineRig.SHA256D, new InMemoryJournal()).close());
         assertThat(threads.alive()).isEmpty();
     }
@@ -75,16 +75,16 @@ class TailThreadTest {
     private static void mine(PipelineRig rig, String terms) {
         rig.bits = NETWORK_BITS;
         Job job = rig.issue(1);
-        choose(rig, terms);
+        setTerms(rig, terms);
         PipelineRig.Miner miner = rig.loop().miner("miner");
         miner.session.assign(job);
         for (int i = 0; i < SHARES; i++) {
-            miner.submitPatiently(job, i);
+            miner.submitAndUnpark(job, i);
         }
         miner.awaitAll();
     }
 
-    private static void choose(PipelineRig rig, String text) {
+    private static void setTerms(PipelineRig rig, String text) {
         PayoutTerms terms = PayoutTerms.parse(text);
         ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
         ConfigRecord config = new ConfigRecord().encode(bytes, 1, terms.scheme(), terms.parameterText(), 0, 0, "");

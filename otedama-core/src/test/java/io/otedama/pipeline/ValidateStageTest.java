@@ -10,22 +10,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class ValidateStageTest {
-    private static final int AT_A_TIME = 200;
+    private static final int BATCH_SIZE = 200;
 
     @Test
     @Timeout(300)
-    void sharesThatAreThereAreHashedTogetherOnceThatIsQuicker() {
-        FakeProofOfWork algorithm = FakeProofOfWork.quickerTogether();
+    void queuedSharesAreBatchHashedOnceThatIsFaster() {
+        FakeProofOfWork algorithm = FakeProofOfWork.fasterInBatches();
         PipelineConfig config = PipelineRig.config().withValidators(2);
         try (PipelineRig rig = new PipelineRig(config, algorithm, new InMemoryJournal()).started()) {
             Job job = rig.issue(1);
             PipelineRig.Miner miner = rig.loop().miner("miner");
             miner.session.assign(job);
-            while (algorithm.together() == 0) {
-                for (int i = 0; i < AT_A_TIME; i++) {
+            while (algorithm.batchedHeaders() == 0) {
+                for (int i = 0; i < BATCH_SIZE; i++) {
                     miner.next.hasVersionBits = isBad(miner.tokens);
                     miner.next.versionBits = 1; // This miner may not roll these version bits.
-                    miner.submitPatiently(job, miner.tokens);
+                    miner.submitAndUnpark(job, miner.tokens);
                 }
                 miner.awaitAll();
             }

@@ -26,14 +26,14 @@ class VerificationQueueTest {
         return taken;
     }
 
-    private void hashesTake(long millis) {
+    private void setHashCost(long millis) {
         for (int i = 0; i < 200; i++) {
             queue.onHashed(TimeUnit.MILLISECONDS.toNanos(millis));
         }
     }
 
     @Test
-    void aFloodOfForgedBlocksLeavesProvenSessionsThreeTurnsOfFour() throws InterruptedException {
+    void forgedBlockFloodLeavesProvenSessionsThreeQuartersOfTurns() throws InterruptedException {
         fill("forged", false, true);
         assertThat(fill("honest", true, false)).isGreaterThan(30);
 
@@ -41,7 +41,7 @@ class VerificationQueueTest {
     }
 
     @Test
-    void aBlockFindsRoomInAFullLineAndGoesFirst() throws InterruptedException {
+    void blockIsAdmittedToFullQueueAndTakenFirst() throws InterruptedException {
         fill("share", true, false);
 
         assertThat(queue.offer("block", true, true)).isTrue();
@@ -49,17 +49,17 @@ class VerificationQueueTest {
     }
 
     @Test
-    void theBacklogFollowsTheCostOfAHash() {
-        hashesTake(40);
+    void capacityAdaptsToHashCost() {
+        setHashCost(40);
         assertThat(fill("newcomer", false, false)).isEqualTo(25);
         assertThat(fill("proven", true, false)).isEqualTo(125);
 
-        hashesTake(0);
+        setHashCost(0);
         assertThat(25 + fill("newcomer", false, false)).isEqualTo(VerificationQueue.MAX_CAPACITY);
     }
 
     @Test
-    void aClosedQueueTakesAndGivesNothing() throws InterruptedException {
+    void closedQueueAcceptsAndReturnsNothing() throws InterruptedException {
         queue.offer("share", true, false);
         queue.close();
 

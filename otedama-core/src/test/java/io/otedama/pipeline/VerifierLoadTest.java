@@ -12,7 +12,7 @@ class VerifierLoadTest {
     private final VerifierLoad load = new VerifierLoad(1, () -> sessions, 0);
 
     @Test
-    void rejectedForgeriesDegradeHealthForAWhileButLimitNoSession() {
+    void rejectedForgeriesDegradeHealthTemporarilyButThrottleNoSession() {
         load.onVerified(1, 0, HASH_NS);
         for (int i = 0; i < 10_000; i++) {
             load.onRejected(false, HASH_NS);
@@ -37,7 +37,7 @@ class VerifierLoadTest {
     }
 
     @Test
-    void theIntervalIsEachSessionsEqualPartUpToAMaximum() {
+    void minShareIntervalDividesCapacityAmongSessionsUpToMaximum() {
         load.onVerified(1, 0, HASH_NS);
         load.onOverload(HASH_NS);
         assertThat(load.minShareIntervalNs(HASH_NS)).isEqualTo(TimeUnit.SECONDS.toNanos(5));

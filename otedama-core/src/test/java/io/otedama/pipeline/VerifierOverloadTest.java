@@ -62,7 +62,7 @@ class VerifierOverloadTest {
     private double foundWork;
     private double creditedWork;
 
-    private enum Choice {
+    private enum DifficultySource {
         VARDIFF,
         FIXED_BY_POOL,
         FIXED_BY_PORT,
@@ -70,8 +70,8 @@ class VerifierOverloadTest {
         REQUESTED_BY_MINER
     }
 
-    private void openFamily(Choice choice) {
-        if (choice == Choice.FIXED_BY_POOL) {
+    private void openFamily(DifficultySource source) {
+        if (source == DifficultySource.FIXED_BY_POOL) {
             open(true, new StaticVardiff(START), START, START);
         } else {
             open(true);
@@ -102,9 +102,9 @@ class VerifierOverloadTest {
         rig.close();
     }
 
-    private void connect(int count, Choice choice) {
+    private void connect(int count, DifficultySource source) {
         for (int i = 0; i < count; i++) {
-            miners.add(new Miner(choice));
+            miners.add(new Miner(source));
         }
     }
 
@@ -159,9 +159,9 @@ class VerifierOverloadTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFamilyRaisesDifficultiesUntilAllWorkIsCredited(Choice choice) throws InterruptedException {
-        openFamily(choice);
-        connect(2 * CAPACITY, choice);
+    void coinFamilyRaisesDifficultiesUntilAllWorkIsCredited(DifficultySource source) throws InterruptedException {
+        openFamily(source);
+        connect(2 * CAPACITY, source);
 
         run(Duration.ofSeconds(60));
 
@@ -172,9 +172,9 @@ class VerifierOverloadTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FIXED_BY_POOL", "FIXED_BY_PORT"})
-    void aFixedDifficultyReturnsAndHealthRecoversWhenTheLoadHasGone(Choice choice) throws InterruptedException {
-        openFamily(choice);
-        connect(2 * CAPACITY, choice);
+    void fixedDifficultyIsRestoredAndHealthRecoversWhenLoadDrops(DifficultySource source) throws InterruptedException {
+        openFamily(source);
+        connect(2 * CAPACITY, source);
         run(Duration.ofSeconds(60));
         assertThat(difficulties()).anyMatch(difficulty -> difficulty.compareTo(START) > 0);
         miners.stream().skip(2).forEach(miner -> miner.isMining = false);
@@ -188,7 +188,7 @@ class VerifierOverloadTest {
     @Test
     void aBackloggedRingRaisesVardiffInsteadOfLoweringIt() throws InterruptedException {
         open(false);
-        connect(3 * CAPACITY, Choice.VARDIFF);
+        connect(3 * CAPACITY, DifficultySource.VARDIFF);
 
         run(Duration.ofMinutes(6));
 
@@ -200,7 +200,7 @@ class VerifierOverloadTest {
     @Test
     void aBackloggedRingKeepsFixedDifficultiesBecauseItDropsNothing() throws InterruptedException {
         open(false);
-        connect(2 * CAPACITY, Choice.FIXED_BY_PORT);
+        connect(2 * CAPACITY, DifficultySource.FIXED_BY_PORT);
 
         run(Duration.ofSeconds(40));
 
@@ -210,9 +210,9 @@ class VerifierOverloadTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FIXED_BY_POOL", "FIXED_BY_PORT"})
-    void aVerifierThatKeepsUpChangesNothing(Choice choice) throws InterruptedException {
-        openFamily(choice);
-        connect(CAPACITY / 2, choice);
+    void aVerifierThatKeepsUpChangesNothing(DifficultySource source) throws InterruptedException {
+        openFamily(source);
+        connect(CAPACITY / 2, source);
 
         run(Duration.ofMinutes(2));
 
@@ -233,12 +233,12 @@ class VerifierOverloadTest {
         private double difficulty;
         private boolean isMining = true;
 
-        Miner(Choice choice) {
+        Miner(DifficultySource source) {
             session = loop.lane.connect(
-                    this, choice == Choice.FIXED_BY_PORT ? PortDifficulty.fixed(START) : PortDifficulty.POOL);
+                    this, source == DifficultySource.FIXED_BY_PORT ? PortDifficulty.fixed(START) : PortDifficulty.POOL);
             worker = session.authorize(
-                    "miner." + miners.size(), choice == Choice.REQUESTED_BY_MINER ? "d=" + START : "x");
-            if (choice == Choice.FIXED_FOR_WORKER) {
+                    "miner." + miners.size(), source == DifficultySource.REQUESTED_BY_MINER ? "d=" + START : "x");
+            if (source == DifficultySource.FIXED_FOR_WORKER) {
                 worker.fixDifficulty(START);
             }
             takeJob();

@@ -28,7 +28,7 @@ public abstract class ListenerPluginContract extends PluginContract<Callable<Poo
 
     /** Events can contain any text, because miners choose their worker names. */
     @Test
-    void itTakesEveryKindOfEventWithAnyText() throws ReflectiveOperationException {
+    void acceptsEveryEventTypeWithArbitraryText() throws ReflectiveOperationException {
         for (String text :
                 List.of("", "alice.rig1", "'); \"%s {0} ${x} \\ <b>,", "w".repeat(Owner.MAX_ACCOUNT_CHARS))) {
             for (PoolEvent event : SampleEvents.with(text)) {
@@ -38,7 +38,7 @@ public abstract class ListenerPluginContract extends PluginContract<Callable<Poo
     }
 
     @Test
-    void theLastBlockBeforeThePoolEndsIsNotLost() throws Exception {
+    void blockFoundJustBeforeShutdownIsDelivered() throws Exception {
         PoolEvent.BlockFound block = new PoolEvent.BlockFound(
                 1_700_000_000_000L, 7, Hash256.ofDisplay("cd".repeat(32)), "alice.rig1", 312_500_000);
         part().onEvent(block);

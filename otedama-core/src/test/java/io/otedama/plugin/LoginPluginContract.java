@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Contract tests for a {@link LoginPlugin} and the authenticator that it opens. */
 public abstract class LoginPluginContract extends PluginContract<LoginPlugin.Opener, MinerAuthenticator> {
     /** The Flight Recorder event types that indicate blocking. */
-    private static final List<String> WAITS = List.of(
+    private static final List<String> BLOCKING_EVENTS = List.of(
             "jdk.SocketRead",
             "jdk.SocketWrite",
             "jdk.FileRead",
@@ -56,11 +56,11 @@ public abstract class LoginPluginContract extends PluginContract<LoginPlugin.Ope
      * account in the ledger.
      */
     @Test
-    void anAccountThatIsAnAddressHasItsOneSpellingAndItsScript() {
+    void addressAccountHasCanonicalSpellingAndScript() {
         for (String user : List.of(spellingsOfOneAccount().get(0), anotherAccount())) {
-            Admission answer = part().admit(user, password(user));
-            assertThat(answer).isInstanceOf(Admission.Admitted.class);
-            Owner owner = ((Admission.Admitted) answer).owner();
+            Admission admission = part().admit(user, password(user));
+            assertThat(admission).isInstanceOf(Admission.Admitted.class);
+            Owner owner = ((Admission.Admitted) admission).owner();
             if (Address.isValid(owner.account(), chain())) {
                 Address address = Address.parse(owner.account(), chain());
                 assertThat(owner)
@@ -75,33 +75,37 @@ public abstract class LoginPluginContract extends PluginContract<LoginPlugin.Ope
      * blocking in native code.
      */
     @Test
-    void aLoginWaitsForNothing(@TempDir Path directory) throws Exception {
+    void loginNeverBlocks(@TempDir Path directory) throws Exception {
         MinerAuthenticator login = part();
-        String known = anotherAccount();
-        String password = password(known);
-        askInEveryWay(login, known, password, "first"); // Warm up first, because class loading reads files.
+        String knownUser = anotherAccount();
+        String password = password(knownUser);
+        tryValidAndInvalidLogins(
+                login, knownUser, password, "first"); // Warm up first, because class loading reads files.
         Path file = directory.resolve("waits.jfr");
         try (Recording recording = new Recording()) {
-            WAITS.forEach(kind -> recording.enable(kind).withoutThreshold().withoutStackTrace());
+            BLOCKING_EVENTS.forEach(
+                    kind -> recording.enable(kind).withoutThreshold().withoutStackTrace());
             recording.start();
-            Thread asking = new Thread(() -> askInEveryWay(login, known, password, "second"), "asks for logins");
-            asking.start();
-            asking.join();
+            Thread loginThread =
+                    new Thread(() -> tryValidAndInvalidLogins(login, knownUser, password, "second"), "asks for logins");
+            loginThread.start();
+            loginThread.join();
             recording.stop();
             recording.dump(file);
             assertThat(RecordingFile.readAllEvents(file).stream()
                             .filter(event -> event.getThread() != null
-                                    && event.getThread().getJavaThreadId() == asking.getId())
+                                    && event.getThread().getJavaThreadId() == loginThread.getId())
                             .map(event -> event.getEventType().getLabel()))
                     .as("what admit() has waited for; answer from memory, and fill that on a thread of your own")
                     .isEmpty();
         }
     }
 
-    private static void askInEveryWay(MinerAuthenticator login, String known, String password, String stranger) {
-        login.admit(known, password);
-        login.admit(known, stranger);
-        login.admit(stranger, stranger);
+    private static void tryValidAndInvalidLogins(
+            MinerAuthenticator login, String knownUser, String password, String unknownUser) {
+        login.admit(knownUser, password);
+        login.admit(knownUser, unknownUser);
+        login.admit(unknownUser, unknownUser);
     }
 
     @Nested

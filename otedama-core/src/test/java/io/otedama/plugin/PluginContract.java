@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * @param <T> the component that the plug-in provides
  */
 public abstract class PluginContract<O, T> {
-    private static final long THREAD_END_MS = 5_000;
+    private static final long THREAD_STOP_TIMEOUT_MS = 5_000;
 
     private final Class<? extends Plugin<O>> kind;
     private final List<T> opened = new ArrayList<>();
@@ -70,7 +70,7 @@ public abstract class PluginContract<O, T> {
     }
 
     @Test
-    void itsJarOffersItUnderANameThatCanBeWritten() {
+    void isRegisteredAsServiceUnderValidName() {
         String name = plugin().name();
         assertThat(name).matches("[a-z0-9][a-z0-9-]*");
         assertThat(ServiceLoader.load(kind).stream().map(found -> found.get().name()))
@@ -80,7 +80,7 @@ public abstract class PluginContract<O, T> {
 
     /** An exception would hide the operator's other configuration errors. */
     @Test
-    void parametersThatAreMissingOrWrongAreNotedAndNotThrown() {
+    void missingOrInvalidParametersAreReportedWithoutThrowing() {
         Map<String, String> wrong = new HashMap<>(parameters());
         wrong.replaceAll((key, value) -> "? %");
         for (Map<String, String> given : List.of(Map.<String, String>of(), wrong)) {
@@ -92,7 +92,7 @@ public abstract class PluginContract<O, T> {
 
     /** A cluster node opens and closes the component repeatedly. */
     @Test
-    void itCanBeOpenedAgainAndLeavesNoThread() throws Exception {
+    void canBeReopenedAndLeaksNoThreads() throws Exception {
         part();
         closeParts(); // Take the baseline after a first run, because libraries start their own threads on first use.
         Set<Thread> before = Thread.getAllStackTraces().keySet();
@@ -100,7 +100,7 @@ public abstract class PluginContract<O, T> {
         closeParts();
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             if (!before.contains(thread)) {
-                thread.join(THREAD_END_MS);
+                thread.join(THREAD_STOP_TIMEOUT_MS);
                 assertThat(thread.isAlive())
                         .as("thread %s after close()", thread.getName())
                         .isFalse();

@@ -53,12 +53,12 @@ class ChainedProofOfWorkTest {
             Echo512::new);
 
     @Test
-    void everyFunctionOfX11() {
-        String before = "80".repeat(32);
+    void everyX11StageMatchesItsVector() {
+        String input = "80".repeat(32);
         for (int i = 0; i < STAGES.length; i++) {
             Hash512 function = FUNCTIONS.get(i).get();
-            assertThat(hash(function, before)).as("%s", function.getClass()).isEqualTo(STAGES[i]);
-            before = STAGES[i];
+            assertThat(hash(function, input)).as("%s", function.getClass()).isEqualTo(STAGES[i]);
+            input = STAGES[i];
         }
     }
 
@@ -80,7 +80,7 @@ class ChainedProofOfWorkTest {
         "9, 54ae2d6aa6722afac3e3ac1a0d03584a, 71dde0f958761d254257b2c1517f5f57",
         "10, 1c7d3e1437fd7334d50a88d4d1d6b693, f286dbf18d8320b44098e99be7b974eb"
     })
-    void everyFunctionOfMoreThanOneBlock(int function, String of120Bytes, String of128Bytes) {
+    void everyX11FunctionHashesMultiBlockMessages(int function, String of120Bytes, String of128Bytes) {
         assertThat(hash(FUNCTIONS.get(function).get(), MESSAGE_120)).startsWith(of120Bytes);
         assertThat(hash(FUNCTIONS.get(function).get(), MESSAGE_128)).startsWith(of128Bytes);
     }

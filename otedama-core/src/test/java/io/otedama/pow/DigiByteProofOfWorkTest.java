@@ -33,7 +33,7 @@ class DigiByteProofOfWorkTest {
                 + "dc5d9757b16bfa425f527817ee88a070595a662474d06bb96b439e25bc3097fc7068ab9d934fcd19"
                 + "c9587478dd9ab8f79f2c85175c51e49306135e561561725b0aa7a44366a1135ff93194da22d1e9ba",
     })
-    void theCipherOfOdocrypt(int key, String plain, String cipher) {
+    void odocryptCipherMatchesDigiByteCoreVectors(int key, String plain, String cipher) {
         ByteBuffer bytes =
                 ByteBuffer.wrap(plain.getBytes(StandardCharsets.US_ASCII)).order(ByteOrder.LITTLE_ENDIAN);
         long[] words = new long[OdoCipher.WORDS];
@@ -62,19 +62,19 @@ class DigiByteProofOfWorkTest {
                 + "193aad41d42a0ad8a52ce01ef31c026e8f608f15d95caf1cc2bbcf92e26c035907657c19df0db344,"
                 + "97ab0dea51326d50f59e0f9961dceba9a5ee3ab899800b48bb81188262414504",
     })
-    void odocryptOfAHeader(String header, String hash) {
+    void odocryptHeaderHashMatchesDigiByteCore(String header, String hash) {
         assertThat(hash(new OdoProofOfWork(), Hex.decode(header))).isEqualTo(hash);
     }
 
     @Test
-    void skeinOfOneByteAndOfTwoBlocks() {
+    void skeinMatchesVectorsForOneByteAndTwoBlocks() {
         Skein512 skein = new Skein512();
         assertThat(skein(skein, "ff")).isEqualTo(SKEIN_1);
-        byte[] counted = new byte[128];
-        for (int i = 0; i < counted.length; i++) {
-            counted[i] = (byte) (255 - i);
+        byte[] descending = new byte[128];
+        for (int i = 0; i < descending.length; i++) {
+            descending[i] = (byte) (255 - i);
         }
-        assertThat(skein(skein, Hex.encode(counted))).isEqualTo(SKEIN_128);
+        assertThat(skein(skein, Hex.encode(descending))).isEqualTo(SKEIN_128);
     }
 
     private static String skein(Skein512 skein, String message) {
@@ -84,7 +84,7 @@ class DigiByteProofOfWorkTest {
     }
 
     @Test
-    void aHasherStaysUsableAfterAWrongRange() {
+    void hasherStaysUsableAfterInvalidRange() {
         for (ProofOfWork algorithm : new ProofOfWork[] {new OdoProofOfWork(), new SkeinProofOfWork()}) {
             PowHasher hasher = algorithm.newHasher();
             byte[] header = new byte[81];

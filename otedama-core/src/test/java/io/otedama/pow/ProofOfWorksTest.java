@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProofOfWorksTest {
-    private final ClassLoader usual = Thread.currentThread().getContextClassLoader();
+    private final ClassLoader originalClassLoader = Thread.currentThread().getContextClassLoader();
 
     @TempDir
     Path services;
 
     @AfterEach
-    void usualClassLoader() {
-        Thread.currentThread().setContextClassLoader(usual);
+    void restoreClassLoader() {
+        Thread.currentThread().setContextClassLoader(originalClassLoader);
     }
 
     @Test
@@ -35,12 +35,12 @@ class ProofOfWorksTest {
     }
 
     @Test
-    void everyKnownNetworksAlgorithmExists() {
+    void everyKnownNetworkHasAnAlgorithm() {
         assertThat(Network.known()).allSatisfy(network -> ProofOfWorks.byName(network.algorithm()));
     }
 
     @Test
-    void anUnknownNameListsTheAvailableOnes() {
+    void unknownNameErrorListsAvailableAlgorithms() {
         assertThat(ProofOfWorks.byName("SHA256d").name()).isEqualTo("sha256d");
         assertThatThrownBy(() -> ProofOfWorks.byName("SHA256"))
                 .isInstanceOf(ConfigurationException.class)
@@ -49,15 +49,15 @@ class ProofOfWorksTest {
     }
 
     @Test
-    void aThirdPartysAlgorithmIsFoundThroughTheServiceLoader() throws IOException {
-        offer(TripledProofOfWork.class.getName());
+    void thirdPartyAlgorithmIsFoundThroughServiceLoader() throws IOException {
+        registerProvider(TripledProofOfWork.class.getName());
         assertThat(ProofOfWorks.byName("tripled")).isInstanceOf(TripledProofOfWork.class);
         assertThat(ProofOfWorks.load().names()).contains("tripled");
     }
 
     @Test
-    void aProviderThatCannotBeLoadedIsNamed() throws IOException {
-        offer("nowhere.MissingProofOfWork");
+    void errorNamesProviderThatCannotBeLoaded() throws IOException {
+        registerProvider("nowhere.MissingProofOfWork");
         assertThatThrownBy(ProofOfWorks::load)
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("nowhere.MissingProofOfWork")
@@ -66,8 +66,8 @@ class ProofOfWorksTest {
     }
 
     @Test
-    void aProviderWhoseClassIsDamagedIsNamed() throws IOException {
-        offer("nowhere.Damaged");
+    void errorNamesProviderWithCorruptClassFile() throws IOException {
+        registerProvider("nowhere.Damaged");
         Path file = services.resolve("nowhere/Damaged.class");
         Files.createDirectories(file.getParent());
         Files.writeString(file, "no class");
@@ -77,7 +77,7 @@ class ProofOfWorksTest {
     }
 
     @Test
-    void aClashOfNamesIsAnError() {
+    void rejectsDuplicateAlgorithmName() {
         assertThatThrownBy(() -> new ProofOfWorks(List.of(new ScryptProofOfWork())))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("are called 'scrypt'");
@@ -87,7 +87,7 @@ class ProofOfWorksTest {
     }
 
     @Test
-    void aNameThatNobodyCanWriteIsAnError() {
+    void rejectsInvalidAlgorithmName() {
         for (String name : new String[] {"", "Scrypt2", "a b", "x".repeat(33), "-a"}) {
             assertThatThrownBy(() -> new ProofOfWorks(List.of(new TripledProofOfWork(name))))
                     .isInstanceOf(ConfigurationException.class)
@@ -95,11 +95,11 @@ class ProofOfWorksTest {
         }
     }
 
-    private void offer(String provider) throws IOException {
+    private void registerProvider(String provider) throws IOException {
         Path file = services.resolve("META-INF/services/" + ProofOfWork.class.getName());
         Files.createDirectories(file.getParent());
         Files.writeString(file, provider);
         URL[] path = {services.toUri().toURL()};
-        Thread.currentThread().setContextClassLoader(new URLClassLoader(path, usual));
+        Thread.currentThread().setContextClassLoader(new URLClassLoader(path, originalClassLoader));
     }
 }

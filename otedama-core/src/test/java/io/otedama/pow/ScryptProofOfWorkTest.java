@@ -27,7 +27,7 @@ class ScryptProofOfWorkTest {
                 + "e204eef76acfd36949ae56d1fbe81c1ac9c0209e6331ad56414f9072506a77f8c6faf551eac7471b00389d01,"
                 + "00000000003a0d11bdd5eb634e08b7feddcfbbf228ed35d250daf19f1c88fc94",
     })
-    void litecoinHeaders(String header, String displayed) {
+    void matchesLitecoinCoreVectors(String header, String displayed) {
         assertThat(hash(Hex.decode(header))).hasToString(displayed);
     }
 
@@ -50,7 +50,7 @@ class ScryptProofOfWorkTest {
     }
 
     @Test
-    void offsetsAndNeighboursAreRespected() {
+    void honoursOffsetsAndLeavesAdjacentBytesUntouched() {
         byte[] bytes = SeededRandom.forTest(ScryptProofOfWorkTest.class).bytes(100);
         byte[] before = bytes.clone();
         byte[] out = new byte[34];
@@ -61,7 +61,7 @@ class ScryptProofOfWorkTest {
     }
 
     @Test
-    void aMistakeOfTheCallerLeavesTheHasherUsable() {
+    void hasherStaysUsableAfterInvalidArguments() {
         byte[] header = new byte[80];
         Hash256 expected = hash(header);
         assertThatThrownBy(() -> hasher.hash(header, 0, new byte[31], 0)).isInstanceOf(IllegalArgumentException.class);
@@ -71,7 +71,7 @@ class ScryptProofOfWorkTest {
     }
 
     @Test
-    void itAllocatesNothingPerHash() {
+    void allocatesNothingPerHash() {
         byte[] header = new byte[80];
         byte[] out = new byte[32];
         assertThat(Allocation.bytesPerCall(50, SeededRandom.rounds(500, 2_000), () -> hasher.hash(header, 0, out, 0)))
@@ -79,7 +79,7 @@ class ScryptProofOfWorkTest {
     }
 
     @Test
-    void whatItSaysOfItself() {
+    void reportsNameShareMultiplierAndCostClass() {
         ProofOfWork algorithm = new ScryptProofOfWork();
         assertThat(algorithm.name()).isEqualTo("scrypt");
         assertThat(algorithm.shareMultiplier()).isEqualTo(65_536);

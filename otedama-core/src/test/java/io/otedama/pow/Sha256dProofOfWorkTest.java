@@ -18,7 +18,7 @@ class Sha256dProofOfWorkTest {
 
     @ParameterizedTest
     @ValueSource(ints = {227_836, 383_616, 481_829})
-    void itIsTheBlockHash(int height) {
+    void hashEqualsBlockHash(int height) {
         byte[] header = Vectors.mainnet(height).bytes("header");
         byte[] out = new byte[40];
         hasher.hash(header, 0, out, 3);
@@ -35,7 +35,7 @@ class Sha256dProofOfWorkTest {
     }
 
     @Test
-    void offsetsAndNeighboursAreRespected() {
+    void honoursOffsetsAndLeavesAdjacentBytesUntouched() {
         byte[] bytes = SeededRandom.forTest(Sha256dProofOfWorkTest.class).bytes(100);
         byte[] before = bytes.clone();
         byte[] out = new byte[34];
@@ -47,7 +47,7 @@ class Sha256dProofOfWorkTest {
     }
 
     @Test
-    void itAllocatesNothingPerHash() {
+    void allocatesNothingPerHash() {
         byte[] header = Vectors.mainnet(227_836).bytes("header");
         byte[] out = new byte[32];
         assertThat(Allocation.bytesPerCall(50_000, 100_000, () -> hasher.hash(header, 0, out, 0)))
@@ -55,7 +55,7 @@ class Sha256dProofOfWorkTest {
     }
 
     @Test
-    void whatItSaysOfItself() {
+    void reportsNameShareMultiplierAndCostClass() {
         ProofOfWork algorithm = new Sha256dProofOfWork();
         assertThat(algorithm.name()).isEqualTo("sha256d");
         assertThat(algorithm.shareMultiplier()).isEqualTo(1);

@@ -39,7 +39,7 @@ class AddressAuthenticatorTest extends MinerAuthenticatorContract {
     }
 
     @Test
-    void blanksAroundAPastedNameAreNoPartOfIt() {
+    void trimsWhitespaceAroundUserName() {
         String address = "LVg2kJoFNg45Nbpy53h7Fe1wKyeXVRhMH9";
         assertThat(authenticator().admit(" " + address + ".rig ", "x"))
                 .isEqualTo(authenticator().admit(address + ".rig", "x"))
@@ -47,7 +47,7 @@ class AddressAuthenticatorTest extends MinerAuthenticatorContract {
     }
 
     @Test
-    void theFirstUnderscoreIsADotAsAtCkpool() {
+    void firstUnderscoreSeparatesWorkerNameAsInCkpool() {
         String address = "LVg2kJoFNg45Nbpy53h7Fe1wKyeXVRhMH9";
         Admission.Admitted admitted = (Admission.Admitted) authenticator().admit(address + "_rig_1.a", "x");
         assertThat(admitted.worker()).isEqualTo(address + ".rig_1.a");
@@ -56,7 +56,7 @@ class AddressAuthenticatorTest extends MinerAuthenticatorContract {
         assertThat(WorkerNames.canonical("bob_rig", Network.LITECOIN)).isEqualTo("bob_rig");
     }
 
-    private static String refusal(AddressAuthenticator authenticator, String user) {
+    private static String rejectionReason(AddressAuthenticator authenticator, String user) {
         return ((Admission.Refused) authenticator.admit(user, "x")).reason();
     }
 
@@ -71,7 +71,7 @@ class AddressAuthenticatorTest extends MinerAuthenticatorContract {
         "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4., bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4,"
                 + "0014751e76e8199196d454941c45d1b3a323f1433bd6",
     })
-    void anAddressIsAdmittedAsItsAccountWithItsScript(String user, String account, String script) {
+    void admitsAddressAsAccountWithItsScript(String user, String account, String script) {
         Admission.Admitted admitted = (Admission.Admitted) BITCOIN.admit(user, "");
         assertThat(admitted.owner()).isEqualTo(Owner.of(account, Hex.decode(script)));
         assertThat(admitted.worker())
@@ -80,21 +80,21 @@ class AddressAuthenticatorTest extends MinerAuthenticatorContract {
     }
 
     @Test
-    void whoAsksLaterMayWriteItAnyWay() {
-        String known = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4.Rig 1";
+    void lookupsAcceptAnySpellingOfAnAddress() {
+        String canonical = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4.Rig 1";
         String typed = "BC1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KV8F3T4.Rig 1";
-        assertThat(WorkerNames.canonical(typed, Network.BITCOIN)).isEqualTo(known);
-        assertThat(WorkerNames.ofSubject(typed, Network.BITCOIN)).isEqualTo(known);
+        assertThat(WorkerNames.canonical(typed, Network.BITCOIN)).isEqualTo(canonical);
+        assertThat(WorkerNames.ofSubject(typed, Network.BITCOIN)).isEqualTo(canonical);
         assertThat(WorkerNames.ofSubject("203.0.113.7 " + typed, Network.BITCOIN))
-                .isEqualTo("203.0.113.7 " + known);
+                .isEqualTo("203.0.113.7 " + canonical);
         for (String other : List.of("bob.rig 1", "203.0.113.7", "203.0.113.0/24 BOB", "", ".")) {
             assertThat(WorkerNames.ofSubject(other, Network.BITCOIN)).isEqualTo(other);
         }
     }
 
     @Test
-    void anAddressOfAnotherNetworkIsRefusedWithWhatToUse() {
-        assertThat(refusal(REGTEST, "bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv.rig"))
+    void rejectsAddressOfAnotherNetworkWithHint() {
+        assertThat(rejectionReason(REGTEST, "bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv.rig"))
                 .isEqualTo(
                         "address bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv belongs to bitcoin or fractal, this pool mines"
                                 + " litecoin-regtest: use an address that starts with rltc1…;"
@@ -104,10 +104,10 @@ class AddressAuthenticatorTest extends MinerAuthenticatorContract {
     /** The address itself is valid, so the message blames only the suffix. */
     @ParameterizedTest
     @ValueSource(strings = {",D7xyz.rig", "+4096", "/4096", " rig", "-rig", "=1"})
-    void whatComesBehindTheAddressIsNamed(String behind) {
-        assertThat(refusal(BITCOIN, "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4" + behind))
+    void rejectionQuotesUnexpectedTextAfterAddress(String suffix) {
+        assertThat(rejectionReason(BITCOIN, "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4" + suffix))
                 .startsWith(
-                        "unexpected '" + behind + "' after the address; user name must be ADDRESS or ADDRESS.WORKER")
+                        "unexpected '" + suffix + "' after the address; user name must be ADDRESS or ADDRESS.WORKER")
                 .contains("DOGE=ADDRESS", "d=1024");
     }
 
@@ -118,9 +118,9 @@ class AddressAuthenticatorTest extends MinerAuthenticatorContract {
         "ltcmweb1qq.rig, MWEB",
         "'', the address is missing"
     })
-    void whatIsNoAddressIsRefusedWithTheForm(String user, String why) {
-        assertThat(refusal(REGTEST, user))
-                .contains(why, "user name must be ADDRESS or ADDRESS.WORKER")
+    void rejectsInvalidAddressAndShowsExpectedFormat(String user, String expectedReason) {
+        assertThat(rejectionReason(REGTEST, user))
+                .contains(expectedReason, "user name must be ADDRESS or ADDRESS.WORKER")
                 .hasSizeLessThan(256);
     }
 }

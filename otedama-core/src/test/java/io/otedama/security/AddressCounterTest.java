@@ -14,7 +14,7 @@ class AddressCounterTest {
     private final AddressCounter counter = new AddressCounter(2, 5);
 
     @Test
-    void admitsUpToTheLimitOfAnAddressAndNotOneMore() {
+    void enforcesPerAddressLimit() {
         assertThat(counter.acquire(address("192.0.2.1"))).isEqualTo(AddressVerdict.ADMITTED);
         assertThat(counter.acquire(address("192.0.2.1"))).isEqualTo(AddressVerdict.ADMITTED);
         assertThat(counter.acquire(address("192.0.2.1"))).isEqualTo(AddressVerdict.ADDRESS_FULL);
@@ -24,7 +24,7 @@ class AddressCounterTest {
     }
 
     @Test
-    void admitsUpToTheTotalAndNotOneMore() {
+    void enforcesTotalLimit() {
         for (int i = 1; i <= 5; i++) {
             assertThat(counter.acquire(address("192.0.2." + i))).isEqualTo(AddressVerdict.ADMITTED);
         }
@@ -34,7 +34,7 @@ class AddressCounterTest {
     }
 
     @Test
-    void itIsCrowdedWhenMoreThanHalfIsTakenOfAnAddressOrInAll() {
+    void isCrowdedAboveHalfOfPerAddressOrTotalLimit() {
         counter.acquire(address("192.0.2.1"));
         assertThat(counter.isCrowded(address("192.0.2.1"))).isFalse();
         counter.acquire(address("192.0.2.1"));
@@ -45,7 +45,7 @@ class AddressCounterTest {
     }
 
     @Test
-    void aReleaseMakesRoomAndForgetsTheAddress() {
+    void releaseFreesSlotAndRemovesUnusedAddress() {
         counter.acquire(address("192.0.2.1"));
         counter.acquire(address("192.0.2.1"));
         assertThat(counter.release(address("192.0.2.1"))).isTrue();
@@ -57,7 +57,7 @@ class AddressCounterTest {
     }
 
     @Test
-    void aReleaseOfNothingChangesNothing() {
+    void releasingUnknownAddressHasNoEffect() {
         counter.acquire(address("192.0.2.1"));
         assertThat(counter.release(address("192.0.2.2"))).isFalse();
         assertThat(counter.total()).isEqualTo(1);
@@ -73,7 +73,7 @@ class AddressCounterTest {
     }
 
     @Test
-    void anIpv4AddressMappedIntoIpv6IsTheIpv4Address() {
+    void ipv4MappedAddressCountsAsIpv4() {
         byte[] mapped = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, (byte) 0xff, (byte) 0xff, (byte) 192, 0, 2, 1};
         counter.acquire(mapped);
         assertThat(counter.count(address("192.0.2.1"))).isEqualTo(1);
@@ -81,7 +81,7 @@ class AddressCounterTest {
     }
 
     @Test
-    void anIpv4AddressIsNotTheIpv6PrefixOfTheSameBits() {
+    void ipv4AddressDiffersFromIpv6PrefixWithSameBits() {
         counter.acquire(new byte[] {0, 0, 0, 1});
         assertThat(counter.count(address("0:0:0:1::5"))).isZero();
         byte[] loopback = new byte[16];
@@ -91,13 +91,13 @@ class AddressCounterTest {
     }
 
     @Test
-    void otherLengthsAreRefusedAndNotCounted() {
+    void rejectsInvalidAddressLengthWithoutCounting() {
         assertThatThrownBy(() -> counter.acquire(new byte[5])).isInstanceOf(IllegalArgumentException.class);
         assertThat(counter.total()).isZero();
     }
 
     @Test
-    void limitsBelowOneAreRefused() {
+    void rejectsLimitsBelowOne() {
         assertThatThrownBy(() -> new AddressCounter(0, 1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new AddressCounter(1, 0)).isInstanceOf(IllegalArgumentException.class);
     }
@@ -106,7 +106,7 @@ class AddressCounterTest {
     void limitsHoldWithManyThreadsAndNothingLeaks() throws InterruptedException {
         AddressCounter shared = new AddressCounter(3, 10);
         List<Thread> threads = new ArrayList<>();
-        List<String> wrong = new ArrayList<>();
+        List<String> violations = new ArrayList<>();
         for (int t = 0; t < 4; t++) {
             SplittableRandom random = new SplittableRandom(t);
             Thread thread = new Thread(() -> {
@@ -114,8 +114,8 @@ class AddressCounterTest {
                     byte[] address = {10, 0, 0, (byte) random.nextInt(5)};
                     boolean admitted = shared.acquire(address) == AddressVerdict.ADMITTED;
                     if (shared.total() > 10) {
-                        synchronized (wrong) {
-                            wrong.add(shared.total() + " open");
+                        synchronized (violations) {
+                            violations.add(shared.total() + " open");
                         }
                     }
                     if (admitted) {
@@ -129,7 +129,7 @@ class AddressCounterTest {
         for (Thread thread : threads) {
             thread.join();
         }
-        assertThat(wrong).isEmpty();
+        assertThat(violations).isEmpty();
         assertThat(shared.total()).isZero();
         assertThat(shared.addresses()).isZero();
     }

@@ -26,7 +26,7 @@ class AddressRangeTest {
         "2001:db8::/33,2001:db8:7fff::1,true",
         "2001:db8::/33,2001:db8:8000::1,false"
     })
-    void contains(String network, String address, boolean expected) throws UnknownHostException {
+    void containsOnlyAddressesInRange(String network, String address, boolean expected) throws UnknownHostException {
         assertThat(AddressRange.parse(network).contains(InetAddress.getByName(address)))
                 .isEqualTo(expected);
     }
@@ -45,12 +45,12 @@ class AddressRangeTest {
                 "192.168/16",
                 "5"
             })
-    void nonsenseIsRefused(String network) {
+    void rejectsMalformedRange(String network) {
         assertThatThrownBy(() -> AddressRange.parse(network)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void aFloodOfLogLinesIsCut() {
+    void logLimiterThrottlesAndSanitizesLines() {
         long[] now = {0};
         LogLimiter limiter = new LogLimiter(new PoolClock() {
             @Override

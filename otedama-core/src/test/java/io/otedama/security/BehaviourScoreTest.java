@@ -8,67 +8,67 @@ import org.junit.jupiter.api.Test;
 class BehaviourScoreTest {
     private static final long HALF_LIFE = 600_000;
     private final GuardConfig config = GuardConfig.defaults();
-    private final BehaviourScore conduct = new BehaviourScore(config, 0);
+    private final BehaviourScore score = new BehaviourScore(config, 0);
 
     @Test
-    void halfIsForgottenInAHalfLife() {
+    void pointsHalveEveryHalfLife() {
         for (int i = 0; i < 8; i++) {
-            conduct.penalize(Misbehaviour.FAILED_HANDSHAKE, 0);
+            score.penalize(Misbehaviour.FAILED_HANDSHAKE, 0);
         }
-        assertThat(conduct.excess(0)).isEqualTo(80);
-        assertThat(conduct.excess(HALF_LIFE)).isEqualTo(40);
-        assertThat(conduct.excess(3 * HALF_LIFE)).isEqualTo(10);
-        assertThat(conduct.excess(100 * HALF_LIFE)).isZero();
+        assertThat(score.excess(0)).isEqualTo(80);
+        assertThat(score.excess(HALF_LIFE)).isEqualTo(40);
+        assertThat(score.excess(3 * HALF_LIFE)).isEqualTo(10);
+        assertThat(score.excess(100 * HALF_LIFE)).isZero();
     }
 
     @Test
-    void askingOftenForgetsNoLess() {
+    void frequentReadsDoNotSlowDecay() {
         for (int i = 0; i < 8; i++) {
-            conduct.penalize(Misbehaviour.FAILED_HANDSHAKE, 0);
+            score.penalize(Misbehaviour.FAILED_HANDSHAKE, 0);
         }
         for (long now = 0; now <= HALF_LIFE; now += 100) {
-            conduct.excess(now);
+            score.excess(now);
         }
-        assertThat(conduct.excess(HALF_LIFE)).isBetween(39L, 40L);
+        assertThat(score.excess(HALF_LIFE)).isBetween(39L, 40L);
     }
 
     @Test
-    void aClockThatGoesBackForgetsNothingAndAddsNothing() {
-        conduct.penalize(Misbehaviour.OVERSIZED, HALF_LIFE);
-        assertThat(conduct.excess(0)).isEqualTo(20);
+    void clockMovingBackwardsLeavesPointsUnchanged() {
+        score.penalize(Misbehaviour.OVERSIZED, HALF_LIFE);
+        assertThat(score.excess(0)).isEqualTo(20);
     }
 
     @Test
-    void aStepIsAskedForOnceAndAgainAfterItWasForgotten() {
-        assertThat(conduct.penalize(Misbehaviour.OVERSIZED, 0)).isEqualTo(GuardStep.WARN);
-        assertThat(conduct.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
-        assertThat(conduct.step(0)).isEqualTo(GuardStep.WARN);
-        assertThat(conduct.step(HALF_LIFE)).isEqualTo(GuardStep.NONE);
-        conduct.penalize(Misbehaviour.STALE_SHARE, 4 * HALF_LIFE);
-        assertThat(conduct.penalize(Misbehaviour.OVERSIZED, 4 * HALF_LIFE)).isEqualTo(GuardStep.WARN);
+    void stepIsTriggeredOnceAndAgainAfterDecay() {
+        assertThat(score.penalize(Misbehaviour.OVERSIZED, 0)).isEqualTo(GuardStep.WARN);
+        assertThat(score.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
+        assertThat(score.step(0)).isEqualTo(GuardStep.WARN);
+        assertThat(score.step(HALF_LIFE)).isEqualTo(GuardStep.NONE);
+        score.penalize(Misbehaviour.STALE_SHARE, 4 * HALF_LIFE);
+        assertThat(score.penalize(Misbehaviour.OVERSIZED, 4 * HALF_LIFE)).isEqualTo(GuardStep.WARN);
     }
 
     @Test
-    void justBelowTheLadderNothingHappensAndOnItSomethingDoes() {
+    void warningIsTriggeredExactlyAtThreshold() {
         for (int i = 0; i < 19; i++) {
-            assertThat(conduct.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
+            assertThat(score.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
         }
-        assertThat(conduct.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.WARN);
+        assertThat(score.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.WARN);
     }
 
     @Test
-    void twoGoodSharesExcuseOneStaleOne() {
-        conduct.creditShares(1_000, 0);
+    void twoAcceptedSharesOffsetOneStaleShare() {
+        score.creditShares(1_000, 0);
         for (int i = 0; i < 519; i++) {
-            assertThat(conduct.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
+            assertThat(score.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
         }
-        assertThat(conduct.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.WARN);
+        assertThat(score.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.WARN);
     }
 
     @Test
-    void goodAndBadStopAtTheirBounds() {
-        conduct.creditShares(Integer.MAX_VALUE, 0);
-        assertThat(conduct.toRecord("", List.of(), 0).goodMilli()).isEqualTo(config.maxGoodPoints() * 1_000L);
+    void goodAndBadPointsAreCapped() {
+        score.creditShares(Integer.MAX_VALUE, 0);
+        assertThat(score.toRecord("", List.of(), 0).goodMilli()).isEqualTo(config.maxGoodPoints() * 1_000L);
         GuardConfig harsh = GuardConfig.builder()
                 .points(Misbehaviour.MALFORMED, GuardLadder.MAX_POINTS)
                 .build();
@@ -81,12 +81,12 @@ class BehaviourScoreTest {
     }
 
     @Test
-    void whatHappenedIsToldNewestFirst() {
-        conduct.penalize(Misbehaviour.STALE_SHARE, 10);
-        conduct.penalize(Misbehaviour.DUPLICATE_SHARE, 20);
-        conduct.penalize(Misbehaviour.DUPLICATE_SHARE, 30);
-        conduct.creditShares(5, 25);
-        assertThat(conduct.events())
+    void eventsAreListedNewestFirst() {
+        score.penalize(Misbehaviour.STALE_SHARE, 10);
+        score.penalize(Misbehaviour.DUPLICATE_SHARE, 20);
+        score.penalize(Misbehaviour.DUPLICATE_SHARE, 30);
+        score.creditShares(5, 25);
+        assertThat(score.events())
                 .extracting(
                         event -> event.kind() + " " + event.times() + " " + event.points() + " @" + event.epochMillis())
                 .containsExactly("DUPLICATE_SHARE 2 -4 @30", "ACCEPTED_SHARE 5 5 @25", "STALE_SHARE 1 -1 @10");

@@ -1,6 +1,6 @@
 package io.otedama.security;
 
-import static io.otedama.security.GuardedNetwork.numbered;
+import static io.otedama.security.GuardedNetwork.numberedAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.SeededRandom;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * offenders.
  */
 class BoundedTableIT {
-    private record Weighed(int key, long weight) implements BoundedTable.Ranked {
+    private record WeightedEntry(int key, long weight) implements BoundedTable.Ranked {
         @Override
         public long priority(long nowNs, long nowMillis) {
             return weight;
@@ -21,51 +21,51 @@ class BoundedTableIT {
     }
 
     @Test
-    void atTheLimitAllStayAndOneMoreTakesAPlace() {
-        List<Weighed> forgotten = new ArrayList<>();
-        BoundedTable<Integer, Weighed> table = new BoundedTable<>(100, forgotten::add);
+    void evictsOneEntryOnlyWhenLimitIsExceeded() {
+        List<WeightedEntry> evicted = new ArrayList<>();
+        BoundedTable<Integer, WeightedEntry> table = new BoundedTable<>(100, evicted::add);
         for (int i = 0; i < 100; i++) {
-            table.getOrCreate(i, key -> new Weighed(key, 7), 0, 0);
+            table.getOrCreate(i, key -> new WeightedEntry(key, 7), 0, 0);
         }
         assertThat(table.size()).isEqualTo(100);
-        assertThat(forgotten).isEmpty();
-        table.getOrCreate(100, key -> new Weighed(key, 7), 0, 0);
+        assertThat(evicted).isEmpty();
+        table.getOrCreate(100, key -> new WeightedEntry(key, 7), 0, 0);
         assertThat(table.size()).isEqualTo(100);
-        assertThat(forgotten).hasSize(1);
-        assertThat(table.find(forgotten.get(0).key())).isNull();
+        assertThat(evicted).hasSize(1);
+        assertThat(table.find(evicted.get(0).key())).isNull();
         assertThat(table.find(100)).isNotNull();
     }
 
     @Test
-    void theLeastInterestingMakesRoom() {
-        List<Weighed> forgotten = new ArrayList<>();
-        BoundedTable<Integer, Weighed> table = new BoundedTable<>(BoundedTable.SAMPLE, forgotten::add);
+    void evictsLowestRankedEntry() {
+        List<WeightedEntry> evicted = new ArrayList<>();
+        BoundedTable<Integer, WeightedEntry> table = new BoundedTable<>(BoundedTable.SAMPLE, evicted::add);
         for (int i = 0; i < BoundedTable.SAMPLE; i++) {
-            table.getOrCreate(i, key -> new Weighed(key, 1 + (key + 5) % BoundedTable.SAMPLE), 0, 0);
+            table.getOrCreate(i, key -> new WeightedEntry(key, 1 + (key + 5) % BoundedTable.SAMPLE), 0, 0);
         }
-        table.getOrCreate(50, key -> new Weighed(key, 100), 0, 0);
-        assertThat(forgotten).containsExactly(new Weighed(11, 1));
+        table.getOrCreate(50, key -> new WeightedEntry(key, 100), 0, 0);
+        assertThat(evicted).containsExactly(new WeightedEntry(11, 1));
     }
 
     @Test
-    void manyAddressesTakeNoMoreRoomThanAllowedAndTheBadOnesAreRemembered() {
+    void addressFloodStaysWithinLimitAndKeepsOffenders() {
         int max = 4_096;
         GuardedNetwork net = new GuardedNetwork(
                 config -> config.maxAddresses(max).maxSubnets(max).maxBans(64));
         int bad = 100;
         for (int i = 0; i < bad; i++) {
             for (int j = 0; j < 15; j++) {
-                net.guard.onMisbehaviour(numbered(i), null, Misbehaviour.MALFORMED);
+                net.guard.onMisbehaviour(numberedAddress(i), null, Misbehaviour.MALFORMED);
             }
         }
         for (int i = bad; i < SeededRandom.rounds(30_000, 1_000_000); i++) {
-            net.guard.admit(numbered(i));
+            net.guard.admit(numberedAddress(i));
         }
         assertThat(net.guard.remembered()).isLessThanOrEqualTo(2 * max);
         int remembered = 0;
         for (int i = 0; i < bad; i++) {
             remembered += net.guard
-                            .standing(numbered(i).getHostAddress())
+                            .standing(numberedAddress(i).getHostAddress())
                             .filter(standing -> standing.score() == -75)
                             .isPresent()
                     ? 1
@@ -75,21 +75,21 @@ class BoundedTableIT {
     }
 
     @Test
-    void manyBannedAddressesTakeNoMoreRoomThanAllowed() {
+    void floodOfBannedAddressesStaysWithinLimit() {
         GuardedNetwork net = new GuardedNetwork(
                 config -> config.maxAddresses(512).maxSubnets(512).maxBans(512).points(Misbehaviour.OVERSIZED, 100));
         for (int i = 0; i < 20_000; i++) {
-            net.guard.onMisbehaviour(numbered(i), null, Misbehaviour.OVERSIZED);
+            net.guard.onMisbehaviour(numberedAddress(i), null, Misbehaviour.OVERSIZED);
         }
         assertThat(net.guard.remembered()).isLessThanOrEqualTo(3 * 512);
-        assertThat(net.guard.isBanned(numbered(19_999))).isTrue();
+        assertThat(net.guard.isBanned(numberedAddress(19_999))).isTrue();
     }
 
     @Test
-    void workersOfForgottenPairsNoLongerCountForTheirAddress() {
+    void evictedWorkersNoLongerCountForTheirAddress() {
         GuardedNetwork net = new GuardedNetwork(config -> config.maxWorkers(8));
         for (int i = 0; i < 1_000; i++) {
-            GuardedConnection connection = net.guard.open(numbered(1));
+            GuardedConnection connection = net.guard.open(numberedAddress(1));
             connection.worker("name" + i);
             connection.close(0);
         }

@@ -10,7 +10,7 @@ import java.util.Collections;
 import org.junit.jupiter.api.Test;
 
 class GuardConfigTest {
-    private static GuardConfigBuilder everythingWrong() {
+    private static GuardConfigBuilder allInvalidSettings() {
         return GuardConfig.builder()
                 .address(GuardedAction.CONNECT, new RateLimit(0, 1))
                 .subnet(GuardedAction.BYTE, new RateLimit(1, RateLimit.MAX_TOKENS + 1))
@@ -32,8 +32,8 @@ class GuardConfigTest {
     }
 
     @Test
-    void everyMistakeIsListedAtOnce() {
-        GuardConfigBuilder builder = everythingWrong();
+    void reportsAllInvalidSettingsAtOnce() {
+        GuardConfigBuilder builder = allInvalidSettings();
         ConfigurationException error = catchThrowableOfType(ConfigurationException.class, builder::build);
         assertThat(error.problems())
                 .extracting(ConfigProblem::key)
@@ -58,7 +58,7 @@ class GuardConfigTest {
     }
 
     @Test
-    void theBoundsThemselvesAreAccepted() {
+    void acceptsBoundaryValues() {
         GuardConfig config = GuardConfig.builder()
                 .address(GuardedAction.CONNECT, new RateLimit(1, RateLimit.MAX_TOKENS))
                 .ladder(new GuardLadder(1, 1, 1, 1, GuardLadder.MAX_POINTS))

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GuardKeeperTest {
-    private static final InetAddress HERE = ip("203.0.113.7");
+    private static final InetAddress ADDRESS = ip("203.0.113.7");
 
     private final InMemoryGuardStore store = new InMemoryGuardStore();
     private final GuardedNetwork before = new GuardedNetwork();
@@ -30,26 +30,26 @@ class GuardKeeperTest {
     }
 
     @Test
-    void bansScoresAndTheirReasonsSurviveARestart() {
+    void bansScoresAndReasonsSurviveRestart() {
         GuardKeeper keeper = new GuardKeeper(before.guard, store);
         keeper.start();
-        before.strangerUntil(GuardStep.BAN, HERE, Misbehaviour.OVERSIZED);
+        before.misbehaveAnonymouslyUntil(GuardStep.BAN, ADDRESS, Misbehaviour.OVERSIZED);
         before.guard.ban("198.51.100.0/24", Duration.ofDays(2), "operator");
         GuardedConnection connection = before.guard.open(ip("192.0.2.1"));
-        before.workerUntil(GuardStep.RESEND_JOB, connection.worker("alice"), Misbehaviour.DUPLICATE_SHARE);
-        before.workerUntil(GuardStep.BAN, connection.worker("bob"), Misbehaviour.STALE_SHARE);
+        before.misbehaveAsWorkerUntil(GuardStep.RESEND_JOB, connection.worker("alice"), Misbehaviour.DUPLICATE_SHARE);
+        before.misbehaveAsWorkerUntil(GuardStep.BAN, connection.worker("bob"), Misbehaviour.STALE_SHARE);
         keeper.close();
 
         GuardedNetwork after = restarted();
         assertThat(after.guard.bans(10)).isEqualTo(before.guard.bans(10)).hasSize(3);
-        assertThat(after.guard.admit(HERE)).isEqualTo(GuardVerdict.BANNED);
+        assertThat(after.guard.admit(ADDRESS)).isEqualTo(GuardVerdict.BANNED);
         assertThat(after.guard.admit(ip("198.51.100.200"))).isEqualTo(GuardVerdict.BANNED);
         assertThat(after.guard.open(ip("192.0.2.1")).worker("bob")).isNull();
         for (String subject : List.of("203.0.113.7", "192.0.2.1 alice", "192.0.2.1 bob")) {
             assertThat(after.guard.standing(subject)).as(subject).isEqualTo(before.guard.standing(subject));
         }
-        after.pass(Duration.ofMinutes(5));
-        after.strangerUntil(GuardStep.BAN, HERE, Misbehaviour.OVERSIZED);
+        after.advance(Duration.ofMinutes(5));
+        after.misbehaveAnonymouslyUntil(GuardStep.BAN, ADDRESS, Misbehaviour.OVERSIZED);
         assertThat(after.guard.bans(10))
                 .filteredOn(ban -> ban.network().equals("203.0.113.7"))
                 .hasSize(1)
@@ -57,163 +57,163 @@ class GuardKeeperTest {
     }
 
     @Test
-    void whatWasDecayedIsNotDecayedTwice() {
+    void restoredScoreIsNotDecayedTwice() {
         GuardKeeper keeper = new GuardKeeper(before.guard, store);
         keeper.start();
-        before.guard.onMisbehaviour(HERE, null, Misbehaviour.OVERSIZED);
-        before.guard.onMisbehaviour(HERE, null, Misbehaviour.OVERSIZED);
+        before.guard.onMisbehaviour(ADDRESS, null, Misbehaviour.OVERSIZED);
+        before.guard.onMisbehaviour(ADDRESS, null, Misbehaviour.OVERSIZED);
         keeper.close();
         GuardedNetwork after = new GuardedNetwork();
-        after.pass(Duration.ofMinutes(10));
+        after.advance(Duration.ofMinutes(10));
         store.reopen();
-        GuardKeeper again = new GuardKeeper(after.guard, store);
-        again.start();
+        GuardKeeper restartedKeeper = new GuardKeeper(after.guard, store);
+        restartedKeeper.start();
         assertThat(after.guard.standing("203.0.113.7").orElseThrow().score()).isEqualTo(-20);
-        again.close();
+        restartedKeeper.close();
     }
 
     @Test
     void nothingIsWrittenWhenNothingChanged() {
-        CountingStore counting = new CountingStore();
-        GuardKeeper keeper = new GuardKeeper(before.guard, counting);
+        CountingStore countingStore = new CountingStore();
+        GuardKeeper keeper = new GuardKeeper(before.guard, countingStore);
         keeper.start();
         keeper.runRound();
-        assertThat(counting.replaced).isZero();
+        assertThat(countingStore.replaceCount).isZero();
         before.guard.ban("198.51.100.0/24", Duration.ofDays(2), "operator");
         keeper.runRound();
         keeper.runRound();
-        assertThat(counting.replaced).isEqualTo(1);
+        assertThat(countingStore.replaceCount).isEqualTo(1);
         keeper.close();
-        assertThat(counting.replaced).isEqualTo(1);
+        assertThat(countingStore.replaceCount).isEqualTo(1);
     }
 
     @Test
-    void aStoreThatFailsCostsMemoriesOnly() {
-        CountingStore counting = new CountingStore();
-        GuardKeeper keeper = new GuardKeeper(before.guard, counting);
-        counting.broken = true;
+    void storeFailureAffectsOnlyPersistence() {
+        CountingStore countingStore = new CountingStore();
+        GuardKeeper keeper = new GuardKeeper(before.guard, countingStore);
+        countingStore.broken = true;
         keeper.start();
         assertThat(keeper.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
-        before.strangerUntil(GuardStep.BAN, HERE, Misbehaviour.OVERSIZED);
+        before.misbehaveAnonymouslyUntil(GuardStep.BAN, ADDRESS, Misbehaviour.OVERSIZED);
         keeper.runRound();
         assertThat(keeper.health().detail()).contains("no disk");
-        counting.broken = false;
+        countingStore.broken = false;
         keeper.runRound();
         assertThat(keeper.health().status()).isEqualTo(ComponentHealth.Status.UP);
-        assertThat(counting.kept).hasSize(1);
+        assertThat(countingStore.stored).hasSize(1);
         keeper.close();
     }
 
     @Test
-    void aStoreThatCannotBeReadAtTheStartIsReadLaterAndNotReplacedBefore() {
-        before.strangerUntil(GuardStep.BAN, HERE, Misbehaviour.OVERSIZED);
-        CountingStore counting = new CountingStore();
-        counting.kept = before.guard.records(10);
+    void storeUnreadableAtStartupIsLoadedLaterBeforeBeingOverwritten() {
+        before.misbehaveAnonymouslyUntil(GuardStep.BAN, ADDRESS, Misbehaviour.OVERSIZED);
+        CountingStore countingStore = new CountingStore();
+        countingStore.stored = before.guard.records(10);
         GuardedNetwork after = new GuardedNetwork();
-        GuardKeeper keeper = new GuardKeeper(after.guard, counting);
-        counting.unreadable = true;
+        GuardKeeper keeper = new GuardKeeper(after.guard, countingStore);
+        countingStore.unreadable = true;
         keeper.start();
-        after.strangerUntil(GuardStep.BAN, ip("192.0.2.1"), Misbehaviour.OVERSIZED);
-        after.guard.onMisbehaviour(HERE, null, Misbehaviour.MALFORMED);
+        after.misbehaveAnonymouslyUntil(GuardStep.BAN, ip("192.0.2.1"), Misbehaviour.OVERSIZED);
+        after.guard.onMisbehaviour(ADDRESS, null, Misbehaviour.MALFORMED);
         keeper.runRound();
-        assertThat(counting.replaced).isZero();
+        assertThat(countingStore.replaceCount).isZero();
         assertThat(keeper.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
-        counting.unreadable = false;
+        countingStore.unreadable = false;
         keeper.runRound();
-        assertThat(after.guard.admit(HERE)).isEqualTo(GuardVerdict.BANNED);
+        assertThat(after.guard.admit(ADDRESS)).isEqualTo(GuardVerdict.BANNED);
         assertThat(after.guard.standing("203.0.113.7").orElseThrow().events())
                 .as("what was seen meanwhile is not forgotten")
                 .extracting(event -> event.kind())
                 .containsExactlyInAnyOrder("OVERSIZED", "MALFORMED");
-        assertThat(counting.kept)
+        assertThat(countingStore.stored)
                 .extracting(GuardRecord::subject)
                 .containsExactlyInAnyOrder("203.0.113.7", "192.0.2.1");
         keeper.close();
     }
 
     @Test
-    void aStoreThatCouldNeverBeReadIsNotReplacedAtTheEndEither() {
-        CountingStore counting = new CountingStore();
-        GuardKeeper keeper = new GuardKeeper(before.guard, counting);
-        counting.unreadable = true;
+    void unreadableStoreIsNotOverwrittenOnClose() {
+        CountingStore countingStore = new CountingStore();
+        GuardKeeper keeper = new GuardKeeper(before.guard, countingStore);
+        countingStore.unreadable = true;
         keeper.start();
-        before.strangerUntil(GuardStep.BAN, HERE, Misbehaviour.OVERSIZED);
+        before.misbehaveAnonymouslyUntil(GuardStep.BAN, ADDRESS, Misbehaviour.OVERSIZED);
         keeper.close();
-        assertThat(counting.replaced).isZero();
+        assertThat(countingStore.replaceCount).isZero();
     }
 
     @Test
-    void whatIsReadLateIsAddedToWhatWasSeenMeanwhile() {
+    void lateRestoreAddsToPointsCollectedMeanwhile() {
         for (int i = 0; i < 4; i++) {
-            before.guard.onMisbehaviour(HERE, null, Misbehaviour.OVERSIZED);
+            before.guard.onMisbehaviour(ADDRESS, null, Misbehaviour.OVERSIZED);
         }
         GuardedNetwork after = new GuardedNetwork();
-        after.pass(Duration.ofMinutes(10));
-        after.guard.onMisbehaviour(HERE, null, Misbehaviour.FAILED_HANDSHAKE);
+        after.advance(Duration.ofMinutes(10));
+        after.guard.onMisbehaviour(ADDRESS, null, Misbehaviour.FAILED_HANDSHAKE);
         after.guard.restore(before.guard.records(10));
         assertThat(after.guard.standing("203.0.113.7").orElseThrow().score()).isEqualTo(-50);
-        after.pass(Duration.ofMinutes(10));
+        after.advance(Duration.ofMinutes(10));
         assertThat(after.guard.standing("203.0.113.7").orElseThrow().score()).isEqualTo(-25);
     }
 
-    private static void work(GuardedNetwork net, GuardedWorker worker) {
+    private static void submitAcceptedShare(GuardedNetwork net, GuardedWorker worker) {
         worker.onAccepted();
         worker.flush(net.clock.nanoTime());
     }
 
-    private static void assertNobodyGetsHereBanned(GuardedNetwork net) {
-        GuardedConnection returned = net.guard.open(HERE);
-        GuardedWorker rig = returned.worker("rig");
+    private static void assertAddressCannotBeBanned(GuardedNetwork net) {
+        GuardedConnection reconnected = net.guard.open(ADDRESS);
+        GuardedWorker rig = reconnected.worker("rig");
         for (int i = 0; i < 100; i++) {
-            assertThat(net.guard.onMisbehaviour(HERE, null, Misbehaviour.MALFORMED))
+            assertThat(net.guard.onMisbehaviour(ADDRESS, null, Misbehaviour.MALFORMED))
                     .isNotEqualTo(GuardStep.BAN);
         }
-        GuardedConnection intruder = net.guard.open(HERE);
+        GuardedConnection intruder = net.guard.open(ADDRESS);
         GuardedWorker sameName = intruder.worker("rig");
         for (int i = 0; i < 100; i++) {
             assertThat(sameName.onMisbehaviour(Misbehaviour.DUPLICATE_SHARE)).isNotEqualTo(GuardStep.BAN);
         }
-        assertThat(returned.tick(0)).isFalse();
+        assertThat(reconnected.tick(0)).isFalse();
         assertThat(rig.isBanned()).isFalse();
-        assertThat(net.guard.admit(HERE)).isEqualTo(GuardVerdict.ADMITTED);
+        assertThat(net.guard.admit(ADDRESS)).isEqualTo(GuardVerdict.ADMITTED);
     }
 
     @Test
-    void whoWorkedBeforeALongRestartHasTimeToComeBack() {
+    void activeMinerGetsGracePeriodAfterLongDowntime() {
         GuardKeeper keeper = new GuardKeeper(before.guard, store);
         keeper.start();
-        work(before, before.guard.open(HERE).worker("rig"));
+        submitAcceptedShare(before, before.guard.open(ADDRESS).worker("rig"));
         keeper.close();
         GuardedNetwork after = new GuardedNetwork();
-        after.pass(Duration.ofHours(1));
+        after.advance(Duration.ofHours(1));
         store.reopen();
-        GuardKeeper again = new GuardKeeper(after.guard, store);
-        again.start();
-        assertNobodyGetsHereBanned(after);
-        after.pass(Duration.ofMinutes(10));
-        after.strangerUntil(GuardStep.BAN, HERE, Misbehaviour.MALFORMED);
-        again.close();
+        GuardKeeper restartedKeeper = new GuardKeeper(after.guard, store);
+        restartedKeeper.start();
+        assertAddressCannotBeBanned(after);
+        after.advance(Duration.ofMinutes(10));
+        after.misbehaveAnonymouslyUntil(GuardStep.BAN, ADDRESS, Misbehaviour.MALFORMED);
+        restartedKeeper.close();
     }
 
     @Test
-    void whoWorkedBeforeABanHasTimeToComeBackThoughThePoolWasRestartedMeanwhile() {
+    void gracePeriodAfterBanSurvivesRestart() {
         GuardKeeper keeper = new GuardKeeper(before.guard, store);
         keeper.start();
-        work(before, before.guard.open(HERE).worker("rig"));
+        submitAcceptedShare(before, before.guard.open(ADDRESS).worker("rig"));
         before.guard.ban("203.0.113.7", Duration.ofDays(3), "operator");
         keeper.close();
         GuardedNetwork after = restarted();
-        after.pass(Duration.ofDays(3).minusSeconds(1));
-        assertThat(after.guard.admit(HERE)).isEqualTo(GuardVerdict.BANNED);
-        after.pass(Duration.ofMinutes(9));
-        assertNobodyGetsHereBanned(after);
-        after.pass(Duration.ofMinutes(2));
-        after.strangerUntil(GuardStep.BAN, HERE, Misbehaviour.MALFORMED);
+        after.advance(Duration.ofDays(3).minusSeconds(1));
+        assertThat(after.guard.admit(ADDRESS)).isEqualTo(GuardVerdict.BANNED);
+        after.advance(Duration.ofMinutes(9));
+        assertAddressCannotBeBanned(after);
+        after.advance(Duration.ofMinutes(2));
+        after.misbehaveAnonymouslyUntil(GuardStep.BAN, ADDRESS, Misbehaviour.MALFORMED);
     }
 
     @Test
-    void whatWorkersDidIsNotKeptAsWhatStrangersDid() {
-        GuardedConnection connection = before.guard.open(HERE);
+    void workerPointsAreNotPersistedAsAddressPoints() {
+        GuardedConnection connection = before.guard.open(ADDRESS);
         GuardedWorker alice = connection.worker("alice");
         GuardedWorker bob = connection.worker("bob");
         for (int i = 0; i < 45; i++) {
@@ -224,7 +224,7 @@ class GuardKeeperTest {
         assertThat(before.guard.records(10))
                 .extracting(GuardRecord::subject)
                 .containsExactlyInAnyOrder("203.0.113.7 alice", "203.0.113.7 bob");
-        work(before, alice);
+        submitAcceptedShare(before, alice);
         before.guard.ban("203.0.113.7", Duration.ofHours(1), "operator");
         assertThat(before.guard.records(10))
                 .filteredOn(record -> record.subject().equals("203.0.113.7"))
@@ -233,29 +233,33 @@ class GuardKeeperTest {
     }
 
     @Test
-    void workAndPointsAreKeptNowAndThenAndAtTheEnd() {
-        CountingStore counting = new CountingStore();
-        GuardKeeper keeper = new GuardKeeper(before.guard, counting);
+    void workAndPointsArePersistedPeriodicallyAndOnClose() {
+        CountingStore countingStore = new CountingStore();
+        GuardKeeper keeper = new GuardKeeper(before.guard, countingStore);
         keeper.start();
-        GuardedWorker rig = before.guard.open(HERE).worker("rig");
+        GuardedWorker rig = before.guard.open(ADDRESS).worker("rig");
         for (int round = 1; round <= 2 * GuardKeeper.SCORE_SAVE_ROUNDS; round++) {
-            work(before, rig);
+            submitAcceptedShare(before, rig);
             rig.onMisbehaviour(Misbehaviour.STALE_SHARE);
             keeper.runRound();
-            assertThat(counting.replaced).as("round %d", round).isEqualTo(round / GuardKeeper.SCORE_SAVE_ROUNDS);
+            assertThat(countingStore.replaceCount)
+                    .as("round %d", round)
+                    .isEqualTo(round / GuardKeeper.SCORE_SAVE_ROUNDS);
         }
         for (int round = 0; round < GuardKeeper.SCORE_SAVE_ROUNDS; round++) {
             keeper.runRound();
         }
-        assertThat(counting.replaced).as("no more of either").isEqualTo(2);
-        work(before, rig);
+        assertThat(countingStore.replaceCount).as("no more of either").isEqualTo(2);
+        submitAcceptedShare(before, rig);
         keeper.close();
-        assertThat(counting.replaced).isEqualTo(3);
-        assertThat(counting.kept).extracting(GuardRecord::subject).containsExactly("203.0.113.7 rig", "203.0.113.7");
+        assertThat(countingStore.replaceCount).isEqualTo(3);
+        assertThat(countingStore.stored)
+                .extracting(GuardRecord::subject)
+                .containsExactly("203.0.113.7 rig", "203.0.113.7");
     }
 
     @Test
-    void strangeRecordsArePassedOver() {
+    void toleratesInvalidStoredRecords() {
         store.replace(List.of(
                 new GuardRecord("no address at all", 1, 5_000, "WARN", 0, List.of(), null),
                 new GuardRecord("203.0.113.7", -5, 40_000, "A_LATER_STEP", Long.MAX_VALUE, List.of(), null)));
@@ -265,7 +269,7 @@ class GuardKeeperTest {
     }
 
     @Test
-    void theWorstAreKeptWhenThereIsNoRoomForAll() {
+    void keepsWorstOffendersWhenRecordLimitIsReached() {
         for (int i = 1; i <= 5; i++) {
             for (int j = 0; j < i; j++) {
                 before.guard.onMisbehaviour(ip("192.0.2." + i), null, Misbehaviour.MALFORMED);
@@ -279,28 +283,28 @@ class GuardKeeperTest {
 
     /** A store that counts writes and fails on demand. */
     private static final class CountingStore implements GuardStore {
-        int replaced;
+        int replaceCount;
         boolean broken;
         boolean unreadable;
-        List<GuardRecord> kept = new ArrayList<>();
+        List<GuardRecord> stored = new ArrayList<>();
 
         @Override
         public List<GuardRecord> load() {
-            check();
+            failIfBroken();
             if (unreadable) {
                 throw new GuardStoreException("cannot be read");
             }
-            return kept;
+            return stored;
         }
 
         @Override
         public void replace(List<GuardRecord> records) {
-            check();
-            replaced++;
-            kept = records;
+            failIfBroken();
+            replaceCount++;
+            stored = records;
         }
 
-        private void check() {
+        private void failIfBroken() {
             if (broken) {
                 throw new GuardStoreException("no disk");
             }

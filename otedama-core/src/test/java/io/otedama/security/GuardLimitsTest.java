@@ -1,7 +1,7 @@
 package io.otedama.security;
 
 import static io.otedama.security.GuardedNetwork.ip;
-import static io.otedama.security.GuardedNetwork.numbered;
+import static io.otedama.security.GuardedNetwork.numberedAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
@@ -12,78 +12,78 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class GuardLimitsTest {
-    private static final InetAddress HERE = ip("203.0.113.7");
+    private static final InetAddress ADDRESS = ip("203.0.113.7");
     private static final InetAddress NEIGHBOUR = ip("203.0.113.8");
-    private static final InetAddress FAR = ip("198.51.100.1");
+    private static final InetAddress OTHER_SUBNET = ip("198.51.100.1");
 
     @ParameterizedTest
     @EnumSource(
             value = GuardedAction.class,
             names = {"CONNECT", "HANDSHAKE", "REQUEST", "CHANNEL"})
-    void anAddressDoesAsMuchAsItMayAndNotOneMore(GuardedAction action) {
+    void enforcesPerAddressRateLimit(GuardedAction action) {
         GuardedNetwork net = new GuardedNetwork(config -> config.address(action, new RateLimit(3, 2)));
         for (int i = 0; i < 3; i++) {
-            assertThat(does(net, action, HERE)).isTrue();
+            assertThat(isAdmitted(net, action, ADDRESS)).isTrue();
         }
-        assertThat(does(net, action, HERE)).isFalse();
-        assertThat(does(net, action, NEIGHBOUR)).isTrue();
-        net.pass(Duration.ofNanos(499_999_999));
-        assertThat(does(net, action, HERE)).isFalse();
-        net.pass(Duration.ofNanos(1));
-        assertThat(does(net, action, HERE)).isTrue();
-        assertThat(does(net, action, HERE)).isFalse();
+        assertThat(isAdmitted(net, action, ADDRESS)).isFalse();
+        assertThat(isAdmitted(net, action, NEIGHBOUR)).isTrue();
+        net.advance(Duration.ofNanos(499_999_999));
+        assertThat(isAdmitted(net, action, ADDRESS)).isFalse();
+        net.advance(Duration.ofNanos(1));
+        assertThat(isAdmitted(net, action, ADDRESS)).isTrue();
+        assertThat(isAdmitted(net, action, ADDRESS)).isFalse();
     }
 
     @ParameterizedTest
     @EnumSource(
             value = GuardedAction.class,
             names = {"CONNECT", "HANDSHAKE", "REQUEST", "CHANNEL"})
-    void theAddressesOfASubnetShareALimit(GuardedAction action) {
+    void addressesInSubnetShareRateLimit(GuardedAction action) {
         GuardedNetwork net = new GuardedNetwork(config -> config.subnet(action, new RateLimit(2, 1)));
-        assertThat(does(net, action, HERE)).isTrue();
-        assertThat(does(net, action, NEIGHBOUR)).isTrue();
-        assertThat(does(net, action, ip("203.0.113.9"))).isFalse();
-        assertThat(does(net, action, FAR)).isTrue();
+        assertThat(isAdmitted(net, action, ADDRESS)).isTrue();
+        assertThat(isAdmitted(net, action, NEIGHBOUR)).isTrue();
+        assertThat(isAdmitted(net, action, ip("203.0.113.9"))).isFalse();
+        assertThat(isAdmitted(net, action, OTHER_SUBNET)).isTrue();
     }
 
     @ParameterizedTest
     @EnumSource(
             value = GuardedAction.class,
             names = {"CONNECT", "HANDSHAKE", "REQUEST", "CHANNEL"})
-    void everybodySharesALimit(GuardedAction action) {
+    void globalRateLimitAppliesAcrossSubnets(GuardedAction action) {
         GuardedNetwork net = new GuardedNetwork(config -> config.global(action, new RateLimit(5, 1)));
         for (int i = 0; i < 5; i++) {
-            assertThat(does(net, action, numbered(i << 8))).isTrue();
+            assertThat(isAdmitted(net, action, numberedAddress(i << 8))).isTrue();
         }
-        assertThat(does(net, action, FAR)).isFalse();
+        assertThat(isAdmitted(net, action, OTHER_SUBNET)).isFalse();
     }
 
     @Test
-    void handshakesThatAreLeftCountForMoreWhereNobodyWorks() {
+    void abandonedHandshakesCostMoreFromAddressWithoutAcceptedShares() {
         GuardedNetwork net =
                 new GuardedNetwork(config -> config.address(GuardedAction.HANDSHAKE, new RateLimit(100, 10)));
-        assertThat(abandoned(net)).isEqualTo(20);
-        net.pass(Duration.ofSeconds(1));
-        assertThat(abandoned(net)).isEqualTo(2);
+        assertThat(abandonHandshakesUntilRejected(net)).isEqualTo(20);
+        net.advance(Duration.ofSeconds(1));
+        assertThat(abandonHandshakesUntilRejected(net)).isEqualTo(2);
         assertThat(net.guard.admitHandshake(NEIGHBOUR)).isTrue();
-        GuardedWorker worker = net.guard.open(HERE).worker("honest");
+        GuardedWorker worker = net.guard.open(ADDRESS).worker("honest");
         worker.onAccepted();
         worker.flush(net.clock.nanoTime());
-        net.pass(Duration.ofSeconds(1));
-        assertThat(abandoned(net)).isEqualTo(10);
+        net.advance(Duration.ofSeconds(1));
+        assertThat(abandonHandshakesUntilRejected(net)).isEqualTo(10);
     }
 
     /** Abandons handshakes until the guard rejects one, and returns how many were admitted. */
-    private static int abandoned(GuardedNetwork net) {
+    private static int abandonHandshakesUntilRejected(GuardedNetwork net) {
         int count = 0;
-        while (net.guard.admitHandshake(HERE)) {
-            net.guard.onMisbehaviour(HERE, null, Misbehaviour.ABANDONED_HANDSHAKE);
+        while (net.guard.admitHandshake(ADDRESS)) {
+            net.guard.onMisbehaviour(ADDRESS, null, Misbehaviour.ABANDONED_HANDSHAKE);
             count++;
         }
         return count;
     }
 
-    private static boolean does(GuardedNetwork net, GuardedAction action, InetAddress from) {
+    private static boolean isAdmitted(GuardedNetwork net, GuardedAction action, InetAddress from) {
         return switch (action) {
             case CONNECT -> net.guard.admit(from) == GuardVerdict.ADMITTED;
             case HANDSHAKE -> net.guard.admitHandshake(from);
@@ -93,18 +93,18 @@ class GuardLimitsTest {
     }
 
     @Test
-    void whoIsRefusedIsToldWhichLimitItMetAndCounted() {
+    void rejectionIdentifiesLimitAndIsCounted() {
         GuardedNetwork net = new GuardedNetwork(config -> config.address(GuardedAction.CONNECT, new RateLimit(2, 1))
                 .subnet(GuardedAction.CONNECT, new RateLimit(3, 1))
                 .global(GuardedAction.CONNECT, new RateLimit(4, 1))
                 .deny(List.of(AddressRange.parse("192.0.2.0/24"))));
-        net.guard.admit(HERE);
-        net.guard.admit(HERE);
-        assertThat(net.guard.admit(HERE)).isEqualTo(GuardVerdict.TOO_FAST_ADDRESS);
+        net.guard.admit(ADDRESS);
+        net.guard.admit(ADDRESS);
+        assertThat(net.guard.admit(ADDRESS)).isEqualTo(GuardVerdict.TOO_FAST_ADDRESS);
         net.guard.admit(NEIGHBOUR);
         assertThat(net.guard.admit(NEIGHBOUR)).isEqualTo(GuardVerdict.TOO_FAST_SUBNET);
-        net.guard.admit(FAR);
-        assertThat(net.guard.admit(FAR)).isEqualTo(GuardVerdict.TOO_FAST_GLOBAL);
+        net.guard.admit(OTHER_SUBNET);
+        assertThat(net.guard.admit(OTHER_SUBNET)).isEqualTo(GuardVerdict.TOO_FAST_GLOBAL);
         assertThat(net.guard.admit(ip("192.0.2.200"))).isEqualTo(GuardVerdict.DENIED);
         for (String reason : List.of("too_fast_address", "too_fast_subnet", "too_fast_global", "denied")) {
             assertThat(net.count("guard.refused." + reason)).as(reason).isEqualTo(1);
@@ -112,7 +112,7 @@ class GuardLimitsTest {
     }
 
     @Test
-    void anIpv6SubscriberIsOneAddressAndASiteOneSubnet() {
+    void ipv6SubscriberCountsAsOneAddressAndSiteAsOneSubnet() {
         GuardedNetwork net = new GuardedNetwork(config -> config.address(GuardedAction.CONNECT, new RateLimit(1, 1))
                 .subnet(GuardedAction.CONNECT, new RateLimit(2, 1)));
         assertThat(net.guard.admit(ip("2001:db8:1:1::1"))).isEqualTo(GuardVerdict.ADMITTED);
@@ -126,18 +126,18 @@ class GuardLimitsTest {
     void allowedNetworksPassTheDenyListAndAreNeverBanned() {
         GuardedNetwork net = new GuardedNetwork(config -> config.deny(List.of(AddressRange.parse("0.0.0.0/0")))
                 .allow(List.of(AddressRange.parse("203.0.113.0/24"))));
-        assertThat(net.guard.admit(FAR)).isEqualTo(GuardVerdict.DENIED);
+        assertThat(net.guard.admit(OTHER_SUBNET)).isEqualTo(GuardVerdict.DENIED);
         for (int i = 0; i < 1_000; i++) {
-            assertThat(net.guard.onMisbehaviour(HERE, null, Misbehaviour.OVERSIZED))
+            assertThat(net.guard.onMisbehaviour(ADDRESS, null, Misbehaviour.OVERSIZED))
                     .isNotEqualTo(GuardStep.BAN);
         }
-        assertThat(net.guard.admit(HERE)).isEqualTo(GuardVerdict.ADMITTED);
+        assertThat(net.guard.admit(ADDRESS)).isEqualTo(GuardVerdict.ADMITTED);
     }
 
     @Test
-    void sharesBeyondTheRateAreReadLaterAndNeverRefused() {
+    void sharesAboveRateLimitAreDelayedNotRejected() {
         GuardedNetwork net = new GuardedNetwork(config -> config.workerShares(new RateLimit(128, 64)));
-        GuardedConnection connection = net.guard.open(HERE);
+        GuardedConnection connection = net.guard.open(ADDRESS);
         GuardedWorker worker = connection.worker("fast");
         long now = net.clock.nanoTime();
         for (int i = 0; i < 128; i++) {
@@ -153,10 +153,10 @@ class GuardLimitsTest {
     }
 
     @Test
-    void bytesOfAllConnectionsOfAnAddressCountTogether() {
+    void byteLimitIsSharedByAllConnectionsOfAnAddress() {
         GuardedNetwork net = new GuardedNetwork(
                 config -> config.address(GuardedAction.BYTE, new RateLimit(2 * GuardedConnection.BATCH_BYTES, 65_536)));
-        GuardedConnection[] connections = {net.guard.open(HERE), net.guard.open(HERE), net.guard.open(HERE)};
+        GuardedConnection[] connections = {net.guard.open(ADDRESS), net.guard.open(ADDRESS), net.guard.open(ADDRESS)};
         long now = net.clock.nanoTime();
         long[] waits = new long[3];
         for (int i = 0; i < 3; i++) {
@@ -164,15 +164,15 @@ class GuardLimitsTest {
             waits[i] = connections[i].waitNs(now);
         }
         assertThat(waits).containsExactly(0, 0, 1_000_000_000L);
-        GuardedConnection far = net.guard.open(FAR);
-        far.onBytes(GuardedConnection.BATCH_BYTES);
-        assertThat(far.waitNs(now)).isZero();
+        GuardedConnection otherConnection = net.guard.open(OTHER_SUBNET);
+        otherConnection.onBytes(GuardedConnection.BATCH_BYTES);
+        assertThat(otherConnection.waitNs(now)).isZero();
     }
 
     @Test
-    void nobodyWaitsLongerThanTheLargestDebt() {
+    void throttleDelayIsCappedAtMaxDebt() {
         GuardedNetwork net = new GuardedNetwork(config -> config.address(GuardedAction.BYTE, new RateLimit(1, 1)));
-        GuardedConnection connection = net.guard.open(HERE);
+        GuardedConnection connection = net.guard.open(ADDRESS);
         connection.onBytes(1_000_000_000);
         assertThat(connection.waitNs(0)).isEqualTo(RateLimit.MAX_DEBT_NS);
     }
@@ -183,9 +183,9 @@ class GuardLimitsTest {
                 .address(GuardedAction.BYTE, new RateLimit(1, 1))
                 .address(GuardedAction.CONNECT, new RateLimit(1, 1)));
         for (int i = 0; i < 10; i++) {
-            assertThat(net.guard.admit(HERE)).isEqualTo(GuardVerdict.ADMITTED);
+            assertThat(net.guard.admit(ADDRESS)).isEqualTo(GuardVerdict.ADMITTED);
         }
-        GuardedConnection connection = net.guard.open(HERE);
+        GuardedConnection connection = net.guard.open(ADDRESS);
         connection.onBytes(1 << 20);
         assertThat(connection.waitNs(0)).isZero();
         assertThat(connection.worker("any").onMisbehaviour(Misbehaviour.DUPLICATE_SHARE))

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The guard's operator functions: banning, unbanning and inspecting. */
 class GuardTest {
-    private static final InetAddress HERE = ip("203.0.113.7");
+    private static final InetAddress ADDRESS = ip("203.0.113.7");
 
     private final GuardedNetwork net = new GuardedNetwork();
     private final Guard guard = net.guard;
@@ -30,7 +30,7 @@ class GuardTest {
         "2001:db8:1:2::/64, 2001:db8:1:2::9, 2001:db8:1:3::9",
         "2001:db8::5/128, 2001:db8::5, 2001:db8::6"
     })
-    void anOperatorBansANetworkAndEndsTheBan(String network, String inside, String outside) {
+    void operatorCanBanAndUnbanNetwork(String network, String inside, String outside) {
         Ban ban = guard.ban(network, Duration.ofHours(1), "because");
         assertThat(guard.admit(ip(inside))).isEqualTo(GuardVerdict.BANNED);
         assertThat(guard.admit(ip(outside))).isEqualTo(GuardVerdict.ADMITTED);
@@ -46,8 +46,8 @@ class GuardTest {
     }
 
     @Test
-    void aBanEndsItsConnectionsWithinATick() {
-        GuardedConnection inside = guard.open(HERE);
+    void banClosesAffectedConnectionsWithinOneTick() {
+        GuardedConnection inside = guard.open(ADDRESS);
         GuardedConnection outside = guard.open(ip("198.51.100.1"));
         assertThat(inside.tick(0)).isFalse();
         guard.ban("203.0.113.0/24", Duration.ofHours(1), "");
@@ -57,7 +57,7 @@ class GuardTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"no network", "", "203.0.113.0/33", "192.0.2.1", "198.51.100.0/24", "198.51.100.7"})
-    void whatCannotBeBannedIsRefused(String network) {
+    void rejectsBanOfInvalidOrProtectedNetwork(String network) {
         GuardedNetwork other = new GuardedNetwork(config -> config.exempt(List.of(AddressRange.parse("192.0.2.0/24")))
                 .allow(List.of(AddressRange.parse("198.51.100.0/24"))));
         assertThatThrownBy(() -> other.guard.ban(network, Duration.ofHours(1), ""))
@@ -66,7 +66,7 @@ class GuardTest {
     }
 
     @Test
-    void durationAndReasonHaveBounds() {
+    void banDurationAndReasonLengthAreLimited() {
         String reason = "x".repeat(Guard.MAX_REASON_CHARS);
         guard.ban("203.0.113.7", Duration.ofDays(3_650), reason);
         assertThatThrownBy(() -> guard.ban("203.0.113.7", Duration.ofDays(3_651), ""))
@@ -78,11 +78,11 @@ class GuardTest {
     }
 
     @Test
-    void aWorkersBanIsEndedByItsName() {
-        net.workerUntil(GuardStep.BAN, guard.open(HERE).worker("alice"), Misbehaviour.DUPLICATE_SHARE);
+    void workerBanIsLiftedByAddressAndWorkerName() {
+        net.misbehaveAsWorkerUntil(GuardStep.BAN, guard.open(ADDRESS).worker("alice"), Misbehaviour.DUPLICATE_SHARE);
         assertThat(guard.unban("203.0.113.7")).isFalse();
         assertThat(guard.unban("203.0.113.7 alice")).isTrue();
-        assertThat(guard.open(HERE).worker("alice")).isNotNull();
+        assertThat(guard.open(ADDRESS).worker("alice")).isNotNull();
         assertThat(guard.standing("alice")).hasValueSatisfying(standing -> {
             assertThat(standing.step()).isEqualTo("NONE");
             assertThat(standing.ban()).isNull();
@@ -90,26 +90,26 @@ class GuardTest {
     }
 
     @Test
-    void aSecondBanLastsLongerAndOneThatWasLiftedIsForgotten() {
-        net.strangerUntil(GuardStep.BAN, HERE, Misbehaviour.OVERSIZED);
-        net.pass(Duration.ofMinutes(5));
-        assertThat(guard.admit(HERE)).isEqualTo(GuardVerdict.ADMITTED);
-        net.strangerUntil(GuardStep.BAN, HERE, Misbehaviour.OVERSIZED);
-        net.pass(Duration.ofMinutes(5));
-        assertThat(guard.admit(HERE)).isEqualTo(GuardVerdict.BANNED);
+    void secondBanLastsLongerAndUnbanResetsCount() {
+        net.misbehaveAnonymouslyUntil(GuardStep.BAN, ADDRESS, Misbehaviour.OVERSIZED);
+        net.advance(Duration.ofMinutes(5));
+        assertThat(guard.admit(ADDRESS)).isEqualTo(GuardVerdict.ADMITTED);
+        net.misbehaveAnonymouslyUntil(GuardStep.BAN, ADDRESS, Misbehaviour.OVERSIZED);
+        net.advance(Duration.ofMinutes(5));
+        assertThat(guard.admit(ADDRESS)).isEqualTo(GuardVerdict.BANNED);
         assertThat(guard.bans(10).get(0).times()).isEqualTo(2);
         guard.unban("203.0.113.7");
-        net.strangerUntil(GuardStep.BAN, HERE, Misbehaviour.OVERSIZED);
+        net.misbehaveAnonymouslyUntil(GuardStep.BAN, ADDRESS, Misbehaviour.OVERSIZED);
         assertThat(guard.bans(10).get(0).times()).isEqualTo(1);
     }
 
     @Test
-    void standingExplainsAnAddressAWorkerAndBoth() {
+    void standingCanBeQueriedByAddressWorkerOrBoth() {
         assertThat(guard.standing("203.0.113.7")).isEmpty();
         assertThat(guard.standing("alice")).isEmpty();
-        guard.onMisbehaviour(HERE, null, Misbehaviour.FAILED_HANDSHAKE);
-        guard.onMisbehaviour(HERE, null, Misbehaviour.FAILED_HANDSHAKE);
-        net.workerUntil(GuardStep.WARN, guard.open(HERE).worker("alice"), Misbehaviour.DUPLICATE_SHARE);
+        guard.onMisbehaviour(ADDRESS, null, Misbehaviour.FAILED_HANDSHAKE);
+        guard.onMisbehaviour(ADDRESS, null, Misbehaviour.FAILED_HANDSHAKE);
+        net.misbehaveAsWorkerUntil(GuardStep.WARN, guard.open(ADDRESS).worker("alice"), Misbehaviour.DUPLICATE_SHARE);
         Standing address = guard.standing("203.0.113.7").orElseThrow();
         assertThat(address.score()).isEqualTo(-20);
         assertThat(address.step()).isEqualTo("WARN");
@@ -132,7 +132,7 @@ class GuardTest {
     }
 
     @Test
-    void bansThatEndLastComeFirstAndTheListIsBounded() {
+    void banListIsLimitedAndSortedByLatestExpiry() {
         for (int i = 1; i <= 5; i++) {
             guard.ban("203.0.113." + i, Duration.ofHours(i), "");
         }

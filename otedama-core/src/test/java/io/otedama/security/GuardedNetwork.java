@@ -36,7 +36,7 @@ final class GuardedNetwork {
     }
 
     /** Returns the address 10.x.y.z whose last three bytes are this number. */
-    static InetAddress numbered(int number) {
+    static InetAddress numberedAddress(int number) {
         try {
             byte[] bytes = {10, (byte) (number >> 16), (byte) (number >> 8), (byte) number};
             return InetAddress.getByAddress(bytes);
@@ -45,7 +45,7 @@ final class GuardedNetwork {
         }
     }
 
-    void pass(Duration time) {
+    void advance(Duration time) {
         clock.advance(time);
     }
 
@@ -54,22 +54,22 @@ final class GuardedNetwork {
     }
 
     /** Misbehaves without a worker login until the guard returns the given step. */
-    int strangerUntil(GuardStep wanted, InetAddress from, Misbehaviour kind) {
+    int misbehaveAnonymouslyUntil(GuardStep targetStep, InetAddress from, Misbehaviour kind) {
         for (int times = 1; times <= 10_000; times++) {
-            if (guard.onMisbehaviour(from, null, kind) == wanted) {
+            if (guard.onMisbehaviour(from, null, kind) == targetStep) {
                 return times;
             }
         }
-        throw new AssertionError(wanted + " never came");
+        throw new AssertionError(targetStep + " never came");
     }
 
     /** Misbehaves as a worker until the guard returns the given step. */
-    int workerUntil(GuardStep wanted, GuardedWorker worker, Misbehaviour kind) {
+    int misbehaveAsWorkerUntil(GuardStep targetStep, GuardedWorker worker, Misbehaviour kind) {
         for (int times = 1; times <= 10_000; times++) {
-            if (worker.onMisbehaviour(kind) == wanted) {
+            if (worker.onMisbehaviour(kind) == targetStep) {
                 return times;
             }
         }
-        throw new AssertionError(wanted + " never came");
+        throw new AssertionError(targetStep + " never came");
     }
 }

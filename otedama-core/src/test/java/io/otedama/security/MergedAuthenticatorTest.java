@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MergedAuthenticatorTest {
-    private static final String OWN = "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9";
+    private static final String PRIMARY_ADDRESS = "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9";
     private static final String DOGE = "DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr";
 
-    private final MergedAuthenticator pool =
+    private final MergedAuthenticator authenticator =
             new MergedAuthenticator(new AddressAuthenticator(Network.LITECOIN), chains());
 
     private static Map<String, Network> chains() {
@@ -31,21 +31,21 @@ class MergedAuthenticatorTest {
         return chains;
     }
 
-    private String name(String user, String password) {
-        Admission answer = pool.admit(user, password);
-        assertThat(answer).isInstanceOf(Admitted.class);
-        return ((Admitted) answer).worker();
+    private String workerName(String user, String password) {
+        Admission admission = authenticator.admit(user, password);
+        assertThat(admission).isInstanceOf(Admitted.class);
+        return ((Admitted) admission).worker();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "litecoin, ' " + OWN + "'",
-        "litecoin, '  " + OWN + ".rig '",
-        "litecoin, ' " + OWN + "_rig'",
+        "litecoin, ' " + PRIMARY_ADDRESS + "'",
+        "litecoin, '  " + PRIMARY_ADDRESS + ".rig '",
+        "litecoin, ' " + PRIMARY_ADDRESS + "_rig'",
         "bitcoin-cash, bitcoincash:qpm2qsznhks23z7629mms6s4cwef74vcwvy22gdx6a.rig",
         "bitcoin-cash, ' bitcoincash:qpm2qsznhks23z7629mms6s4cwef74vcwvy22gdx6a'",
     })
-    void theMinersOwnAddressIsNeverTakenForAnOption(String chain, String user) {
+    void primaryAddressIsNeverParsedAsOption(String chain, String user) {
         AddressAuthenticator own = new AddressAuthenticator(Network.named(chain).orElseThrow());
         assertThat(new MergedAuthenticator(own, Map.of(), true).admit(user, "x"))
                 .isInstanceOf(Admitted.class)
@@ -53,25 +53,26 @@ class MergedAuthenticatorTest {
     }
 
     @Test
-    void anAddressIsPartOfTheWorkersName() {
-        String rig = OWN + ".rig.DOGE=" + DOGE;
-        assertThat(name(OWN + ".rig", "DOGE=" + DOGE)).isEqualTo(rig);
-        assertThat(name(OWN + ".rig", "d=64; doge = " + DOGE + " ,x")).isEqualTo(rig);
-        assertThat(name(OWN + ".rig", "dogecoin=" + DOGE))
+    void mergedAddressBecomesPartOfWorkerName() {
+        String rig = PRIMARY_ADDRESS + ".rig.DOGE=" + DOGE;
+        assertThat(workerName(PRIMARY_ADDRESS + ".rig", "DOGE=" + DOGE)).isEqualTo(rig);
+        assertThat(workerName(PRIMARY_ADDRESS + ".rig", "d=64; doge = " + DOGE + " ,x"))
+                .isEqualTo(rig);
+        assertThat(workerName(PRIMARY_ADDRESS + ".rig", "dogecoin=" + DOGE))
                 .as("by the chain's name")
                 .isEqualTo(rig);
-        assertThat(name(OWN + ".DOGE=" + DOGE + ".rig", "x"))
+        assertThat(workerName(PRIMARY_ADDRESS + ".DOGE=" + DOGE + ".rig", "x"))
                 .as("over Stratum V2")
                 .isEqualTo(rig);
-        assertThat(name(OWN + ".dogecoin=" + DOGE + ".rig", "x"))
+        assertThat(workerName(PRIMARY_ADDRESS + ".dogecoin=" + DOGE + ".rig", "x"))
                 .as("in small letters")
                 .isEqualTo(rig);
-        assertThat(name(OWN + "_rig.DOGE=" + DOGE, "x"))
+        assertThat(workerName(PRIMARY_ADDRESS + "_rig.DOGE=" + DOGE, "x"))
                 .as("with the underscore of ckpool")
                 .isEqualTo(rig);
         for (String password :
                 new String[] {"x DOGE=%s", "d=64 doge=%s", "DOGE=%s d=64", "DOGE=%s x", "x  doge = %s"}) {
-            assertThat(name(OWN + ".rig", password.formatted(DOGE)))
+            assertThat(workerName(PRIMARY_ADDRESS + ".rig", password.formatted(DOGE)))
                     .as(password)
                     .isEqualTo(rig);
         }
@@ -81,7 +82,7 @@ class MergedAuthenticatorTest {
 
     /** In Stratum V2 all addresses go into the user name, which is limited to 255 characters. */
     @Test
-    void addressesOnFourChainsHaveRoom() {
+    void userNameFitsAddressesForFourChains() {
         Map<String, Network> four = chains();
         four.put("BEL", Network.named("bells").orElseThrow());
         four.put("LKY", Network.named("luckycoin").orElseThrow());
@@ -92,25 +93,28 @@ class MergedAuthenticatorTest {
                 .append(ticker)
                 .append('=')
                 .append(Address.ofScript(script, chain).orElseThrow()));
-        String rig = OWN + ".rig1" + all;
+        String rig = PRIMARY_ADDRESS + ".rig1" + all;
         assertThat(rig).hasSizeBetween(200, many.maxNameChars());
         assertThat(((Admitted) many.admit(rig, "")).worker()).isEqualTo(rig);
-        assertThat(((Admitted) many.admit(OWN + ".rig1", all.substring(1).replace('.', ','))).worker())
+        assertThat(((Admitted) many.admit(
+                                PRIMARY_ADDRESS + ".rig1", all.substring(1).replace('.', ',')))
+                        .worker())
                 .isEqualTo(rig);
         assertThat(((Refused) many.admit("n".repeat(128), "x")).reason()).contains("at most 127 characters");
         assertThat(((Refused) many.admit(
-                                OWN + "." + "r".repeat(80), all.substring(1).replace('.', ',')))
+                                PRIMARY_ADDRESS + "." + "r".repeat(80),
+                                all.substring(1).replace('.', ',')))
                         .reason())
                 .contains("more than 255 characters: use a shorter worker name");
     }
 
     /** These are the formats that miners use with other pools. */
     @Test
-    void anAddressAloneIsTakenForItsChain() {
-        String rig = OWN + ".rig.DOGE=" + DOGE;
+    void bareAddressIsAssignedToItsChain() {
+        String rig = PRIMARY_ADDRESS + ".rig.DOGE=" + DOGE;
         for (String password :
                 new String[] {"%s", "x,%s", "x %s", "d=64 %s", "%s;d=64", "DOGE:%s", "doge %s", "d=5, doge: %s"}) {
-            assertThat(name(OWN + ".rig", password.formatted(DOGE)))
+            assertThat(workerName(PRIMARY_ADDRESS + ".rig", password.formatted(DOGE)))
                     .as(password)
                     .isEqualTo(rig);
         }
@@ -124,16 +128,19 @@ class MergedAuthenticatorTest {
             "%s,DOGE=%s.rig",
             "%s.doge:%s.rig"
         }) {
-            assertThat(name(user.formatted(OWN, DOGE), "x")).as(user).isEqualTo(rig);
+            assertThat(workerName(user.formatted(PRIMARY_ADDRESS, DOGE), "x"))
+                    .as(user)
+                    .isEqualTo(rig);
         }
     }
 
     @ParameterizedTest
     @CsvSource({"'', %s", "'', 'x,%s'", ".%s.rig, x"})
-    void anAddressWithAMistakeIsRefusedWithTheForm(String user, String password) {
+    void rejectsMistypedAddressAndShowsExpectedFormat(String user, String password) {
         String mistyped = DOGE.replace("party", "porty");
-        Admission answer = withoutSecrets().admit(OWN + user.formatted(mistyped), password.formatted(mistyped));
-        assertThat(((Refused) answer).reason()).startsWith("DOGE=" + mistyped + ": ");
+        Admission admission =
+                withoutSecrets().admit(PRIMARY_ADDRESS + user.formatted(mistyped), password.formatted(mistyped));
+        assertThat(((Refused) admission).reason()).startsWith("DOGE=" + mistyped + ": ");
     }
 
     private static MinerAuthenticator withoutSecrets() {
@@ -148,11 +155,11 @@ class MergedAuthenticatorTest {
     }
 
     @Test
-    void whoHasNoAddressForACoinIsToldAtLogin() {
+    void loginRemarkListsCoinsWithoutAddress() {
         Network pepecoin = chains().get("PEP");
         byte[] script = Hex.decode("76a914" + "00".repeat(20) + "88ac");
         String pep = Address.ofScript(script, pepecoin).orElseThrow().toString();
-        assertThat(remarkOf(pool, "x"))
+        assertThat(remarkOf(authenticator, "x"))
                 .isEqualTo(
                         "you have no address for DOGE, PEP and earn no merged-mining rewards there: write DOGE=ADDRESS into the"
                                 + " password or the user name");
@@ -160,70 +167,76 @@ class MergedAuthenticatorTest {
                 .isEqualTo(
                         "you have no address for PEP and earn no merged-mining rewards there: write PEP=ADDRESS into the password or"
                                 + " the user name");
-        assertThat(remarkOf(pool, "DOGE=" + DOGE + ",PEP=" + pep)).isEmpty();
+        assertThat(remarkOf(authenticator, "DOGE=" + DOGE + ",PEP=" + pep)).isEmpty();
     }
 
     private static String remarkOf(MinerAuthenticator authenticator, String password) {
-        return ((Admitted) authenticator.admit(OWN, password)).remark();
+        return ((Admitted) authenticator.admit(PRIMARY_ADDRESS, password)).remark();
     }
 
     @Test
-    void aWishThatIsNotUnderstoodIsAnswered() {
-        String form = "; the password can hold d=, sd=, md=, DOGE=ADDRESS, PEP=ADDRESS";
-        assertThat(remark(OWN, "c=LTC,d=5")).isEqualTo("not understood: c=" + form);
-        assertThat(remark(OWN, "BTC=bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4"))
-                .isEqualTo("not understood: btc=" + form);
-        assertThat(remark(OWN, "x 1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2"))
-                .isEqualTo("not understood: 1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2" + form);
-        assertThat(remark(OWN + ".1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2", "x"))
-                .isEqualTo("not understood: 1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2" + form);
+    void loginRemarkListsUnrecognizedOptions() {
+        String formatHint = "; the password can hold d=, sd=, md=, DOGE=ADDRESS, PEP=ADDRESS";
+        assertThat(remark(PRIMARY_ADDRESS, "c=LTC,d=5")).isEqualTo("not understood: c=" + formatHint);
+        assertThat(remark(PRIMARY_ADDRESS, "BTC=bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4"))
+                .isEqualTo("not understood: btc=" + formatHint);
+        assertThat(remark(PRIMARY_ADDRESS, "x 1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2"))
+                .isEqualTo("not understood: 1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2" + formatHint);
+        assertThat(remark(PRIMARY_ADDRESS + ".1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2", "x"))
+                .isEqualTo("not understood: 1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2" + formatHint);
         for (String password :
                 new String[] {"", "x", "123", "d=5", "doge=" + DOGE, "bob:secret", "aGVsbG8gd29ybGQhIQ=="}) {
-            assertThat(remark(OWN + ".rig.id=5", password)).as(password).isEmpty();
+            assertThat(remark(PRIMARY_ADDRESS + ".rig.id=5", password))
+                    .as(password)
+                    .isEmpty();
         }
     }
 
     /** An application with its own logins may have secrets in its passwords. */
     @Test
-    void aSecretIsNeitherGuessedAtNorShown() {
+    void possibleSecretInPasswordIsNeitherParsedNorEchoed() {
         String secret = DOGE.replace("party", "porty");
-        assertThat(pool.admit(OWN, secret + ",token=" + secret)).isEqualTo(pool.admit(OWN, "x"));
+        assertThat(authenticator.admit(PRIMARY_ADDRESS, secret + ",token=" + secret))
+                .isEqualTo(authenticator.admit(PRIMARY_ADDRESS, "x"));
     }
 
     @Test
-    void withoutOneTheNameStaysAsItIs() {
-        assertThat(name(OWN + ".rig", "x")).isEqualTo(OWN + ".rig");
-        assertThat(name(OWN, "")).isEqualTo(OWN);
+    void workerNameIsUnchangedWithoutMergedAddress() {
+        assertThat(workerName(PRIMARY_ADDRESS + ".rig", "x")).isEqualTo(PRIMARY_ADDRESS + ".rig");
+        assertThat(workerName(PRIMARY_ADDRESS, "")).isEqualTo(PRIMARY_ADDRESS);
     }
 
     @Test
-    void whoseWorkItIsDecidesTheUserAlone() {
-        Admitted admitted = (Admitted) pool.admit(OWN + ".rig", "DOGE=" + DOGE);
-        assertThat(admitted.owner().account()).isEqualTo(OWN);
+    void ownerIsDeterminedByUserNameOnly() {
+        Admitted admitted = (Admitted) authenticator.admit(PRIMARY_ADDRESS + ".rig", "DOGE=" + DOGE);
+        assertThat(admitted.owner().account()).isEqualTo(PRIMARY_ADDRESS);
     }
 
     @Test
-    void anAddressOfAnotherChainIsRefusedByName() {
-        assertThat(((Refused) pool.admit(OWN, "DOGE=" + OWN)).reason()).startsWith("DOGE=" + OWN + ": ");
-        assertThat(pool.admit("nobody", "DOGE=" + DOGE)).isInstanceOf(Refused.class);
+    void rejectsAddressOfWrongChainAndNamesTheCoin() {
+        assertThat(((Refused) authenticator.admit(PRIMARY_ADDRESS, "DOGE=" + PRIMARY_ADDRESS)).reason())
+                .startsWith("DOGE=" + PRIMARY_ADDRESS + ": ");
+        assertThat(authenticator.admit("nobody", "DOGE=" + DOGE)).isInstanceOf(Refused.class);
     }
 
     /** The text that remains after removing an address would be parsed as another address. */
     @ParameterizedTest
     @ValueSource(strings = {".DOGE.DOGE=%s=chain", ".DOGE.DOGE=%s=other", ".DOGE.DOGE=%s="})
-    void aNameThatHidesAnAccountIsRefused(String behind) {
-        assertThat(pool.admit(OWN + behind.formatted(DOGE), "x")).isInstanceOf(Refused.class);
+    void rejectsWorkerNameThatHidesAnotherAccount(String suffix) {
+        assertThat(authenticator.admit(PRIMARY_ADDRESS + suffix.formatted(DOGE), "x"))
+                .isInstanceOf(Refused.class);
     }
 
     @ParameterizedTest
     @CsvSource({"'', 'DOGE=%1$s,DOGE=%2$s'", ".DOGE=%1$s, DOGE=%2$s", ".%1$s.%2$s, x", ".%1$s, %2$s"})
-    void ofTwoAddressesForOneCoinTheMinerIsToldWhichIsPaid(String user, String password) {
+    void loginRemarkNamesWhichOfTwoAddressesIsPaid(String user, String password) {
         Address other = Address.ofScript(Hex.decode("76a914" + "00".repeat(20) + "88ac"), chains().get("DOGE"))
                 .orElseThrow();
-        Admitted admitted = (Admitted) pool.admit(OWN + user.formatted(other, DOGE), password.formatted(other, DOGE));
-        assertThat(admitted.worker()).isEqualTo(OWN + ".DOGE=" + DOGE);
+        Admitted admitted = (Admitted)
+                authenticator.admit(PRIMARY_ADDRESS + user.formatted(other, DOGE), password.formatted(other, DOGE));
+        assertThat(admitted.worker()).isEqualTo(PRIMARY_ADDRESS + ".DOGE=" + DOGE);
         assertThat(admitted.remark()).contains("several addresses for DOGE: only " + DOGE + " is paid");
-        assertThat(remark(OWN + user.formatted(DOGE, DOGE), password.formatted(DOGE, DOGE)))
+        assertThat(remark(PRIMARY_ADDRESS + user.formatted(DOGE, DOGE), password.formatted(DOGE, DOGE)))
                 .isEmpty();
     }
 }

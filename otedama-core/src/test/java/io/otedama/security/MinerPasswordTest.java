@@ -15,9 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MinerPasswordTest {
     private static final String SECRET = "c0rrect.horse";
 
-    private final List<String> seen = new ArrayList<>();
+    private final List<String> delegateCalls = new ArrayList<>();
     private final MinerAuthenticator login = MinerPassword.of(SECRET).protect((user, password) -> {
-        seen.add(user + " " + password);
+        delegateCalls.add(user + " " + password);
         return MinerAuthenticator.everybody().admit(user, password);
     });
 
@@ -38,13 +38,13 @@ class MinerPasswordTest {
                 "bob.rig|password=c0rrect.horse",
                 "bob.rig|c0rrect.horse,c0rrect.horse"
             })
-    void thePasswordAdmitsAndIsNotPassedOn(String user, String password) {
+    void correctPasswordAdmitsAndIsNotForwarded(String user, String password) {
         assertThat(login.admit(user, password))
                 .isInstanceOfSatisfying(
                         Admission.Admitted.class,
                         admitted -> assertThat(admitted.worker()).isEqualTo("bob.rig"));
-        assertThat(seen).singleElement().asString().doesNotContain(SECRET);
-        assertThat(seen.get(0).contains("d=512")).isEqualTo(password.contains("d=512"));
+        assertThat(delegateCalls).singleElement().asString().doesNotContain(SECRET);
+        assertThat(delegateCalls.get(0).contains("d=512")).isEqualTo(password.contains("d=512"));
     }
 
     @ParameterizedTest
@@ -59,21 +59,21 @@ class MinerPasswordTest {
                 "bob.password=|x",
                 "bob.password=c0rrect.horse2|x",
                 "bob|a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,c0rrect.horse", // One login must not be able to test a whole word
-                                                                     // list.
+                // list.
                 "c0rrect.horse|x",
                 ".password=c0rrect.horse|x"
             })
-    void anythingElseIsAFailedLogin(String user, String password) {
+    void wrongPasswordCountsAsFailedLogin(String user, String password) {
         assertThat(login.admit(user, password))
                 .isInstanceOfSatisfying(
                         Admission.Refused.class,
-                        refused -> assertThat(refused.loginFailed()).isTrue());
-        assertThat(seen).isEmpty();
+                        rejection -> assertThat(rejection.loginFailed()).isTrue());
+        assertThat(delegateCalls).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "two words", "a,b", "a;b", "d=1", "pässword", "d:500", "md5", "Diff2024"})
-    void aPasswordThatMinersCannotSendIsRejected(String secret) {
+    void rejectsPasswordThatMinersCannotSend(String secret) {
         assertThatThrownBy(() -> MinerPassword.of(secret))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("minerPassword");
@@ -83,6 +83,6 @@ class MinerPasswordTest {
     @ValueSource(strings = {".DOGE=address", ",d=512", ".sd=64.DOGE=address"})
     void optionsMayFollowThePasswordInAUserName(String options) {
         assertThat(login.admit("bob.rig.password=" + SECRET + options, "")).isInstanceOf(Admission.Admitted.class);
-        assertThat(seen).containsExactly("bob.rig" + options + " ");
+        assertThat(delegateCalls).containsExactly("bob.rig" + options + " ");
     }
 }

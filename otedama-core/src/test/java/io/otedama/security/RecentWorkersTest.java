@@ -9,7 +9,7 @@ class RecentWorkersTest {
     private final RecentWorkers recent = new RecentWorkers(1_000);
 
     @Test
-    void aWorkerCountsOnceAndForOnePeriodMore() {
+    void workerIsCountedOnceUntilEndOfNextPeriod() {
         long first = recent.markSeen(RecentWorkers.NEVER, 5_100);
         first = recent.markSeen(first, 5_200);
         long second = recent.markSeen(RecentWorkers.NEVER, 5_900);
@@ -25,7 +25,7 @@ class RecentWorkersTest {
     }
 
     @Test
-    void aClockThatIsSetBackLosesNobody() {
+    void clockMovingBackwardsLosesNoWorkers() {
         long worker = recent.markSeen(RecentWorkers.NEVER, 5_000);
         worker = recent.markSeen(worker, 2_000);
         assertThat(recent.count(2_000)).isEqualTo(1);
@@ -35,7 +35,7 @@ class RecentWorkersTest {
     }
 
     @Test
-    void aForgottenWorkerChangesNothingAnyMore() {
+    void evictedWorkerNoLongerAffectsItsAddress() {
         GuardConfig config = GuardConfig.defaults();
         AddressEntry address = new AddressEntry(new Source(false, 1), config, 0);
         for (int i = 0; i < 3; i++) {

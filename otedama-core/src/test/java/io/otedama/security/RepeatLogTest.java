@@ -16,102 +16,104 @@ import org.slf4j.LoggerFactory;
 
 class RepeatLogTest {
     private final Logger logger = new LoggerContext().getLogger("test");
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    private final Queue<Runnable> minute = new ArrayDeque<>();
-    private final RepeatLog log = new RepeatLog(logger, minute::add);
+    private final ListAppender<ILoggingEvent> appender = new ListAppender<>();
+    private final Queue<Runnable> scheduledTasks = new ArrayDeque<>();
+    private final RepeatLog log = new RepeatLog(logger, scheduledTasks::add);
 
     @BeforeEach
-    void listen() {
-        lines.start();
-        logger.addAppender(lines);
+    void attachAppender() {
+        appender.start();
+        logger.addAppender(appender);
     }
 
-    private void aMinutePasses() {
-        List<Runnable> due = List.copyOf(minute);
-        minute.clear();
+    private void advanceOneMinute() {
+        List<Runnable> due = List.copyOf(scheduledTasks);
+        scheduledTasks.clear();
         due.forEach(Runnable::run);
     }
 
-    private List<String> told() {
-        List<String> told =
-                lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
-        lines.list.clear();
-        return told;
+    private List<String> drainMessages() {
+        List<String> messages =
+                appender.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+        appender.list.clear();
+        return messages;
     }
 
     @Test
-    void whatRepeatsIsToldOnceThenOnceAMinuteThenThatThereIsNoMore() {
+    void repeatedMessageIsLoggedOnceThenSummarizedEveryMinuteUntilItStops() {
         for (int i = 1; i <= 1000; i++) {
             log.warn("full", "disk full, share " + i);
         }
-        assertThat(told()).containsExactly("disk full, share 1");
-        aMinutePasses();
-        assertThat(told()).containsExactly("999 more occurrences within a minute; latest: disk full, share 1000");
+        assertThat(drainMessages()).containsExactly("disk full, share 1");
+        advanceOneMinute();
+        assertThat(drainMessages())
+                .containsExactly("999 more occurrences within a minute; latest: disk full, share 1000");
         log.warn("full", "disk full, share 1001");
-        aMinutePasses();
-        assertThat(told()).containsExactly("1 more occurrences within a minute; latest: disk full, share 1001");
-        aMinutePasses();
-        assertThat(told()).containsExactly("no further occurrences for a minute; last: disk full, share 1001");
-        aMinutePasses();
-        assertThat(told()).isEmpty();
+        advanceOneMinute();
+        assertThat(drainMessages())
+                .containsExactly("1 more occurrences within a minute; latest: disk full, share 1001");
+        advanceOneMinute();
+        assertThat(drainMessages()).containsExactly("no further occurrences for a minute; last: disk full, share 1001");
+        advanceOneMinute();
+        assertThat(drainMessages()).isEmpty();
         log.warn("full", "disk full again");
-        assertThat(told()).containsExactly("disk full again");
+        assertThat(drainMessages()).containsExactly("disk full again");
     }
 
     /** A summary logged a minute later would land in another test, which may assert that no error was logged. */
     @Test
-    void theLogOfTheTestsHasTheFirstLineAlone() {
+    void testLoggingConfigurationSuppressesSummaries() {
         Logger shared = (Logger) LoggerFactory.getLogger(RepeatLogTest.class);
-        RepeatLog repeats = new RepeatLog(shared, minute::add);
-        shared.addAppender(lines);
+        RepeatLog repeats = new RepeatLog(shared, scheduledTasks::add);
+        shared.addAppender(appender);
         repeats.error("x", "failed", null);
         repeats.error("x", "failed", null);
-        aMinutePasses();
-        aMinutePasses();
-        shared.detachAppender(lines);
-        assertThat(told()).containsExactly("failed");
+        advanceOneMinute();
+        advanceOneMinute();
+        shared.detachAppender(appender);
+        assertThat(drainMessages()).containsExactly("failed");
     }
 
     @Test
-    void whatHappensOnceIsOneLine() {
+    void singleOccurrenceLogsOneLine() {
         log.info("a", "refused 'x {}'");
-        aMinutePasses();
-        aMinutePasses();
-        assertThat(told()).containsExactly("refused 'x {}'");
-        assertThat(minute).isEmpty();
+        advanceOneMinute();
+        advanceOneMinute();
+        assertThat(drainMessages()).containsExactly("refused 'x {}'");
+        assertThat(scheduledTasks).isEmpty();
     }
 
     @Test
-    void aThousandStrangersAreAFewLines() {
+    void thousandDistinctMessagesProduceFewLines() {
         for (int i = 0; i < 1000; i++) {
             log.info("worker " + i, "refused " + i);
         }
-        assertThat(told()).hasSize(RepeatLog.MAX_KINDS + 1);
-        aMinutePasses();
-        assertThat(told())
+        assertThat(drainMessages()).hasSize(RepeatLog.MAX_KINDS + 1);
+        advanceOneMinute();
+        assertThat(drainMessages())
                 .containsExactly(
                         (999 - RepeatLog.MAX_KINDS) + " more occurrences within a minute; latest: refused 999");
     }
 
     @Test
-    void aStackTraceIsThereTheFirstTimeOnly() {
+    void stackTraceIsLoggedOnlyOnFirstOccurrence() {
         log.error("x", "failed", new IllegalStateException("bug"));
         log.error("x", "failed", new IllegalStateException("bug"));
-        aMinutePasses();
-        assertThat(lines.list).hasSize(2);
-        assertThat(lines.list.get(0).getThrowableProxy()).isNotNull();
-        assertThat(lines.list.get(1).getThrowableProxy()).isNull();
+        advanceOneMinute();
+        assertThat(appender.list).hasSize(2);
+        assertThat(appender.list.get(0).getThrowableProxy()).isNotNull();
+        assertThat(appender.list.get(1).getThrowableProxy()).isNull();
     }
 
     @Test
-    void nothingIsKeptOfWhatNobodyReads() {
+    void disabledLevelKeepsNoState() {
         logger.setLevel(Level.WARN);
         log.info("a", "b");
-        assertThat(minute).isEmpty();
+        assertThat(scheduledTasks).isEmpty();
     }
 
     @Test
-    void aNameIsWholeAndCannotForgeALine() {
+    void cleanKeepsFullAddressesAndPreventsLogInjection() {
         assertThat(RepeatLog.clean("bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4.rig 1"))
                 .isEqualTo("bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4.rig 1");
         assertThat(RepeatLog.clean("a\nb\u001b")).isEqualTo("a?b?");

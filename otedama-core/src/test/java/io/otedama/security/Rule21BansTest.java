@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
  */
 class Rule21BansTest {
     private static final InetAddress FARM = ip("203.0.113.7");
-    private static final InetAddress ELSEWHERE = ip("198.51.100.9");
+    private static final InetAddress OTHER_ADDRESS = ip("198.51.100.9");
 
     private final GuardedNetwork net = new GuardedNetwork();
     private final Guard guard = net.guard;
 
     @Test
-    void rule21TheLadderIsClimbedStepByStep() {
+    void rule21PenaltiesEscalateStepByStep() {
         GuardedConnection connection = guard.open(FARM);
         GuardedWorker worker = connection.worker("alice");
         List<GuardStep> steps = new ArrayList<>();
@@ -46,13 +46,13 @@ class Rule21BansTest {
     }
 
     @Test
-    void rule21OfAHundredWorkersBehindOneAddressOnlyTheBadOneIsBanned() {
+    void rule21OnlyTheBadWorkerBehindSharedAddressIsBanned() {
         List<GuardedWorker> workers = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             workers.add(guard.open(FARM).worker("farm.rig" + i));
         }
         for (int round = 0; round < 60; round++) {
-            net.pass(Duration.ofSeconds(5));
+            net.advance(Duration.ofSeconds(5));
             for (int i = 1; i < 100; i++) {
                 workers.get(i).onShare(net.clock.nanoTime());
                 workers.get(i).onAccepted();
@@ -68,20 +68,20 @@ class Rule21BansTest {
     }
 
     @Test
-    void rule21NobodyCanHaveANameBannedElsewhere() {
-        net.workerUntil(GuardStep.BAN, guard.open(FARM).worker("alice"), Misbehaviour.DUPLICATE_SHARE);
+    void rule21WorkerBanDoesNotApplyAtOtherAddresses() {
+        net.misbehaveAsWorkerUntil(GuardStep.BAN, guard.open(FARM).worker("alice"), Misbehaviour.DUPLICATE_SHARE);
         assertThat(guard.open(FARM).worker("alice")).isNull();
-        assertThat(guard.open(ELSEWHERE).worker("alice")).isNotNull();
+        assertThat(guard.open(OTHER_ADDRESS).worker("alice")).isNotNull();
     }
 
     @Test
-    void rule21NobodyCanHaveANeighboursNameBannedWhoWorksUnderIt() {
+    void rule21ImpostorAtSameAddressCannotGetActiveWorkerBanned() {
         GuardedConnection honest = guard.open(FARM);
         GuardedWorker victim = honest.worker("rig");
         for (int attempt = 0; attempt < 10; attempt++) {
-            work(victim);
+            submitAcceptedShare(victim);
             GuardedConnection intruder = guard.open(FARM);
-            net.workerUntil(GuardStep.DROP, intruder.worker("rig"), Misbehaviour.DUPLICATE_SHARE);
+            net.misbehaveAsWorkerUntil(GuardStep.DROP, intruder.worker("rig"), Misbehaviour.DUPLICATE_SHARE);
             assertThat(victim.onMisbehaviour(Misbehaviour.STALE_SHARE))
                     .isIn(GuardStep.NONE, GuardStep.WARN, GuardStep.RESEND_JOB);
             intruder.close(net.clock.nanoTime());
@@ -89,7 +89,7 @@ class Rule21BansTest {
                     .as("alone again")
                     .isIn(GuardStep.NONE, GuardStep.WARN, GuardStep.RESEND_JOB);
             assertThat(honest.tick(net.clock.nanoTime())).isFalse();
-            net.pass(Duration.ofMinutes(1));
+            net.advance(Duration.ofMinutes(1));
         }
         assertThat(victim.isBanned()).isFalse();
         assertThat(guard.bans(10)).isEmpty();
@@ -97,36 +97,36 @@ class Rule21BansTest {
     }
 
     @Test
-    void rule21WhoUsesANeighboursNameBesideOthersIsExpelledFromThatConnectionOnly() {
+    void rule21ImpostorOnSharedConnectionIsBlockedOnThatConnectionOnly() {
         GuardedWorker victim = guard.open(FARM).worker("rig");
-        work(victim);
+        submitAcceptedShare(victim);
         GuardedConnection proxy = guard.open(FARM);
         GuardedWorker good = proxy.worker("good");
         GuardedWorker intruder = proxy.worker("rig");
         for (int i = 0; i < 100; i++) {
             good.onAccepted();
         }
-        net.workerUntil(GuardStep.BAN, intruder, Misbehaviour.DUPLICATE_SHARE);
+        net.misbehaveAsWorkerUntil(GuardStep.BAN, intruder, Misbehaviour.DUPLICATE_SHARE);
         assertThat(intruder.isBanned()).isTrue();
-        net.pass(Duration.ofMinutes(5).minusMillis(1));
+        net.advance(Duration.ofMinutes(5).minusMillis(1));
         assertThat(proxy.tick(0)).isFalse();
         assertThat(intruder.isBanned()).isTrue();
         assertThat(proxy.refusal("rig")).isEqualTo("worker is banned on this connection for 1 more minute(s)");
         assertThat(good.isBanned()).isFalse();
         assertThat(victim.isBanned()).isFalse();
         assertThat(guard.bans(10)).isEmpty();
-        net.pass(Duration.ofMillis(1));
+        net.advance(Duration.ofMillis(1));
         assertThat(proxy.tick(0)).isFalse();
         assertThat(intruder.isBanned()).as("no longer than by a first ban").isFalse();
         assertThat(proxy.refusal("rig")).isNull();
     }
 
     @Test
-    void rule21ANameThatOneConnectionUsesIsBannedThoughItWorksNowAndThen() {
+    void rule21WorkerOnSingleConnectionIsBannedDespiteOccasionalValidShares() {
         GuardedWorker worker = guard.open(FARM).worker("rig");
         boolean banned = false;
         for (int i = 0; i < 100 && !banned; i++) {
-            work(worker);
+            submitAcceptedShare(worker);
             for (int j = 0; j < 5; j++) {
                 banned |= worker.onMisbehaviour(Misbehaviour.DUPLICATE_SHARE) == GuardStep.BAN;
             }
@@ -135,14 +135,14 @@ class Rule21BansTest {
         assertThat(guard.bans(10)).extracting(ban -> ban.network()).containsExactly("203.0.113.7 rig");
     }
 
-    private void work(GuardedWorker worker) {
+    private void submitAcceptedShare(GuardedWorker worker) {
         worker.onAccepted();
         worker.flush(net.clock.nanoTime());
     }
 
     @Test
-    void rule21GarbageBeforeAnyWorkerBansTheAddress() {
-        int times = net.strangerUntil(GuardStep.BAN, FARM, Misbehaviour.FAILED_HANDSHAKE);
+    void rule21GarbageBeforeLoginBansTheAddress() {
+        int times = net.misbehaveAnonymouslyUntil(GuardStep.BAN, FARM, Misbehaviour.FAILED_HANDSHAKE);
         assertThat(times).isEqualTo(10);
         assertThat(guard.admit(FARM)).isEqualTo(GuardVerdict.BANNED);
         assertThat(guard.isBanned(FARM)).isTrue();
@@ -152,12 +152,12 @@ class Rule21BansTest {
 
     /** cgminer retries its login every five seconds. */
     @Test
-    void rule21AMistypedNameBansNobody() {
+    void rule21MistypedUserNameCausesNoBan() {
         for (int i = 0; i < 720; i++) {
             GuardedConnection connection = guard.open(FARM);
             assertThat(connection.onMisbehaviour(Misbehaviour.FAILED_LOGIN)).isEqualTo(GuardStep.NONE);
             connection.close(net.clock.nanoTime());
-            net.pass(Duration.ofSeconds(5));
+            net.advance(Duration.ofSeconds(5));
         }
         assertThat(guard.onMisbehaviour(FARM, null, Misbehaviour.MALFORMED)).isEqualTo(GuardStep.NONE);
         assertThat(guard.admit(FARM)).isEqualTo(GuardVerdict.ADMITTED);
@@ -167,7 +167,7 @@ class Rule21BansTest {
     }
 
     @Test
-    void rule21AMistypedNameCostsItsNeighbourNothing() {
+    void rule21FailedLoginsDoNotPenalizeOtherWorkersOnConnection() {
         GuardedConnection proxy = guard.open(FARM);
         GuardedWorker neighbour = proxy.worker("honest");
         for (int i = 0; i < 30; i++) {
@@ -180,18 +180,18 @@ class Rule21BansTest {
 
     /** A Bitaxe configured with the pool's previous key tries three times in 30 seconds. */
     @Test
-    void rule21WhoDoesNotTrustThePoolIsLetInOnceItDoes() {
+    void rule21AbandonedHandshakesCauseNoBan() {
         for (int i = 0; i < 360; i++) {
             assertThat(guard.onMisbehaviour(FARM, null, Misbehaviour.ABANDONED_HANDSHAKE))
                     .isEqualTo(GuardStep.NONE);
-            net.pass(Duration.ofSeconds(10));
+            net.advance(Duration.ofSeconds(10));
         }
         assertThat(guard.admit(FARM)).isEqualTo(GuardVerdict.ADMITTED);
         assertThat(guard.admitHandshake(FARM)).isTrue();
     }
 
     @Test
-    void rule21AConnectionThatTriesOneNameAfterTheOtherEnds() {
+    void rule21ConnectionThatGuessesUserNamesIsDropped() {
         GuardedConnection guesser = guard.open(FARM);
         GuardStep step = GuardStep.NONE;
         for (int i = 0; i < 40; i++) {
@@ -201,7 +201,7 @@ class Rule21BansTest {
     }
 
     @Test
-    void rule21GarbageFromAnAddressWhereSomebodyWorksEndsConnectionsOnly() {
+    void rule21GarbageFromAddressWithActiveMinerOnlyClosesConnections() {
         GuardedWorker honest = guard.open(FARM).worker("honest");
         for (int i = 0; i < 200; i++) {
             if (i % 20 == 0) {
@@ -214,33 +214,33 @@ class Rule21BansTest {
     }
 
     @Test
-    void rule21WhoGoesOnWithGarbageAfterWorkHasEndedIsBanned() {
+    void rule21ContinuedGarbageBansAddressAfterMiningStops() {
         GuardedWorker honest = guard.open(FARM).worker("honest");
-        work(honest);
+        submitAcceptedShare(honest);
         for (int second = 0; second <= 600; second++) {
             GuardStep step = guard.onMisbehaviour(FARM, null, Misbehaviour.MALFORMED);
             assertThat(step).as("second %d", second).isNotEqualTo(GuardStep.BAN);
-            net.pass(Duration.ofSeconds(1));
+            net.advance(Duration.ofSeconds(1));
         }
         assertThat(guard.onMisbehaviour(FARM, null, Misbehaviour.MALFORMED)).isEqualTo(GuardStep.BAN);
         assertThat(guard.bans(10)).extracting(ban -> ban.network()).containsExactly("203.0.113.7");
     }
 
     @Test
-    void rule21WhoWasBannedForANeighbourHasTimeToComeBack() {
+    void rule21MinerGetsGracePeriodAfterBanCausedByNeighbour() {
         GuardedWorker rig = guard.open(FARM).worker("rig");
-        work(rig);
-        net.pass(Duration.ofMinutes(10).plusMillis(1));
-        net.strangerUntil(GuardStep.BAN, FARM, Misbehaviour.MALFORMED);
-        net.pass(Duration.ofMinutes(5));
+        submitAcceptedShare(rig);
+        net.advance(Duration.ofMinutes(10).plusMillis(1));
+        net.misbehaveAnonymouslyUntil(GuardStep.BAN, FARM, Misbehaviour.MALFORMED);
+        net.advance(Duration.ofMinutes(5));
         assertGarbageBansNobody();
-        net.pass(Duration.ofMinutes(9));
+        net.advance(Duration.ofMinutes(9));
         assertGarbageBansNobody();
-        work(rig);
-        net.pass(Duration.ofMinutes(9));
+        submitAcceptedShare(rig);
+        net.advance(Duration.ofMinutes(9));
         assertGarbageBansNobody();
-        net.pass(Duration.ofMinutes(2));
-        net.strangerUntil(GuardStep.BAN, FARM, Misbehaviour.MALFORMED);
+        net.advance(Duration.ofMinutes(2));
+        net.misbehaveAnonymouslyUntil(GuardStep.BAN, FARM, Misbehaviour.MALFORMED);
         assertThat(guard.bans(10)).hasSize(1).allMatch(ban -> ban.times() == 2);
         guard.unban("203.0.113.7");
         assertGarbageBansNobody();
@@ -254,7 +254,7 @@ class Rule21BansTest {
     }
 
     @Test
-    void rule21AnAddressOfWhichMostWorkersMisbehaveAndNoneWorksIsBanned() {
+    void rule21AddressWithMostlyBadWorkersAndNoAcceptedSharesIsBanned() {
         for (int i = 0; i < Guard.MIN_BAD_WORKERS; i++) {
             assertThat(guard.isBanned(FARM)).isFalse();
             GuardedWorker worker = guard.open(FARM).worker("name" + i);
@@ -266,32 +266,32 @@ class Rule21BansTest {
     }
 
     @Test
-    void rule21AnAddressOfWhichHalfTheWorkersAreGoodIsNotBanned() {
+    void rule21AddressWithHalfGoodWorkersIsNotBanned() {
         for (int i = 0; i < 4; i++) {
             GuardedWorker beginner = guard.open(FARM).worker("beginner" + i);
             beginner.onShare(net.clock.nanoTime());
             beginner.flush(net.clock.nanoTime());
         }
         for (int i = 0; i < 4; i++) {
-            net.workerUntil(GuardStep.BAN, guard.open(FARM).worker("bad" + i), Misbehaviour.DUPLICATE_SHARE);
+            net.misbehaveAsWorkerUntil(GuardStep.BAN, guard.open(FARM).worker("bad" + i), Misbehaviour.DUPLICATE_SHARE);
         }
         assertThat(guard.isBanned(FARM)).isFalse();
     }
 
     @Test
-    void rule21NamesThatNobodyMinesUnderDoNotShieldAnAddress() {
+    void rule21IdleWorkerNamesDoNotShieldAddress() {
         GuardedConnection idle = guard.open(FARM);
         for (int i = 0; i < 61; i++) {
             idle.worker("idle" + i);
         }
         for (int i = 0; i < 3; i++) {
-            net.workerUntil(GuardStep.BAN, guard.open(FARM).worker("bad" + i), Misbehaviour.DUPLICATE_SHARE);
+            net.misbehaveAsWorkerUntil(GuardStep.BAN, guard.open(FARM).worker("bad" + i), Misbehaviour.DUPLICATE_SHARE);
         }
         assertThat(guard.isBanned(FARM)).isTrue();
     }
 
     @Test
-    void rule21OnASharedConnectionABadWorkerIsRefusedAndTheOthersGoOn() {
+    void rule21BadWorkerOnSharedConnectionIsRejectedWhileOthersContinue() {
         GuardedConnection proxy = guard.open(FARM);
         GuardedWorker good = proxy.worker("good");
         GuardedWorker bad = proxy.worker("bad");
@@ -311,58 +311,58 @@ class Rule21BansTest {
     }
 
     @Test
-    void rule21OtherConnectionsOfABannedWorkerEndWithinATick() {
+    void rule21OtherConnectionsOfBannedWorkerCloseWithinOneTick() {
         GuardedConnection second = guard.open(FARM);
         second.worker("alice");
         assertThat(second.tick(0)).isFalse();
-        net.workerUntil(GuardStep.BAN, guard.open(FARM).worker("alice"), Misbehaviour.DUPLICATE_SHARE);
+        net.misbehaveAsWorkerUntil(GuardStep.BAN, guard.open(FARM).worker("alice"), Misbehaviour.DUPLICATE_SHARE);
         assertThat(second.tick(0)).isTrue();
     }
 
     @Test
-    void rule21ABanBetweenTheDoorAndTheProtocolEndsTheConnection() {
+    void rule21BanBetweenAdmitAndOpenClosesConnection() {
         assertThat(guard.admit(FARM)).isEqualTo(GuardVerdict.ADMITTED);
         guard.ban("203.0.113.7", Duration.ofHours(1), "");
         assertThat(guard.open(FARM).tick(0)).isTrue();
     }
 
     @Test
-    void rule21AWorkersBanEndsOnAConnectionThatLivesOn() {
+    void rule21WorkerBanExpiresOnOpenConnection() {
         GuardedConnection proxy = guard.open(FARM);
         proxy.worker("good");
         GuardedWorker bad = proxy.worker("bad");
-        net.workerUntil(GuardStep.BAN, bad, Misbehaviour.DUPLICATE_SHARE);
+        net.misbehaveAsWorkerUntil(GuardStep.BAN, bad, Misbehaviour.DUPLICATE_SHARE);
         assertThat(proxy.tick(0)).isFalse();
-        net.pass(Duration.ofMinutes(5).minusMillis(1));
+        net.advance(Duration.ofMinutes(5).minusMillis(1));
         assertThat(proxy.tick(0)).isFalse();
         assertThat(bad.isBanned()).isTrue();
-        net.pass(Duration.ofMillis(1));
+        net.advance(Duration.ofMillis(1));
         assertThat(proxy.tick(0)).isFalse();
         assertThat(bad.isBanned()).isFalse();
     }
 
     @Test
-    void rule21ExemptNetworksAreConfigurationAndByDefaultThisMachine() {
-        Guard byDefault = Guard.withDefaults(net.clock, net.metrics);
-        InetAddress here = ip("127.0.0.1");
+    void rule21ExemptNetworksAreConfigurableAndDefaultToLocalhost() {
+        Guard defaultGuard = Guard.withDefaults(net.clock, net.metrics);
+        InetAddress loopback = ip("127.0.0.1");
         for (int i = 0; i < 1_000; i++) {
-            assertThat(byDefault.onMisbehaviour(here, null, Misbehaviour.OVERSIZED))
+            assertThat(defaultGuard.onMisbehaviour(loopback, null, Misbehaviour.OVERSIZED))
                     .isEqualTo(GuardStep.NONE);
         }
-        assertThat(byDefault.isExempt(ip("::1"))).isTrue();
-        assertThat(byDefault.isExempt(ip("127.0.0.2"))).isFalse();
-        net.strangerUntil(GuardStep.BAN, here, Misbehaviour.OVERSIZED);
-        assertThat(guard.isBanned(here)).isTrue();
+        assertThat(defaultGuard.isExempt(ip("::1"))).isTrue();
+        assertThat(defaultGuard.isExempt(ip("127.0.0.2"))).isFalse();
+        net.misbehaveAnonymouslyUntil(GuardStep.BAN, loopback, Misbehaviour.OVERSIZED);
+        assertThat(guard.isBanned(loopback)).isTrue();
     }
 
     @Test
-    void rule21HonestMinersAreNeverTouched() {
+    void rule21HonestMinersAreNeverPenalized() {
         GuardedConnection connection = guard.open(FARM);
         GuardedWorker worker = connection.worker("honest");
         // Five percent stale shares, three duplicates after a reconnect, and ten low-difficulty shares after each
         // difficulty change.
         for (int share = 0; share < 20_000; share++) {
-            net.pass(Duration.ofMillis(200));
+            net.advance(Duration.ofMillis(200));
             worker.onShare(net.clock.nanoTime());
             Misbehaviour kind = share % 20 == 0 ? Misbehaviour.STALE_SHARE : null;
             kind = share % 1_000 < 3 ? Misbehaviour.DUPLICATE_SHARE : kind;

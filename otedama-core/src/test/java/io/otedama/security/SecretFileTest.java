@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SecretFileTest {
-    private static final int MAX = 5_000;
+    private static final int MAX_BYTES = 5_000;
 
     @TempDir
     Path directory;
@@ -34,20 +34,20 @@ class SecretFileTest {
     }
 
     @Test
-    void aFileMayBeAsLongAsItMayAndNoLonger() throws Exception {
+    void readsFileAtSizeLimitAndRejectsLargerOne() throws Exception {
         Path longest = directory.resolve("longest");
-        SecretFile.create(longest, secret(MAX));
-        assertThat(SecretFile.read(longest, "key", MAX)).isEqualTo(secret(MAX));
+        SecretFile.create(longest, secret(MAX_BYTES));
+        assertThat(SecretFile.read(longest, "key", MAX_BYTES)).isEqualTo(secret(MAX_BYTES));
         Path longer = directory.resolve("longer");
-        SecretFile.create(longer, secret(MAX + 1));
-        assertThatThrownBy(() -> SecretFile.read(longer, "key", MAX))
+        SecretFile.create(longer, secret(MAX_BYTES + 1));
+        assertThatThrownBy(() -> SecretFile.read(longer, "key", MAX_BYTES))
                 .isInstanceOf(PoolException.class)
                 .hasMessageContaining("more than 5000 bytes");
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aPipeWhoseSizeNobodyKnowsIsReadToItsEnd() throws Exception {
+    void readsPipeOfUnknownSizeToEnd() throws Exception {
         Path pipe = directory.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", "-m", "600", pipe.toString())
                         .start()
@@ -55,7 +55,7 @@ class SecretFileTest {
                 .isZero();
         CompletableFuture<byte[]> read = CompletableFuture.supplyAsync(() -> {
             try {
-                return SecretFile.read(pipe, "key", MAX);
+                return SecretFile.read(pipe, "key", MAX_BYTES);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -68,8 +68,8 @@ class SecretFileTest {
 
     /** A zip file system has no POSIX permissions, like Windows. */
     @Test
-    void aSecretIsReadWhereFilesHaveNoPosixPermissions(@TempDir Path beside) throws IOException {
-        try (FileSystem zip = FileSystems.newFileSystem(beside.resolve("other.zip"), Map.of("create", "true"))) {
+    void readsSecretOnFileSystemWithoutPosixPermissions(@TempDir Path tempDir) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(tempDir.resolve("other.zip"), Map.of("create", "true"))) {
             Path file = Files.writeString(zip.getPath("key"), "secret");
             assertThat(SecretFile.read(file, "key file", 6)).asString().isEqualTo("secret");
         }

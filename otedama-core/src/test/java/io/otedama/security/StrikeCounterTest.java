@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 
 class StrikeCounterTest {
-    private static final long FORGET = 1000;
+    private static final long DECAY_NS = 1000;
 
-    private final StrikeCounter counter = new StrikeCounter(3, 5, FORGET, 0);
+    private final StrikeCounter counter = new StrikeCounter(3, 5, DECAY_NS, 0);
 
     @Test
     void verdictsChangeExactlyAtTheThresholds() {
@@ -21,58 +21,58 @@ class StrikeCounterTest {
     }
 
     @Test
-    void oneIsForgottenEachPeriod() {
+    void oneStrikeExpiresPerPeriod() {
         counter.strike(4, 0);
-        assertThat(counter.strikes(FORGET - 1)).isEqualTo(4);
-        assertThat(counter.strikes(FORGET)).isEqualTo(3);
-        assertThat(counter.verdict(2 * FORGET - 1)).isEqualTo(StrikeVerdict.WARN);
-        assertThat(counter.verdict(2 * FORGET)).isEqualTo(StrikeVerdict.NONE);
-        assertThat(counter.strikes(100 * FORGET)).isZero();
+        assertThat(counter.strikes(DECAY_NS - 1)).isEqualTo(4);
+        assertThat(counter.strikes(DECAY_NS)).isEqualTo(3);
+        assertThat(counter.verdict(2 * DECAY_NS - 1)).isEqualTo(StrikeVerdict.WARN);
+        assertThat(counter.verdict(2 * DECAY_NS)).isEqualTo(StrikeVerdict.NONE);
+        assertThat(counter.strikes(100 * DECAY_NS)).isZero();
     }
 
     @Test
-    void whoErrsMoreRarelyThanItIsForgivenIsNeverClosed() {
+    void strikesSlowerThanDecayNeverCloseConnection() {
         for (int i = 0; i < 100_000; i++) {
-            assertThat(counter.strike(i * FORGET)).isEqualTo(StrikeVerdict.NONE);
+            assertThat(counter.strike(i * DECAY_NS)).isEqualTo(StrikeVerdict.NONE);
         }
     }
 
     @Test
-    void forgivenessTakesABoundedTimeHoweverManyStrikes() {
+    void strikeCountIsCappedSoRecoveryTimeIsBounded() {
         assertThat(counter.strike(Integer.MAX_VALUE, 0)).isEqualTo(StrikeVerdict.CLOSE);
         assertThat(counter.strikes(0)).isEqualTo(5);
-        assertThat(counter.verdict(5 * FORGET)).isEqualTo(StrikeVerdict.NONE);
-        assertThat(counter.strikes(5 * FORGET)).isZero();
+        assertThat(counter.verdict(5 * DECAY_NS)).isEqualTo(StrikeVerdict.NONE);
+        assertThat(counter.strikes(5 * DECAY_NS)).isZero();
     }
 
     @Test
-    void timeThatGoesBackIsNoTimePassed() {
+    void clockMovingBackwardsCountsAsNoElapsedTime() {
         counter.strike(5, 1_000_000);
         assertThat(counter.strikes(0)).isEqualTo(5);
-        assertThat(counter.strikes(FORGET)).isEqualTo(4);
+        assertThat(counter.strikes(DECAY_NS)).isEqualTo(4);
     }
 
     @Test
-    void negativeAmountsAreNoStrikes() {
+    void negativeAmountsAreIgnored() {
         counter.strike(2, 0);
         counter.strike(-2, 0);
         assertThat(counter.strikes(0)).isEqualTo(2);
     }
 
     @Test
-    void warningAndClosingMayBeOne() {
+    void warnAndCloseThresholdsMayBeEqual() {
         assertThat(new StrikeCounter(1, 1, 1, 0).strike(0)).isEqualTo(StrikeVerdict.CLOSE);
     }
 
     @Test
-    void limitsOutOfRangeAreRefused() {
-        assertRefused(0, 5, FORGET);
-        assertRefused(6, 5, FORGET);
-        assertRefused(3, 5, 0);
-        assertRefused(3, 5, Long.MAX_VALUE / 5);
+    void rejectsLimitsOutOfRange() {
+        assertRejected(0, 5, DECAY_NS);
+        assertRejected(6, 5, DECAY_NS);
+        assertRejected(3, 5, 0);
+        assertRejected(3, 5, Long.MAX_VALUE / 5);
     }
 
-    private static void assertRefused(int warnAt, int closeAt, long forgetNs) {
+    private static void assertRejected(int warnAt, int closeAt, long forgetNs) {
         assertThatThrownBy(() -> new StrikeCounter(warnAt, closeAt, forgetNs, 0))
                 .isInstanceOf(IllegalArgumentException.class);
     }

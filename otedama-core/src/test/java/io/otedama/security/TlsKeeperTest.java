@@ -38,20 +38,20 @@ class TlsKeeperTest {
     /** Generated once, because RSA key generation takes most of the test time. */
     private static final TestCertificate RSA = TestCertificate.of("RSA", "rsa", YEAR);
 
-    private static TestCertificate ec(String name) {
+    private static TestCertificate ecCertificate(String name) {
         return TestCertificate.of("EC", name, YEAR);
     }
 
     /** Polls twice, because changed files are loaded only after they have stayed unchanged for one more poll. */
-    private static void lookTwice(TlsKeeper keeper) {
+    private static void pollTwice(TlsKeeper keeper) {
         keeper.look();
         keeper.look();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"EC", "RSA"})
-    void theKeyManagerAnswersForTheKindOfItsKey(String algorithm) throws IOException {
-        TestCertificate certificate = algorithm.equals("RSA") ? RSA : ec("a");
+    void keyManagerOffersAliasOnlyForItsKeyType(String algorithm) throws IOException {
+        TestCertificate certificate = algorithm.equals("RSA") ? RSA : ecCertificate("a");
         ReloadingKeys keys = open(certificate).keyManager();
         String alias = keys.chooseEngineServerAlias(algorithm, null, null);
         assertThat(keys.chooseServerAlias(algorithm, null, null)).isEqualTo(alias);
@@ -64,9 +64,9 @@ class TlsKeeperTest {
     }
 
     @Test
-    void aReplacedCertificateIsForNewHandshakesAndTheOneUnderWayKeepsItsOwn() throws IOException {
-        TestCertificate first = ec("first");
-        TestCertificate second = ec("second");
+    void reloadAffectsNewHandshakesButNotThoseInProgress() throws IOException {
+        TestCertificate first = ecCertificate("first");
+        TestCertificate second = ecCertificate("second");
         TlsKeeper keeper = open(first);
         ReloadingKeys keys = keeper.keyManager();
         String before = keys.chooseEngineServerAlias("EC", null, null);
@@ -79,14 +79,14 @@ class TlsKeeperTest {
         assertThat(keys.getCertificateChain(before)).containsExactly(first.certificate());
         assertThat(keys.getPrivateKey(before)).isNotEqualTo(keys.getPrivateKey(after));
         assertThat(keeper.health().status()).isEqualTo(Status.UP);
-        ec("third").write(directory);
-        lookTwice(keeper);
+        ecCertificate("third").write(directory);
+        pollTwice(keeper);
         assertThat(keys.getPrivateKey(before)).as("only the one before is kept").isNull();
     }
 
     @Test
-    void aChainIsKeptInItsOrder() throws IOException {
-        TestCertificate root = ec("root");
+    void chainOrderIsPreserved() throws IOException {
+        TestCertificate root = ecCertificate("root");
         TestCertificate leaf = root.issue("EC", "leaf", Duration.ofDays(30));
         TlsKeeper keeper = open(leaf);
         assertThat(keeper.keyManager().material().chain()).containsExactly(leaf.certificate(), root.certificate());
@@ -95,42 +95,42 @@ class TlsKeeperTest {
     }
 
     @Test
-    void aBrokenNewFileKeepsTheOldCertificateUntilItIsRepaired() throws IOException {
-        TestCertificate first = ec("first");
+    void keepsOldCertificateUntilBrokenFileIsRepaired() throws IOException {
+        TestCertificate first = ecCertificate("first");
         TlsKeeper keeper = open(first);
-        TlsFiles files = ec("second").write(directory);
+        TlsFiles files = ecCertificate("second").write(directory);
         Files.writeString(files.certificates(), "nothing of use");
-        lookTwice(keeper);
+        pollTwice(keeper);
         assertThat(keeper.keyManager().material().chain()).containsExactly(first.certificate());
         assertThat(keeper.health().status()).isEqualTo(Status.DEGRADED);
         assertThat(keeper.health().detail()).contains("holds no certificate", "the old certificate remains");
         assertThat(keeper.health().facts()).containsKey(TlsKeeper.EXPIRES_FACT);
-        TestCertificate third = ec("third");
+        TestCertificate third = ecCertificate("third");
         third.write(directory);
-        lookTwice(keeper);
+        pollTwice(keeper);
         assertThat(keeper.health().status()).isEqualTo(Status.UP);
         assertThat(keeper.keyManager().material().chain()).containsExactly(third.certificate());
     }
 
     @Test
-    void aKeyThatWasOpenToOthersIsTakenOnceItIsClosed() throws IOException {
-        TlsKeeper keeper = open(ec("first"));
-        TestCertificate second = ec("second");
+    void keyIsLoadedOncePermissionsAreFixed() throws IOException {
+        TlsKeeper keeper = open(ecCertificate("first"));
+        TestCertificate second = ecCertificate("second");
         TlsFiles files = second.write(directory);
         TestCertificate.writeKey(files.key(), second.keyPem(), "rw-r-----");
-        lookTwice(keeper);
+        pollTwice(keeper);
         assertThat(keeper.health().detail()).contains("chmod 600");
         TestCertificate.writeKey(files.key(), second.keyPem(), "rw-------");
-        lookTwice(keeper);
+        pollTwice(keeper);
         assertThat(keeper.keyManager().material().chain()).containsExactly(second.certificate());
     }
 
     @Test
-    void anExpiredNewCertificateReplacesNothing() throws IOException {
-        TestCertificate first = ec("first");
+    void expiredReplacementCertificateIsNotLoaded() throws IOException {
+        TestCertificate first = ecCertificate("first");
         TlsKeeper keeper = open(first);
         TestCertificate.of("EC", "late", Duration.ofDays(-1)).write(directory);
-        lookTwice(keeper);
+        pollTwice(keeper);
         assertThat(keeper.keyManager().material().chain()).containsExactly(first.certificate());
         assertThat(keeper.health().detail()).contains("outside its validity period");
     }
@@ -143,16 +143,16 @@ class TlsKeeperTest {
         "6, 5, DEGRADED, expires soon",
         "-1, 0, DEGRADED, outside its validity period"
     })
-    void healthSaysWhenTheCertificateExpires(int days, int age, Status status, String words) throws IOException {
+    void healthReportsCertificateExpiry(int days, int age, Status status, String expectedDetail) throws IOException {
         TlsKeeper keeper = open(TestCertificate.of("EC", "a", Duration.ofDays(days)));
         clock.advance(Duration.ofDays(age));
         assertThat(keeper.health().status()).isEqualTo(status);
-        assertThat(keeper.health().detail()).contains(words);
+        assertThat(keeper.health().detail()).contains(expectedDetail);
     }
 
     @Test
-    void aGoodCertificateExpiresWhileTheServerRuns() throws IOException {
-        TlsKeeper keeper = open(ec("a"));
+    void healthDegradesFourteenDaysBeforeExpiry() throws IOException {
+        TlsKeeper keeper = open(ecCertificate("a"));
         clock.advance(YEAR.minusDays(14).minusMinutes(1));
         assertThat(keeper.health().status()).isEqualTo(Status.UP);
         clock.advance(Duration.ofMinutes(2));
@@ -160,21 +160,21 @@ class TlsKeeperTest {
     }
 
     @Test
-    void aMissingFileIsNoReasonToLoseWhatIsThere() throws IOException {
-        TestCertificate first = ec("first");
+    void keepsCurrentCertificateWhenFileIsMissing() throws IOException {
+        TestCertificate first = ecCertificate("first");
         TlsKeeper keeper = open(first);
         Files.delete(directory.resolve("tls.key"));
-        lookTwice(keeper);
+        pollTwice(keeper);
         assertThat(keeper.health().detail()).contains("there is no TLS key file");
         assertThat(keeper.keyManager().material().chain()).containsExactly(first.certificate());
     }
 
     @Test
-    void theThreadLooksByItselfAndEnds() throws Exception {
-        TlsFiles files = ec("first").write(directory).withLookEvery(Duration.ofMillis(5));
+    void backgroundThreadReloadsAndStopsOnClose() throws Exception {
+        TlsFiles files = ecCertificate("first").write(directory).withLookEvery(Duration.ofMillis(5));
         TlsKeeper keeper = TlsKeeper.open(files, PoolClock.system(), "tls");
         keeper.start();
-        TestCertificate second = ec("second");
+        TestCertificate second = ecCertificate("second");
         second.write(directory);
         Awaitility.await().until(() -> keeper.keyManager().material().chain().contains(second.certificate()));
         keeper.close();
@@ -185,8 +185,8 @@ class TlsKeeperTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r-----", "rw----r--", "rw--w----"})
-    void rule32_aKeyThatOthersCanOpenIsRefused(String permissions) throws IOException {
-        TestCertificate certificate = ec("a");
+    void rule32_rejectsKeyAccessibleToOtherUsers(String permissions) throws IOException {
+        TestCertificate certificate = ecCertificate("a");
         TlsFiles files = certificate.write(directory);
         TestCertificate.writeKey(files.key(), certificate.keyPem(), permissions);
         assertThatThrownBy(() -> TlsKeeper.open(files, clock, "tls"))
@@ -195,25 +195,27 @@ class TlsKeeperTest {
     }
 
     @Test
-    void aKeyOfAnotherCertificateIsRefused() throws IOException {
-        TlsFiles files = ec("a").write(directory);
-        TestCertificate.writeKey(files.key(), ec("b").keyPem(), "rw-------");
+    void rejectsKeyOfAnotherCertificate() throws IOException {
+        TlsFiles files = ecCertificate("a").write(directory);
+        TestCertificate.writeKey(files.key(), ecCertificate("b").keyPem(), "rw-------");
         assertThatThrownBy(() -> TlsMaterial.read(files)).hasMessageContaining("does not match the first certificate");
         TestCertificate.writeKey(files.key(), RSA.keyPem(), "rw-------");
         assertThatThrownBy(() -> TlsMaterial.read(files)).hasMessageContaining("does not match the first certificate");
     }
 
     @Test
-    void aChainInTheWrongOrderIsRefused() throws IOException {
-        TestCertificate leaf = ec("root").issue("EC", "leaf", YEAR);
+    void rejectsChainInWrongOrder() throws IOException {
+        TestCertificate leaf = ecCertificate("root").issue("EC", "leaf", YEAR);
         TlsFiles files = leaf.write(directory);
-        Files.writeString(files.certificates(), leaf.chainPem() + ec("stranger").chainPem());
+        Files.writeString(
+                files.certificates(),
+                leaf.chainPem() + ecCertificate("stranger").chainPem());
         assertThatThrownBy(() -> TlsMaterial.read(files)).hasMessageContaining("certificate 2 is not signed");
     }
 
     @Test
-    void rule32_noErrorShowsWhatTheKeyFileHolds() throws IOException {
-        TestCertificate certificate = ec("a");
+    void rule32_errorsNeverRevealKeyFileContents() throws IOException {
+        TestCertificate certificate = ecCertificate("a");
         TlsFiles files = certificate.write(directory);
         String secret = certificate.keyPem().split("\n", -1)[1];
         String[] broken = {
@@ -240,26 +242,26 @@ class TlsKeeperTest {
 
     /** The format that OpenSSL wrote before version 3. */
     @Test
-    void anEncryptedKeyOfTheOlderFormGetsTheCommandThatOpensIt() throws IOException {
+    void legacyEncryptedKeyErrorSuggestsOpensslCommand() throws IOException {
         TlsFiles files = RSA.write(directory);
-        String older = RSA.keyPem()
+        String legacyPem = RSA.keyPem()
                 .replace("PRIVATE KEY", "RSA PRIVATE KEY")
                 .replaceFirst("\n", "\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-256-CBC,0123456789ABCDEF\n\n");
-        TestCertificate.writeKey(files.key(), older, "rw-------");
+        TestCertificate.writeKey(files.key(), legacyPem, "rw-------");
         assertThatThrownBy(() -> TlsMaterial.read(files)).hasMessageContaining("run: openssl pkcs8 -topk8 -nocrypt");
     }
 
     /** Calls the error mapping directly, because a test that runs as root can read every file. */
     @Test
-    void aFileThatOnlyRootReadsIsNotCalledMissingOrBroken() {
+    void accessDeniedIsNotReportedAsMissingOrCorruptFile() {
         assertThat(TlsMaterial.unreadable("TLS key file", Path.of("a.pem"), new AccessDeniedException("a.pem")))
                 .hasMessageStartingWith("the TLS key file a.pem cannot be read by this user; ")
                 .hasMessageNotContaining("Exception");
     }
 
     @Test
-    void aCertificateFileIsBounded() throws IOException {
-        TestCertificate certificate = ec("a");
+    void certificateFileSizeIsLimited() throws IOException {
+        TestCertificate certificate = ecCertificate("a");
         TlsFiles files = certificate.write(directory);
         Files.writeString(files.certificates(), certificate.chainPem() + "#".repeat(TlsMaterial.MAX_FILE_BYTES));
         assertThatThrownBy(() -> TlsMaterial.read(files)).hasMessageContaining("more than 65536 bytes");

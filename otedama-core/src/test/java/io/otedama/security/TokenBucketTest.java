@@ -13,7 +13,7 @@ class TokenBucketTest {
     private final TokenBucket bucket = new TokenBucket(10, 3, 0);
 
     @Test
-    void aBurstOfTheCapacityPassesAndOneMoreDoesNot() {
+    void allowsBurstUpToCapacity() {
         assertThat(bucket.tryTake(10, 0)).isTrue();
         assertThat(bucket.tryTake(1, 0)).isFalse();
     }
@@ -25,14 +25,14 @@ class TokenBucketTest {
     }
 
     @Test
-    void aThirdOfASecondGivesOneToken() {
+    void refillsOneTokenPerThirdOfASecond() {
         bucket.tryTake(10, 0);
         assertThat(bucket.tryTake(1, SECOND / 3)).isFalse();
         assertThat(bucket.tryTake(1, SECOND / 3 + 1)).isTrue();
     }
 
     @Test
-    void nothingIsLostToRoundingHoweverOftenItIsAsked() {
+    void frequentCallsLoseNoTokensToRounding() {
         bucket.tryTake(10, 0);
         long taken = 0;
         for (long now = 0; now <= 100 * SECOND; now += 999_983) {
@@ -45,20 +45,20 @@ class TokenBucketTest {
     }
 
     @Test
-    void isNeverFullerThanItsCapacity() {
+    void neverExceedsCapacity() {
         assertThat(bucket.tryTake(10, Long.MAX_VALUE)).isTrue();
         assertThat(bucket.tryTake(1, Long.MAX_VALUE)).isFalse();
     }
 
     @Test
-    void timeThatGoesBackIsNoTimePassed() {
+    void clockMovingBackwardsCountsAsNoElapsedTime() {
         bucket.tryTake(10, 100 * SECOND);
         assertThat(bucket.tryTake(1, 0)).isFalse();
         assertThat(bucket.tryTake(1, SECOND / 3 + 1)).isTrue();
     }
 
     @Test
-    void saysHowLongToWait() {
+    void reportsWaitTimeUntilTokensAreAvailable() {
         assertThat(bucket.waitNs(10, 0)).isZero();
         bucket.tryTake(10, 0);
         long wait = bucket.waitNs(4, 0);
@@ -69,14 +69,14 @@ class TokenBucketTest {
     }
 
     @Test
-    void negativeAmountsAreNeverGiven() {
+    void rejectsNegativeAmounts() {
         assertThat(bucket.tryTake(-1, 0)).isFalse();
         assertThat(bucket.tryTake(0, 0)).isTrue();
         assertThat(bucket.tryTake(10, 0)).isTrue();
     }
 
     @Test
-    void theLargestBucketDoesNotOverflow() {
+    void largestBucketDoesNotOverflow() {
         TokenBucket largest = new TokenBucket(TokenBucket.MAX_TOKENS, TokenBucket.MAX_TOKENS, 0);
         assertThat(largest.tryTake(TokenBucket.MAX_TOKENS, 0)).isTrue();
         assertThat(largest.tryTake(TokenBucket.MAX_TOKENS, SECOND - 1)).isFalse();
@@ -86,7 +86,7 @@ class TokenBucketTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, -1, TokenBucket.MAX_TOKENS + 1})
-    void limitsOutOfRangeAreRefused(long value) {
+    void rejectsLimitsOutOfRange(long value) {
         assertThatThrownBy(() -> new TokenBucket(value, 1, 0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new TokenBucket(1, value, 0)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -48,17 +48,17 @@ class ChosenDifficultyTest {
                 workers,
                 clock,
                 () -> {});
-        MinerConnection deaf = new MinerConnection() {
+        MinerConnection noOpConnection = new MinerConnection() {
             @Override
             public void onVerdict(long token, ShareVerdict verdict) {}
 
             @Override
             public void onVerdictsDelivered() {}
         };
-        return new MinerSession(deaf, 1, terms);
+        return new MinerSession(noOpConnection, 1, terms);
     }
 
-    private String next(MinerSession session, int bits) {
+    private String nextDifficulty(MinerSession session, int bits) {
         session.assign(Job.builder()
                 .number(++jobNumber)
                 .header(0x20000000, Hash256.ZERO, bits, 100)
@@ -70,48 +70,48 @@ class ChosenDifficultyTest {
 
     @ParameterizedTest
     @CsvSource({"x, 2048", "d=3000, 3000", "sd=3000, 3000", "md=3000, 3000", "d=5000, 2048", "md=5000, 2048"})
-    void rule18_underTheNetworkAWishStaysAndAllElseIsAPowerOfTwo(String password, String expected) {
+    void rule18_belowNetworkDifficultyRequestedValueIsKeptAndOthersArePowersOfTwo(String password, String expected) {
         MinerSession session = startingAt(65_536);
         session.authorize("w", password);
-        assertThat(next(session, NETWORK_OF_3495)).isEqualTo(expected);
+        assertThat(nextDifficulty(session, NETWORK_OF_3495)).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"3270, 2048", "4096, 4096", "1000, 1000"})
-    void rule18_aMinerReturnsToAPowerOfTwoOrToTheOperatorsStart(long last, String expected) {
+    void rule18_reconnectingMinerResumesAtPowerOfTwoOrConfiguredStart(long last, String expected) {
         workers.restore(1, "w").rememberDifficulty(Difficulty.of(last), clock.epochMillis());
         MinerSession session = startingAt(1000);
         session.authorize("w", "x");
-        assertThat(next(session, HARD_NETWORK)).isEqualTo(expected);
+        assertThat(nextDifficulty(session, HARD_NETWORK)).isEqualTo(expected);
     }
 
     @Test
-    void aHashRateGivesAPowerOfTwo() {
+    void nominalHashrateYieldsPowerOfTwo() {
         MinerSession session = startingAt(1);
         session.nominalHashrate(BigInteger.TEN.pow(12));
-        assertThat(next(session, HARD_NETWORK)).isEqualTo("1024");
+        assertThat(nextDifficulty(session, HARD_NETWORK)).isEqualTo("1024");
     }
 
     @Test
-    void theEasiestTargetOfAPowerOfTwoIsThatPower() {
+    void easiestTargetAtPowerOfTwoYieldsThatDifficulty() {
         MinerSession session = startingAt(1);
         session.easiestTarget(Difficulty.of(4096).toTarget(1));
-        assertThat(next(session, HARD_NETWORK)).isEqualTo("4096");
+        assertThat(nextDifficulty(session, HARD_NETWORK)).isEqualTo("4096");
     }
 
     @Test
-    void aSilentMinerFallsFromTheOperatorsStartThroughPowersOfTwoToTheFloor() {
+    void idleMinerFallsFromConfiguredStartThroughPowersOfTwoToFloor() {
         MinerSession session = startingAt(1_000_000);
-        assertThat(next(session, HARD_NETWORK)).isEqualTo("1000000");
+        assertThat(nextDifficulty(session, HARD_NETWORK)).isEqualTo("1000000");
         for (int expected = 262_144; expected > 1; expected /= 2) {
             clock.advance(Duration.ofSeconds(25));
             session.onTick();
-            assertThat(next(session, HARD_NETWORK)).isEqualTo(Integer.toString(Math.max(expected, 512)));
+            assertThat(nextDifficulty(session, HARD_NETWORK)).isEqualTo(Integer.toString(Math.max(expected, 512)));
         }
     }
 
     @Test
-    void aPowerOfTwoStaysItselfAlsoWhereItsDigitsAreCut() {
+    void powerOfTwoSurvivesDecimalTruncation() {
         for (int exponent = -32; exponent < 79; exponent++) {
             Difficulty power = Difficulty.of(new BigDecimal(Math.scalb(1.0, exponent)));
             Target target = power.toTarget(1);
@@ -123,21 +123,21 @@ class ChosenDifficultyTest {
     /** The hashrates span one doubling, including those on the boundary between two powers of two. */
     @ParameterizedTest
     @ValueSource(doubles = {0.98, 1, 1.02, 1.2, 1.33, 1.41, 1.5, 1.7, 1.9})
-    void vardiffSettlesOnAPowerOfTwoAndDoesNotSwing(double timesAPower) {
-        double hashrate = timesAPower * 65_536 * 0x1p32 / 5;
-        int later = 0;
+    void vardiffSettlesOnPowerOfTwoWithoutOscillating(double factor) {
+        double hashrate = factor * 65_536 * 0x1p32 / 5;
+        int changesAfterSettling = 0;
         for (int seed = 1; seed <= 20; seed++) {
             VardiffSimulation miner = new VardiffSimulation(
                     new PoissonVardiff(VardiffConfig.defaults()), Difficulty.of(1000), hashrate, seed);
             miner.run(1800 * SECOND);
             int settled = miner.messages().size();
             miner.run(5 * 3600 * SECOND);
-            later += miner.messages().size() - settled;
+            changesAfterSettling += miner.messages().size() - settled;
             assertThat(miner.messages())
                     .as("seed %d", seed)
                     .allMatch(sent ->
                             Long.bitCount(sent.difficulty().toBigDecimal().longValueExact()) == 1);
         }
-        assertThat(later).as("changes in 100 hours").isLessThan(25);
+        assertThat(changesAfterSettling).as("changes in 100 hours").isLessThan(25);
     }
 }

@@ -20,14 +20,14 @@ class DifficultyBoundsTest {
     }
 
     @Test
-    void insideTheBoundsNothingIsMade() {
+    void clampReturnsSameInstanceWithinBounds() {
         DifficultyBounds bounds = DifficultyBounds.of(POOL_MIN, null, POOL_MAX, NETWORK);
         Difficulty inside = Difficulty.of(500);
         assertThat(bounds.clamp(inside)).isSameAs(inside);
     }
 
     @Test
-    void rule18_theClientsMinimumRaisesTheFloorButCannotLowerIt() {
+    void rule18_clientMinimumRaisesFloorButCannotLowerIt() {
         assertThat(DifficultyBounds.of(POOL_MIN, Difficulty.of(64), POOL_MAX, NETWORK)
                         .floor())
                 .isEqualTo(Difficulty.of(64));
@@ -37,19 +37,19 @@ class DifficultyBoundsTest {
     }
 
     @Test
-    void rule18_theTargetThatAClientOfStratumV2TakesWinsOverTheCeiling() {
+    void rule18_stratumV2MaxTargetOverridesCeiling() {
         DifficultyBounds bounds = DifficultyBounds.of(POOL_MIN, Difficulty.of(1_000_000), POOL_MAX, NETWORK);
         assertThat(bounds.clamp(Difficulty.of(16))).isEqualTo(Difficulty.of(1_000_000));
     }
 
     @Test
-    void rule18_theNetworkDifficultyIsTheCeiling() {
+    void rule18_networkDifficultyCapsCeiling() {
         DifficultyBounds bounds = DifficultyBounds.of(POOL_MIN, null, POOL_MAX, Difficulty.of(700));
         assertThat(bounds.clamp(POOL_MAX)).isEqualTo(Difficulty.of(700));
     }
 
     @Test
-    void rule18_theCeilingWinsOverTheFloor() {
+    void rule18_ceilingOverridesFloor() {
         Difficulty regtest = Difficulty.of("0.00000000046");
         DifficultyBounds bounds = DifficultyBounds.of(POOL_MIN, null, POOL_MAX, regtest);
         assertThat(bounds.floor()).isEqualTo(regtest);

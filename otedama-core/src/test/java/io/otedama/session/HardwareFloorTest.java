@@ -18,23 +18,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HardwareFloorTest {
     private static final long SEED = Long.getLong("otedama.seed", 20_260_101);
     private static final int RUNS = Integer.getInteger("otedama.runs", 4);
-    private static final String UNKNOWN = "unknown/1.0";
+    private static final String UNKNOWN_AGENT = "unknown/1.0";
 
     /** Difficulty-1 shares per second of a Bitaxe Max, 286 GH/s. */
-    private static final double BITAXE = 66.6;
+    private static final double BITAXE_RATE = 66.6;
 
-    private static final DoubleUnaryOperator EXACT = told -> told;
+    private static final DoubleUnaryOperator EXACT = assigned -> assigned;
 
     private final SplittableRandom seeds = new SplittableRandom(SEED);
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
-    private SessionTerms pool = newPool();
+    private SessionTerms terms = newTerms();
 
     @BeforeAll
     static void printSeed() {
         System.out.println("HardwareFloorTest: -Dotedama.seed=" + SEED);
     }
 
-    private SessionTerms newPool() {
+    private SessionTerms newTerms() {
         return new SessionTerms(
                         new PoissonVardiff(VardiffConfig.defaults()),
                         1,
@@ -51,18 +51,18 @@ class HardwareFloorTest {
     }
 
     private SimulatedAsic connect(String agent, String password, DoubleUnaryOperator firmware, int delaySeconds) {
-        return new SimulatedAsic(pool, clock, agent, password, firmware, delaySeconds, seeds.nextLong());
+        return new SimulatedAsic(terms, clock, agent, password, firmware, delaySeconds, seeds.nextLong());
     }
 
     /** A chip that compares leading zero bits reports hashes slightly below the nominal difficulty. */
     private static DoubleUnaryOperator floorOf(double floor) {
-        return told -> Math.max(told, floor * 0xffff / 0x10000);
+        return assigned -> Math.max(assigned, floor * 0xffff / 0x10000);
     }
 
     private static DoubleUnaryOperator rounding(String direction) {
         return switch (direction) {
-            case "down" -> told -> Math.scalb(1.0, Math.getExponent(told));
-            case "up" -> told -> Math.scalb(1.0, Math.getExponent(Math.nextDown(told)) + 1);
+            case "down" -> assigned -> Math.scalb(1.0, Math.getExponent(assigned));
+            case "up" -> assigned -> Math.scalb(1.0, Math.getExponent(Math.nextDown(assigned)) + 1);
             default -> EXACT;
         };
     }
@@ -84,12 +84,13 @@ class HardwareFloorTest {
         "150,   0,      none, 30, 0,  x",
         "150,   0,      none, 60, 10, x",
     })
-    void afterSettlingAMinerIsCreditedItsWork(
+    void minerIsFullyCreditedAfterVardiffSettles(
             double speed, double floor, String rounds, int delay, int pause, String password) {
         double sum = 0;
         for (int run = 0; run < RUNS; run++) {
-            pool = newPool();
-            SimulatedAsic miner = connect(UNKNOWN, password, rounding(rounds).andThen(floorOf(floor)), delay);
+            terms = newTerms();
+            SimulatedAsic miner =
+                    connect(UNKNOWN_AGENT, password, rounding(rounds).andThen(floorOf(floor)), delay);
             miner.mine(speed, ofMinutes(10));
             miner.mine(0, ofMinutes(pause));
             miner.mine(speed, ofMinutes(50));
@@ -104,29 +105,29 @@ class HardwareFloorTest {
     }
 
     @Test
-    void aFloorJustAboveTheDifficultyIsFoundToo() {
-        SimulatedAsic miner = connect(UNKNOWN, "sd=256", floorOf(262), 0);
-        miner.mine(BITAXE, ofHours(3));
+    void detectsFloorJustAboveAssignedDifficulty() {
+        SimulatedAsic miner = connect(UNKNOWN_AGENT, "sd=256", floorOf(262), 0);
+        miner.mine(BITAXE_RATE, ofHours(3));
         miner.resetCounts();
-        miner.mine(BITAXE, ofHours(1));
+        miner.mine(BITAXE_RATE, ofHours(1));
         assertThat(miner.creditedFraction()).isGreaterThanOrEqualTo(0.99);
     }
 
     @Test
-    void aFloorIsFoundWithinTwoMinutesOfAPause() {
-        SimulatedAsic miner = connect(UNKNOWN, "x", floorOf(256), 0);
+    void detectsFloorWithinTwoMinutesAfterPause() {
+        SimulatedAsic miner = connect(UNKNOWN_AGENT, "x", floorOf(256), 0);
         miner.mine(0, ofMinutes(5));
         assertThat(miner.difficulty()).isEqualTo(1);
-        miner.mine(BITAXE, ofMinutes(2));
+        miner.mine(BITAXE_RATE, ofMinutes(2));
         assertThat(miner.difficulty()).isBetween(256.0, 512.0);
     }
 
     @Test
-    void theDailyRetestOfAFloorCostsNextToNothing() {
-        SimulatedAsic miner = connect(UNKNOWN, "x", floorOf(4096), 0);
-        miner.mine(BITAXE, ofHours(1));
+    void dailyFloorRetestCostsUnderOnePercent() {
+        SimulatedAsic miner = connect(UNKNOWN_AGENT, "x", floorOf(4096), 0);
+        miner.mine(BITAXE_RATE, ofHours(1));
         miner.resetCounts();
-        miner.mine(BITAXE, ofHours(72));
+        miner.mine(BITAXE_RATE, ofHours(72));
         assertThat(miner.creditedFraction()).isBetween(0.99, Math.nextDown(1.0));
     }
 
@@ -145,17 +146,17 @@ class HardwareFloorTest {
         "NerdQX/BM1370/v1.1.0, 1024",
         "NerdEKO/BM1370/v1.1.0, 2048",
     })
-    void knownFirmwareIsNeverSentLessThanItsFloor(String agent, double floor) {
+    void knownFirmwareIsNeverAssignedLessThanItsFloor(String agent, double floor) {
         SimulatedAsic miner = connect(agent, "x", floorOf(floor), 0);
         miner.mine(0, ofMinutes(10));
         assertThat(miner.difficulty()).isEqualTo(floor);
     }
 
     @Test
-    void aMinerWithoutAFloorIsGivenNone() {
+    void noFloorIsDetectedForMinerWithoutOne() {
         for (int run = 0; run < RUNS; run++) {
-            pool = newPool();
-            SimulatedAsic miner = connect(UNKNOWN, "sd=600", EXACT, 0);
+            terms = newTerms();
+            SimulatedAsic miner = connect(UNKNOWN_AGENT, "sd=600", EXACT, 0);
             for (int hour = 0; hour < 12; hour++) {
                 miner.mine(1000, ofHours(1));
                 miner.mine(hour % 2 * 30, ofMinutes(5));
@@ -167,40 +168,41 @@ class HardwareFloorTest {
     }
 
     private void learnAFloorOf4096() {
-        SimulatedAsic miner = connect(UNKNOWN, "x", floorOf(4096), 0);
-        miner.mine(BITAXE, ofHours(1));
+        SimulatedAsic miner = connect(UNKNOWN_AGENT, "x", floorOf(4096), 0);
+        miner.mine(BITAXE_RATE, ofHours(1));
         assertThat(miner.difficulty()).isEqualTo(4096);
     }
 
     @Test
-    void theWorkerKeepsItsFloorWhenItReconnects() {
+    void workerKeepsFloorAcrossReconnect() {
         learnAFloorOf4096();
-        assertThat(connect(UNKNOWN, "sd=16", floorOf(4096), 0).difficulty()).isEqualTo(4096);
+        assertThat(connect(UNKNOWN_AGENT, "sd=16", floorOf(4096), 0).difficulty())
+                .isEqualTo(4096);
         assertThat(connect("other/1.0", "sd=16", EXACT, 0).difficulty()).isEqualTo(16);
     }
 
     @Test
-    void aSlowMinerOfTheSameNameAndFirmwareIsNotLockedOut() {
+    void slowMinerWithSameNameAndFirmwareIsNotLockedOut() {
         learnAFloorOf4096();
-        SimulatedAsic slow = connect(UNKNOWN, "x", EXACT, 0);
+        SimulatedAsic slow = connect(UNKNOWN_AGENT, "x", EXACT, 0);
         slow.mine(0.2, ofMinutes(15));
         assertThat(slow.difficulty()).isLessThanOrEqualTo(2);
     }
 
     @Test
-    void aFloorThatHasGoneIsForgottenAfterADay() {
+    void obsoleteFloorExpiresAfterOneDay() {
         double[] floor = {4096};
-        SimulatedAsic proxy = connect(UNKNOWN, "x", told -> Math.max(told, floor[0]), 0);
-        proxy.mine(BITAXE, ofHours(1));
+        SimulatedAsic proxy = connect(UNKNOWN_AGENT, "x", assigned -> Math.max(assigned, floor[0]), 0);
+        proxy.mine(BITAXE_RATE, ofHours(1));
         floor[0] = 0;
-        proxy.mine(BITAXE, ofHours(24));
+        proxy.mine(BITAXE_RATE, ofHours(24));
         assertThat(proxy.difficulty()).isLessThanOrEqualTo(512);
     }
 
     @Test
-    void aFixedDifficultyStaysFixed() {
-        SimulatedAsic miner = connect(UNKNOWN, "d=32", floorOf(256), 0);
-        miner.mine(BITAXE, ofMinutes(10));
+    void fixedDifficultyIgnoresHardwareFloor() {
+        SimulatedAsic miner = connect(UNKNOWN_AGENT, "d=32", floorOf(256), 0);
+        miner.mine(BITAXE_RATE, ofMinutes(10));
         assertThat(miner.shares()).isGreaterThan(100);
         assertThat(miner.difficulty()).isEqualTo(32);
     }

@@ -24,7 +24,7 @@ class MinerSessionTest {
     private Difficulty floor = Difficulty.of("0.001");
     private Difficulty ceiling = Difficulty.of(100_000);
     private VardiffPolicy vardiff = new StaticVardiff(Difficulty.of(16));
-    private int redifficulties;
+    private int difficultyUpdates;
     private long jobNumber;
 
     private MinerSession session() {
@@ -39,7 +39,7 @@ class MinerSessionTest {
                 MinerAuthenticator.everybody(),
                 workers,
                 clock,
-                () -> redifficulties++);
+                () -> difficultyUpdates++);
         return new MinerSession(
                 new MinerConnection() {
                     @Override
@@ -65,12 +65,12 @@ class MinerSessionTest {
         return job(0x18013ce9); // difficulty 8.88e11
     }
 
-    private static Difficulty inForce(MinerSession s) {
+    private static Difficulty currentDifficulty(MinerSession s) {
         return s.currentTarget().difficulty();
     }
 
     @Test
-    void rule01_theReplyIsTheIntersectionAndTheFormerMaskHoldsForAWhile() {
+    void rule01_negotiatedMaskIsIntersectionAndPreviousMaskHasGracePeriod() {
         MinerSession s = session();
         assertThat(s.versionMask()).isZero();
         assertThat(s.maskFor(0x2000))
@@ -89,7 +89,7 @@ class MinerSessionTest {
     }
 
     @Test
-    void rule01_aMaskNeverHasHoles() {
+    void rule01_negotiatedMaskIsContiguous() {
         assertThat(session().negotiateVersionMask(0x1554e000)).isEqualTo(0x0000e000);
         assertThat(session().negotiateVersionMask(0x18030000))
                 .as("of equal runs the upper one")
@@ -97,13 +97,13 @@ class MinerSessionTest {
     }
 
     @Test
-    void rule06_severalChangesEachKeepTheirJobs() {
+    void rule06_eachJobKeepsDifficultyItWasAssignedWith() {
         MinerSession s = session();
         Job first = job();
         assertThat(s.assign(first)).isTrue();
         s.suggestDifficulty(Difficulty.of(64));
         assertThat(s.hasPendingDifficulty()).isTrue();
-        assertThat(inForce(s)).as("only the next job changes it").isEqualTo(Difficulty.of(16));
+        assertThat(currentDifficulty(s)).as("only the next job changes it").isEqualTo(Difficulty.of(16));
         Job second = job();
         assertThat(s.assign(second)).isTrue();
         s.suggestDifficulty(Difficulty.of(32));
@@ -113,11 +113,11 @@ class MinerSessionTest {
         assertThat(s.targetFor(second.number())).isEqualTo(ShareTarget.of(Difficulty.of(64), 1));
         assertThat(s.targetFor(third.number())).isEqualTo(ShareTarget.of(Difficulty.of(32), 1));
         assertThat(s.targetFor(first.number() - 1)).isNull();
-        assertThat(redifficulties).isEqualTo(2);
+        assertThat(difficultyUpdates).isEqualTo(2);
     }
 
     @Test
-    void rule04_aJobThatGoesOutAgainKeepsItsMeaning() {
+    void rule04_resentJobKeepsItsTarget() {
         MinerSession s = session();
         Job job = job();
         s.assign(job);
@@ -126,13 +126,13 @@ class MinerSessionTest {
         assertThat(s.targetFor(job.number())).isEqualTo(ShareTarget.of(Difficulty.of(16), 1));
         assertThat(s.hasPendingDifficulty()).isTrue();
         assertThat(s.assign(job())).isTrue();
-        assertThat(inForce(s)).isEqualTo(Difficulty.of(64));
+        assertThat(currentDifficulty(s)).isEqualTo(Difficulty.of(64));
     }
 
     /** Otherwise a pool that cannot write or pay would lower the difficulty and be flooded by its own miners. */
     @ParameterizedTest
     @EnumSource(names = {"JOURNAL_UNAVAILABLE", "RESERVE_SPENT", "DUPLICATE_FILTER_FULL"})
-    void rule18_aMinerWhoseGoodSharesThePoolRefusesKeepsItsDifficulty(ShareVerdict refusal) {
+    void rule18_difficultyIsKeptWhenPoolRejectsValidShares(ShareVerdict refusal) {
         vardiff = new PoissonVardiff(VardiffConfig.defaults().withStartDifficulty(Difficulty.of(16)));
         MinerSession s = session();
         Worker worker = s.authorize("alice", "x");
@@ -153,7 +153,7 @@ class MinerSessionTest {
     }
 
     @Test
-    void vardiffWaitsUntilAMinerThatSelectsItsJobsHasTakenUpAChange() {
+    void vardiffWaitsUntilCustomJobMinerAppliesChange() {
         vardiff = new PoissonVardiff(VardiffConfig.defaults().withStartDifficulty(Difficulty.of(16)));
         MinerSession s = session();
         s.assignCustom(job());
@@ -175,17 +175,17 @@ class MinerSessionTest {
         clock.advance(Duration.ofSeconds(30));
         s.onTick();
         s.assign(job());
-        assertThat(inForce(s)).as("after real silence").isEqualTo(Difficulty.of(32));
+        assertThat(currentDifficulty(s)).as("after real silence").isEqualTo(Difficulty.of(32));
     }
 
     @Test
-    void whoMayHaveMissedHisDifficultyHearsItAgainWithANewJob() {
+    void requestJobResendsDifficultyWithNewJob() {
         MinerSession s = session();
         s.requestJob();
-        assertThat(redifficulties).as("the first job is on its way").isZero();
+        assertThat(difficultyUpdates).as("the first job is on its way").isZero();
         s.assign(job());
         s.requestJob();
-        assertThat(redifficulties).isEqualTo(1);
+        assertThat(difficultyUpdates).isEqualTo(1);
         assertThat(s.hasPendingDifficulty()).isTrue();
         Job next = job();
         assertThat(s.assign(next)).as("said again").isTrue();
@@ -196,7 +196,7 @@ class MinerSessionTest {
 
     /** Small miners repeat their suggestion every 30 seconds as a keep-alive. */
     @Test
-    void aSuggestionThatIsRepeatedChangesNothing() {
+    void repeatedSuggestionHasNoEffect() {
         MinerSession s = session();
         Worker worker = s.authorize("rig", "x");
         s.suggestDifficulty(Difficulty.of(4));
@@ -206,23 +206,23 @@ class MinerSessionTest {
         worker.fixDifficulty(null);
         s.suggestDifficulty(Difficulty.of(8));
         s.assign(job());
-        int before = redifficulties;
+        int before = difficultyUpdates;
         s.suggestDifficulty(Difficulty.of(8));
-        assertThat(redifficulties).isEqualTo(before);
-        assertThat(inForce(s)).isEqualTo(Difficulty.of(8));
+        assertThat(difficultyUpdates).isEqualTo(before);
+        assertThat(currentDifficulty(s)).isEqualTo(Difficulty.of(8));
     }
 
     @Test
-    void rule18_floorCeilingAndNetworkAlwaysHold() {
+    void rule18_floorCeilingAndNetworkLimitAlwaysApply() {
         MinerSession s = session();
         s.authorize("a", "d=0.0000001");
         s.assign(job());
-        assertThat(inForce(s)).isEqualTo(floor);
+        assertThat(currentDifficulty(s)).isEqualTo(floor);
         s.authorize("b", "d=1e20");
         s.assign(job());
-        assertThat(inForce(s)).isEqualTo(ceiling);
+        assertThat(currentDifficulty(s)).isEqualTo(ceiling);
         s.assign(job(0x1d00ffff));
-        assertThat(inForce(s)).as("never above the network").isEqualTo(Difficulty.ONE);
+        assertThat(currentDifficulty(s)).as("never above the network").isEqualTo(Difficulty.ONE);
         Job easy = job(0x207fffff);
         s.assign(easy);
         assertThat(s.currentTarget().target())
@@ -231,82 +231,84 @@ class MinerSessionTest {
     }
 
     @Test
-    void rule18_passwordBeatsSuggestionBeatsMemoryBeatsStart() {
+    void rule18_precedenceIsPasswordSuggestionRememberedThenStartDifficulty() {
         MinerSession first = session();
         Worker worker = first.authorize("rig", "x");
         first.assign(job());
-        assertThat(inForce(first)).isEqualTo(Difficulty.of(16));
+        assertThat(currentDifficulty(first)).isEqualTo(Difficulty.of(16));
         worker.rememberDifficulty(Difficulty.of(512), clock.epochMillis());
 
         MinerSession again = session();
         again.authorize("rig", "x");
         again.assign(job());
-        assertThat(inForce(again)).as("remembered").isEqualTo(Difficulty.of(512));
+        assertThat(currentDifficulty(again)).as("remembered").isEqualTo(Difficulty.of(512));
 
         MinerSession suggesting = session();
         suggesting.suggestDifficulty(Difficulty.of(128));
         suggesting.authorize("rig", "x");
         suggesting.assign(job());
-        assertThat(inForce(suggesting)).isEqualTo(Difficulty.of(128));
+        assertThat(currentDifficulty(suggesting)).isEqualTo(Difficulty.of(128));
 
         MinerSession fixed = session();
         fixed.suggestDifficulty(Difficulty.of(128));
         fixed.authorize("rig", "d=7");
         fixed.suggestDifficulty(Difficulty.of(99));
         fixed.assign(job());
-        assertThat(inForce(fixed)).isEqualTo(Difficulty.of(7));
+        assertThat(currentDifficulty(fixed)).isEqualTo(Difficulty.of(7));
         fixed.minimumDifficulty(Difficulty.of(20));
         fixed.assign(job());
-        assertThat(inForce(fixed)).as("minimum-difficulty lifts even d=").isEqualTo(Difficulty.of(20));
+        assertThat(currentDifficulty(fixed))
+                .as("minimum-difficulty lifts even d=")
+                .isEqualTo(Difficulty.of(20));
 
         clock.advance(Duration.ofMillis(Worker.REMEMBER_MILLIS + 1));
         MinerSession late = session();
         late.authorize("rig", "x");
         late.assign(job());
-        assertThat(inForce(late)).as("forgotten after a while").isEqualTo(Difficulty.of(16));
+        assertThat(currentDifficulty(late)).as("forgotten after a while").isEqualTo(Difficulty.of(16));
     }
 
     @Test
-    void rule18_theNewestMinimumCountsUpAndDown() {
+    void rule18_latestMinimumAppliesWhetherHigherOrLower() {
         MinerSession session = session();
         session.authorize("rig", "md=64");
         for (int minimum : new int[] {8192, 2048, 4096, 1}) {
             session.minimumDifficulty(Difficulty.of(minimum));
             session.assign(job());
-            assertThat(inForce(session))
+            assertThat(currentDifficulty(session))
                     .as("the miner's own, or that of its password")
                     .isEqualTo(Difficulty.of(Math.max(minimum, 64)));
         }
         session.authorize("rig", "md=32");
         session.assign(job());
-        assertThat(inForce(session)).isEqualTo(Difficulty.of(32));
+        assertThat(currentDifficulty(session)).isEqualTo(Difficulty.of(32));
     }
 
     @Test
-    void rule18_theOperatorsWordIsTheStrongestButForTheBounds() {
+    void rule18_operatorOverrideWinsWithinBounds() {
         MinerSession s = session();
         Worker worker = s.authorize("rig", "d=32");
         s.assign(job());
-        assertThat(inForce(s)).as("the miner's own").isEqualTo(Difficulty.of(32));
+        assertThat(currentDifficulty(s)).as("the miner's own").isEqualTo(Difficulty.of(32));
 
         worker.fixDifficulty(Difficulty.of(4));
         s.onTick();
-        assertThat(redifficulties).as("a job is asked for").isEqualTo(1);
-        assertThat(inForce(s)).as("until the next job").isEqualTo(Difficulty.of(32));
+        assertThat(difficultyUpdates).as("a job is asked for").isEqualTo(1);
+        assertThat(currentDifficulty(s)).as("until the next job").isEqualTo(Difficulty.of(32));
         s.assign(job());
-        assertThat(inForce(s)).isEqualTo(Difficulty.of(4));
+        assertThat(currentDifficulty(s)).isEqualTo(Difficulty.of(4));
 
         worker.fixDifficulty(Difficulty.of(1_000_000));
         s.assign(job());
-        assertThat(inForce(s)).as("the pool's ceiling").isEqualTo(ceiling);
+        assertThat(currentDifficulty(s)).as("the pool's ceiling").isEqualTo(ceiling);
 
         worker.fixDifficulty(null);
         s.assign(job());
-        assertThat(inForce(s)).as("the miner's own again").isEqualTo(Difficulty.of(32));
+        assertThat(currentDifficulty(s)).as("the miner's own again").isEqualTo(Difficulty.of(32));
     }
 
     @Test
-    void namesAreBoundedAndUnknownOnesLeaveWithTheirLastUse() {
+    void workerNamesAreLimitedAndUnjournaledWorkersAreRemovedOnLastRelease() {
         MinerSession s = session();
         assertThat(s.authorize("", "x")).isNull();
         assertThat(s.authorize("n".repeat(128), "x")).isNull();

@@ -23,7 +23,7 @@ class NominalHashrateTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private int versionMask = SessionTerms.BIP320_MASK;
     private int rollable = -1;
-    private int redifficulties;
+    private int difficultyUpdates;
     private long jobNumber;
 
     private MinerSession session(VardiffPolicy policy) {
@@ -38,7 +38,7 @@ class NominalHashrateTest {
                         MinerAuthenticator.everybody(),
                         new WorkerTable(3),
                         clock,
-                        () -> redifficulties++)
+                        () -> difficultyUpdates++)
                 .rolling(rollable);
         return new MinerSession(
                 new MinerConnection() {
@@ -52,7 +52,7 @@ class NominalHashrateTest {
                 terms);
     }
 
-    private static PoissonVardiff everyMinute() {
+    private static PoissonVardiff oneSharePerMinute() {
         return new PoissonVardiff(VardiffConfig.defaults().withInterval(Duration.ofMinutes(1)));
     }
 
@@ -71,22 +71,22 @@ class NominalHashrateTest {
     }
 
     @Test
-    void theStartFitsTheSpeed() {
-        MinerSession s = session(everyMinute());
+    void startDifficultyMatchesNominalHashrate() {
+        MinerSession s = session(oneSharePerMinute());
         // 6e15 hashes per minute, at 2^32 hashes per difficulty-1 share.
         s.nominalHashrate(BigInteger.valueOf(100_000_000_000_000L));
         assertThat(assigned(s, 0x18013ce9).difficulty()).isEqualTo(Difficulty.of(1_048_576));
     }
 
     @Test
-    void aPolicyWithoutARateIgnoresTheSpeed() {
+    void staticPolicyIgnoresNominalHashrate() {
         MinerSession s = session(new StaticVardiff(Difficulty.of(16)));
         s.nominalHashrate(BigInteger.TEN.pow(14));
         assertThat(assigned(s, 0x18013ce9).difficulty()).isEqualTo(Difficulty.of(16));
     }
 
     @Test
-    void noTargetIsEasierThanTheMinerTakes() {
+    void targetIsNeverEasierThanMinerAccepts() {
         MinerSession s = session(new StaticVardiff(Difficulty.of(16)));
         Target easiest = Target.ofHex("00000000000346dc5d63886594af4f0d844d013a92a305532617c1bda5119ce0");
         s.easiestTarget(easiest);
@@ -96,17 +96,17 @@ class NominalHashrateTest {
     }
 
     @Test
-    void anEasierWishReplacesTheFormerOne() {
+    void newEasiestTargetReplacesPreviousOne() {
         MinerSession s = session(new StaticVardiff(Difficulty.of(16)));
         s.easiestTarget(Difficulty.of(500).toTarget(1));
         assertThat(assigned(s, 0x18013ce9).difficulty()).isEqualTo(Difficulty.of(500));
         s.easiestTarget(Target.MAX);
-        assertThat(redifficulties).isEqualTo(1);
+        assertThat(difficultyUpdates).isEqualTo(1);
         assertThat(assigned(s, 0x18013ce9).difficulty()).isEqualTo(Difficulty.of(16));
     }
 
     @Test
-    void theNetworkIsTheHardestUnlessTheMinerTakesNothingThatEasy() {
+    void networkTargetIsHardestUnlessMinerRequiresHarder() {
         MinerSession s = session(new StaticVardiff(Difficulty.of(16)));
         assertThat(assigned(s, 0x207fffff).target()).isGreaterThanOrEqualTo(Target.ofCompact(0x207fffff));
         s.easiestTarget(Target.DIFFICULTY_1);
@@ -114,23 +114,23 @@ class NominalHashrateTest {
     }
 
     @Test
-    void aProxyWithoutMachinesStartsWhereEverybodyDoes() {
-        MinerSession s = session(everyMinute());
+    void zeroHashrateUsesDefaultStartDifficulty() {
+        MinerSession s = session(oneSharePerMinute());
         s.nominalHashrate(BigInteger.ZERO);
         assertThat(assigned(s, 0x18013ce9).difficulty()).isEqualTo(VardiffConfig.DEFAULT_START);
     }
 
     @Test
-    void versionRollingIsAllThatBip323LeavesOrNothing() {
-        MinerSession s = session(everyMinute());
+    void versionRollingGrantsAllAvailableBip323BitsOrNone() {
+        MinerSession s = session(oneSharePerMinute());
         assertThat(s.allowVersionRolling()).isTrue();
         assertThat(s.versionMask()).isEqualTo(0x1fffffe0);
         rollable = 0x1ffffee0;
-        MinerSession besideNamecoin = session(everyMinute());
-        assertThat(besideNamecoin.allowVersionRolling()).isTrue();
-        assertThat(besideNamecoin.versionMask()).isEqualTo(rollable);
+        MinerSession namecoinSession = session(oneSharePerMinute());
+        assertThat(namecoinSession.allowVersionRolling()).isTrue();
+        assertThat(namecoinSession.versionMask()).isEqualTo(rollable);
         versionMask = 0;
-        MinerSession fixed = session(everyMinute());
+        MinerSession fixed = session(oneSharePerMinute());
         assertThat(fixed.allowVersionRolling()).isFalse();
         assertThat(fixed.versionMask()).isZero();
     }

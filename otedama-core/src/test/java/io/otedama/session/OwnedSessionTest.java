@@ -47,21 +47,21 @@ class OwnedSessionTest {
     }
 
     @Test
-    void rule12_theFirstUserAgentFixesTheClass() {
+    void rule12_firstUserAgentDeterminesClientClass() {
         MinerSession s = session(false);
         assertThat(s.clientClass()).isEqualTo(ClientClass.STANDARD);
         s.identify("NiceHash/1.0.0");
         assertThat(s.clientClass()).isEqualTo(ClientClass.NICEHASH);
         s.identify("whatsminer/v1.0");
         assertThat(s.clientClass()).as("work of that class is out already").isEqualTo(ClientClass.NICEHASH);
-        MinerSession silent = session(false);
-        silent.identify("");
-        silent.identify("NiceHash/1.0.0");
-        assertThat(silent.clientClass()).isEqualTo(ClientClass.UNKNOWN);
+        MinerSession noAgent = session(false);
+        noAgent.identify("");
+        noAgent.identify("NiceHash/1.0.0");
+        assertThat(noAgent.clientClass()).isEqualTo(ClientClass.UNKNOWN);
     }
 
     @Test
-    void theOwnerIsThatOfTheFirstWorkerInItsOneSpelling() {
+    void ownerIsCanonicalAccountOfFirstWorker() {
         MinerSession s = session(true);
         assertThat(s.owner()).isNull();
         Worker worker = s.authorize(FIRST.toUpperCase(java.util.Locale.ROOT) + ".rig", "x");
@@ -75,7 +75,7 @@ class OwnedSessionTest {
     }
 
     @Test
-    void aSecondOwnerIsRefusedWhereEachOneHasHisCoinbase() {
+    void rejectsSecondOwnerWithPerOwnerCoinbase() {
         MinerSession s = session(true);
         s.authorize(FIRST + ".rig", "x");
         assertThat(s.authorize(SECOND + ".rig", "x")).isNull();
@@ -89,7 +89,7 @@ class OwnedSessionTest {
     }
 
     @Test
-    void severalOwnersShareAConnectionWhereTheCoinbaseIsThePools() {
+    void severalOwnersShareConnectionWithPoolCoinbase() {
         MinerSession s = session(false);
         assertThat(s.authorize(FIRST, "x").account()).isEqualTo(FIRST);
         assertThat(s.authorize(SECOND, "x").account()).isEqualTo(SECOND);
@@ -97,7 +97,7 @@ class OwnedSessionTest {
     }
 
     @Test
-    void anOwnerWithoutScriptCannotHaveHisOwnCoinbase() {
+    void perOwnerCoinbaseRequiresPayoutScript() {
         authenticator = MinerAuthenticator.everybody();
         MinerSession s = session(true);
         assertThat(s.authorize("bob.rig", "x")).isNull();
@@ -107,7 +107,7 @@ class OwnedSessionTest {
     }
 
     @Test
-    void everyRefusalSaysWhy() {
+    void everyRejectionHasAReason() {
         MinerSession s = session(false);
         for (String user : new String[] {"", "n".repeat(128), "caf\u00e9"}) {
             assertThat(s.authorize(user, "x")).isNull();
@@ -126,9 +126,9 @@ class OwnedSessionTest {
     }
 
     @Test
-    void workersOfOneConnectionAreCounted() {
+    void workersPerConnectionAreLimited() {
         authenticator = (user, password) -> Admission.admitted(Owner.of("a"));
-        WorkerTable room = new WorkerTable(1_000);
+        WorkerTable largeTable = new WorkerTable(1_000);
         MinerSession many = new MinerSession(
                 CONNECTION,
                 1,
@@ -141,7 +141,7 @@ class OwnedSessionTest {
                         4,
                         8,
                         authenticator,
-                        room,
+                        largeTable,
                         new VirtualClock(1),
                         () -> {}));
         for (int i = 0; i < MinerSession.MAX_WORKERS; i++) {
@@ -153,7 +153,7 @@ class OwnedSessionTest {
     }
 
     @Test
-    void aWorkerOfTheJournalLearnsHisOwnerWhenHeComesBack() {
+    void restoredWorkerGetsOwnerScriptOnLogin() {
         Worker restored = workers.restore(7, FIRST + ".rig");
         assertThat(restored.account()).isEqualTo(FIRST);
         assertThat(restored.owner().hasScript()).isFalse();

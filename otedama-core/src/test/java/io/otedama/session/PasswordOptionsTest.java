@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("removal")
 class PasswordOptionsTest {
     @Test
-    void rule18_fixedStartAndMinimumAreRead() {
+    void rule18_parsesFixedStartAndMinimumDifficulty() {
         PasswordOptions o = PasswordOptions.parse("", "x,d=1024; sd = 16 ;md=0.5,c=BTC");
         assertThat(o.fixed()).isEqualTo(Difficulty.of(1024));
         assertThat(o.start()).isEqualTo(Difficulty.of(16));
@@ -61,7 +61,7 @@ class PasswordOptionsTest {
                 "md=sd=d",
                 "d=9999999999999999999999999"
             })
-    void rule20_nonsenseChangesNothing(String password) {
+    void rule20_malformedOptionsAreIgnored(String password) {
         PasswordOptions o = PasswordOptions.parse("", password);
         if (password.equals("d=1,")) {
             assertThat(o.fixed()).isEqualTo(Difficulty.ONE);
@@ -83,18 +83,18 @@ class PasswordOptionsTest {
                 "Difficulty 12",
                 "d=\n\""
             })
-    void aWishThatIsNoDifficultyIsAnsweredWithTheForm(String password) {
+    void invalidDifficultyYieldsRemarkWithExpectedFormat(String password) {
         assertThat(PasswordOptions.parse("", password).remark()).matches("'[ -~]+' is not a valid difficulty option.*");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "123", "d", "D=1,024", "difficulty=5", "d: 64", "c=BTC", "secret", "domino5"})
-    void whatIsNoSuchWishGetsNoAnswer(String password) {
+    void otherPasswordsYieldNoRemark(String password) {
         assertThat(PasswordOptions.parse("", password).remark()).isEmpty();
     }
 
     @Test
-    void aUserNameCanHoldThemWhereThereIsNoPassword() {
+    void optionsCanBeGivenInUserName() {
         PasswordOptions o = PasswordOptions.parse("address.rig.D=0.5.sd=64.left,md=1e1", "x");
         assertThat(o.fixed()).isEqualTo(Difficulty.of("0.5"));
         assertThat(o.start()).isEqualTo(Difficulty.of(64));
@@ -106,13 +106,13 @@ class PasswordOptionsTest {
     }
 
     @Test
-    void rule20_nonsenseTakesNothingBack() {
+    void rule20_malformedOptionKeepsEarlierValue() {
         assertThat(PasswordOptions.parse("", "d=8,d=junk").fixed()).isEqualTo(Difficulty.of(8));
         assertThat(PasswordOptions.parse("", "d=8,diff=9").fixed()).isEqualTo(Difficulty.of(9));
     }
 
     @Test
-    void rule20_noPasswordThrows() {
+    void rule20_randomPasswordsNeverThrow() {
         SeededRandom random = SeededRandom.forTest(getClass());
         String alphabet = "dsm=,;0123456789.eE+-x \t\u0000\u00e9";
         for (int i = 0; i < 20_000; i++) {

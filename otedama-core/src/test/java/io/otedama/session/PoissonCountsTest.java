@@ -17,41 +17,41 @@ class PoissonCountsTest {
     private final Vardiff vardiff = new PoissonVardiff(VardiffConfig.defaults()).open(0);
 
     @Test
-    void halvesAfterFiveSilentIntervalsAndNotBefore() {
+    void halvesAfterExactlyFiveIntervalsWithoutShares() {
         assertThat(vardiff.propose(CURRENT, 25 * SECOND - 1)).isNull();
         assertThat(vardiff.propose(CURRENT, 25 * SECOND)).isEqualTo(Difficulty.of(512));
     }
 
     @Test
-    void neverFallsInTheFirstSeconds() {
+    void neverFallsDuringSettlingTime() {
         Vardiff quick = new PoissonVardiff(VardiffConfig.defaults().withInterval(Duration.ofSeconds(1))).open(0);
         assertThat(quick.propose(CURRENT, PoissonVardiff.SETTLING_NS - 1)).isNull();
         assertThat(quick.propose(CURRENT, PoissonVardiff.SETTLING_NS)).isEqualTo(Difficulty.of(512));
     }
 
     @Test
-    void rule18_aFloodRaisesAtOnceAndAtMostSixtyFourfold() {
-        share(PoissonVardiff.RISE_SHARES - 1, SECOND / 10);
+    void rule18_floodRaisesDifficultyImmediatelyByAtMost64Times() {
+        submitShares(PoissonVardiff.RISE_SHARES - 1, SECOND / 10);
         assertThat(vardiff.propose(CURRENT, SECOND / 10)).isNull();
-        share(1, SECOND / 10);
+        submitShares(1, SECOND / 10);
         assertThat(vardiff.propose(CURRENT, SECOND / 10)).isEqualTo(Difficulty.of(65_536));
     }
 
     @Test
-    void sharesInNoTimeAreAFlood() {
-        share(PoissonVardiff.RISE_SHARES, 0);
+    void sharesInZeroTimeCountAsFlood() {
+        submitShares(PoissonVardiff.RISE_SHARES, 0);
         assertThat(vardiff.propose(CURRENT, 0)).isEqualTo(Difficulty.of(65_536));
     }
 
     @Test
-    void aRateBelowTheNextPowerOfTwoIsLeftAloneHoweverManySharesProveIt() {
+    void rateBelowNextPowerOfTwoNeverRaisesDifficulty() {
         assertThat(proposedAfter(100, 51)).isNull();
         assertThat(proposedAfter(100, 50)).isEqualTo(Difficulty.of(2048));
     }
 
     @Test
-    void aChangeForgetsEverything() {
-        share(1000, SECOND);
+    void difficultyChangeResetsStatistics() {
+        submitShares(1000, SECOND);
         vardiff.onChanged(SECOND);
         assertThat(vardiff.propose(CURRENT, SECOND)).isNull();
         assertThat(vardiff.propose(CURRENT, 26 * SECOND - 1)).isNull();
@@ -59,8 +59,8 @@ class PoissonCountsTest {
     }
 
     @Test
-    void aSleeperIsHalvedEverMoreSlowly() {
-        share(1, 0);
+    void idleMinerIsHalvedAtGrowingIntervals() {
+        submitShares(1, 0);
         vardiff.onChanged(0);
         long[] intervals = new long[7];
         long now = 0;
@@ -75,9 +75,9 @@ class PoissonCountsTest {
     }
 
     @Test
-    void aLongSilenceMakesTheMemoryVoid() {
+    void longIdlePeriodDiscardsShareHistory() {
         for (int i = 1; i <= 100; i++) {
-            share(1, i * (5 * SECOND));
+            submitShares(1, i * (5 * SECOND));
         }
         long last = 500 * SECOND;
         assertThat(vardiff.propose(CURRENT, last + 30 * SECOND)).isNull();
@@ -87,35 +87,35 @@ class PoissonCountsTest {
     }
 
     @Test
-    void aSleeperAtTheFloorIsCountedAnewWhenItWakesUp() {
-        share(1, SECOND);
+    void idleMinerAtFloorIsMeasuredAfreshWhenItResumes() {
+        submitShares(1, SECOND);
         long now = SECOND;
         for (int i = 0; i < 10_000; i++) {
             now += 5 * SECOND;
             vardiff.propose(CURRENT, now);
         }
-        share(1 + PoissonVardiff.RISE_SHARES, now);
+        submitShares(1 + PoissonVardiff.RISE_SHARES, now);
         assertThat(vardiff.propose(CURRENT, now + SECOND)).isEqualTo(Difficulty.of(65_536));
     }
 
     @Test
-    void aProposalThatIsNotTakenIsTheSameObjectUntilTheRateMoves() {
-        share(PoissonVardiff.RISE_SHARES, SECOND);
+    void unappliedProposalIsReusedUntilRateChanges() {
+        submitShares(PoissonVardiff.RISE_SHARES, SECOND);
         Difficulty first = vardiff.propose(CURRENT, SECOND);
         assertThat(first).isNotNull().isSameAs(vardiff.propose(CURRENT, SECOND));
         assertThat(vardiff.propose(Difficulty.of(7), SECOND)).isEqualTo(Difficulty.of(256));
     }
 
     @Test
-    void theLargestAndSmallestDifficultyAreNotProposedAnew() {
-        share(100, SECOND);
+    void proposesNothingBeyondMinAndMaxDifficulty() {
+        submitShares(100, SECOND);
         assertThat(vardiff.propose(Difficulty.MAX, SECOND)).isNull();
         vardiff.onChanged(SECOND);
         assertThat(vardiff.propose(Difficulty.MIN, 31 * SECOND)).isNull();
     }
 
     @Test
-    void allocatesNothingAsLongAsNothingChanges() {
+    void allocatesNothingInSteadyState() {
         var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         long now = 0;
         long allocatedBefore = 0;
@@ -132,7 +132,7 @@ class PoissonCountsTest {
     }
 
     @Test
-    void aStaticDifficultyNeverMoves() {
+    void staticDifficultyNeverChanges() {
         StaticVardiff fixed = new StaticVardiff(CURRENT);
         Vardiff session = fixed.open(0);
         for (int i = 0; i < 1000; i++) {
@@ -145,7 +145,7 @@ class PoissonCountsTest {
     }
 
     @Test
-    void intervalsOutsideTheRangeAreRefused() {
+    void rejectsIntervalOutOfRange() {
         VardiffConfig config = VardiffConfig.defaults();
         assertThat(config.withInterval(VardiffConfig.MIN_INTERVAL).intervalNs()).isEqualTo(SECOND);
         assertThat(config.withInterval(VardiffConfig.MAX_INTERVAL).intervalNs()).isEqualTo(120 * SECOND);
@@ -174,7 +174,7 @@ class PoissonCountsTest {
         return proposal;
     }
 
-    private void share(int count, long atNs) {
+    private void submitShares(int count, long atNs) {
         for (int i = 0; i < count; i++) {
             vardiff.onShare(atNs);
         }

@@ -63,7 +63,7 @@ class PoissonVardiffTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 5, 10, 20})
-    void aSteadyMinerGetsAtMostTwoMessagesAnHour(int seconds) {
+    void steadyMinerGetsAtMostTwoUpdatesPerHour(int seconds) {
         Difficulty ideal = VardiffSimulation.ideal(HASHRATE, seconds * SECOND);
         assertHolds(0.99, seed -> {
             VardiffSimulation simulation = simulation(seconds, times(ideal, "0.001"), HASHRATE, seed);
@@ -76,17 +76,17 @@ class PoissonVardiffTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 5, 10, 20})
-    void followsAHashrateThatBecomesTenfold(int seconds) {
-        assertFollows(seconds, 10, 20 * (seconds * SECOND));
+    void tracksTenfoldHashrateIncrease(int seconds) {
+        assertTracks(seconds, 10, 20 * (seconds * SECOND));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 5, 10, 20})
-    void followsAHashrateThatBecomesATenth(int seconds) {
-        assertFollows(seconds, 0.1, 120 * (seconds * SECOND));
+    void tracksTenfoldHashrateDecrease(int seconds) {
+        assertTracks(seconds, 0.1, 120 * (seconds * SECOND));
     }
 
-    private static void assertFollows(int seconds, double factor, long limitNs) {
+    private static void assertTracks(int seconds, double factor, long limitNs) {
         Difficulty before = VardiffSimulation.ideal(HASHRATE, seconds * SECOND);
         Difficulty after = VardiffSimulation.ideal(HASHRATE * factor, seconds * SECOND);
         assertHolds(0.99, seed -> {
@@ -109,23 +109,23 @@ class PoissonVardiffTest {
             simulation.hashrate(0);
             int before = simulation.messages().size();
             simulation.run(600 * SECOND);
-            List<VardiffSimulation.Message> asleep =
+            List<VardiffSimulation.Message> idleMessages =
                     simulation.messages().subList(before, simulation.messages().size());
-            return !asleep.isEmpty()
-                    && isSpaced(asleep, 5 * (seconds * SECOND))
-                    && simulation.inForce().compareTo(bounds.floor()) >= 0;
+            return !idleMessages.isEmpty()
+                    && isSpaced(idleMessages, 5 * (seconds * SECOND))
+                    && simulation.currentDifficulty().compareTo(bounds.floor()) >= 0;
         });
     }
 
     @Test
-    void rule18_aSleeperIsRememberedWellEnoughNotToFloodWhenItWakesUp() {
+    void rule18_idleMinerKeepsEnoughDifficultyNotToFloodOnResume() {
         Difficulty ideal = VardiffSimulation.ideal(HASHRATE, 5 * SECOND);
         assertHolds(0.99, seed -> {
             VardiffSimulation simulation = simulation(5, ideal, HASHRATE, seed);
             simulation.run(HOUR / 2);
             simulation.hashrate(0);
             simulation.run(600 * SECOND);
-            boolean near = simulation.inForce().compareTo(times(ideal, "0.002")) >= 0;
+            boolean near = simulation.currentDifficulty().compareTo(times(ideal, "0.002")) >= 0;
             int before = simulation.messages().size();
             simulation.hashrate(HASHRATE);
             boolean converged = simulation.runUntilConverged(ideal, 300 * SECOND);
@@ -184,12 +184,12 @@ class PoissonVardiffTest {
         }
         assertThat(together.isWithinTwo(large)).isTrue();
         assertThat(other.isWithinTwo(small)).isTrue();
-        assertThat(alone.inForce()).isEqualTo(together.inForce());
+        assertThat(alone.currentDifficulty()).isEqualTo(together.currentDifficulty());
     }
 
     @ParameterizedTest
     @ValueSource(longs = {-1, 1, -1000, 1000, -86_400, 86_400, -3_000_000_000L, 3_000_000_000L})
-    void aClockThatStepsMovesNothingFar(long stepSeconds) {
+    void clockStepBarelyAffectsDifficulty(long stepSeconds) {
         Difficulty ideal = VardiffSimulation.ideal(HASHRATE, 5 * SECOND);
         assertHolds(0.98, seed -> {
             VardiffSimulation simulation = simulation(5, ideal, HASHRATE, seed);
@@ -202,7 +202,7 @@ class PoissonVardiffTest {
     }
 
     @Test
-    void rule18_aNewDifficultyTakesEffectAtTheNextJobAndCreditStaysUnbiased() {
+    void rule18_newDifficultyAppliesFromNextJobAndCreditStaysUnbiased() {
         assertHolds(1.0, 10, seed -> {
             Difficulty ideal = VardiffSimulation.ideal(HASHRATE, 2 * SECOND);
             VardiffSimulation simulation =

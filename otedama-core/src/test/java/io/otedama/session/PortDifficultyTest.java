@@ -27,16 +27,16 @@ class PortDifficultyTest {
     private final WorkerTable workers = new WorkerTable(8);
     private long jobNumber;
 
-    private static Difficulty d(long value) {
+    private static Difficulty difficulty(long value) {
         return Difficulty.of(value);
     }
 
-    private MinerSession at(PortDifficulty port) {
+    private MinerSession sessionOn(PortDifficulty port) {
         SessionTerms terms = new SessionTerms(
-                new StaticVardiff(d(16)),
+                new StaticVardiff(difficulty(16)),
                 1,
-                d(2),
-                d(100_000),
+                difficulty(2),
+                difficulty(100_000),
                 SessionTerms.BIP320_MASK,
                 4,
                 8,
@@ -57,11 +57,11 @@ class PortDifficultyTest {
                 port);
     }
 
-    private Difficulty next(MinerSession session) {
-        return next(session, HARD_NETWORK);
+    private Difficulty nextDifficulty(MinerSession session) {
+        return nextDifficulty(session, HARD_NETWORK);
     }
 
-    private Difficulty next(MinerSession session, int bits) {
+    private Difficulty nextDifficulty(MinerSession session, int bits) {
         session.assign(Job.builder()
                 .number(++jobNumber)
                 .header(0x20000000, Hash256.ZERO, bits, 100)
@@ -71,132 +71,135 @@ class PortDifficultyTest {
         return Objects.requireNonNull(session.currentTarget()).difficulty();
     }
 
-    private static PortDifficulty starting(long difficulty) {
-        return PortDifficulty.of(new StaticVardiff(d(difficulty)));
+    private static PortDifficulty portStartingAt(long difficulty) {
+        return PortDifficulty.of(new StaticVardiff(difficulty(difficulty)));
     }
 
     @Test
-    void rule18_thePortsStartComesBeforeThePools() {
-        assertThat(next(at(PortDifficulty.POOL))).isEqualTo(d(16));
-        assertThat(next(at(starting(512)))).isEqualTo(d(512));
+    void rule18_portStartOverridesPoolStart() {
+        assertThat(nextDifficulty(sessionOn(PortDifficulty.POOL))).isEqualTo(difficulty(16));
+        assertThat(nextDifficulty(sessionOn(portStartingAt(512)))).isEqualTo(difficulty(512));
     }
 
     @Test
-    void rule18_theLastDifficultyOfTheWorkerComesBeforeThePortsStart() {
+    void rule18_rememberedDifficultyOverridesPortStart() {
         Worker worker = workers.restore(1, "w");
-        worker.rememberDifficulty(d(64), clock.epochMillis());
-        MinerSession session = at(starting(512));
+        worker.rememberDifficulty(difficulty(64), clock.epochMillis());
+        MinerSession session = sessionOn(portStartingAt(512));
         session.authorize("w", "x");
-        assertThat(next(session)).isEqualTo(d(64));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(64));
     }
 
     @Test
-    void rule18_whatTheMinerSuggestsComesBeforeBoth() {
+    void rule18_minerSuggestionOverridesRememberedAndPortStart() {
         Worker worker = workers.restore(1, "w");
-        worker.rememberDifficulty(d(64), clock.epochMillis());
-        MinerSession session = at(starting(512));
+        worker.rememberDifficulty(difficulty(64), clock.epochMillis());
+        MinerSession session = sessionOn(portStartingAt(512));
         session.authorize("w", "sd=128");
-        assertThat(next(session)).isEqualTo(d(128));
-        session.suggestDifficulty(d(256));
-        assertThat(next(session)).isEqualTo(d(256));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(128));
+        session.suggestDifficulty(difficulty(256));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(256));
     }
 
     @Test
-    void rule18_thePasswordFixesItAtAPortThatFollowsMiners() {
-        MinerSession session = at(starting(512));
+    void rule18_passwordFixesDifficultyOnVardiffPort() {
+        MinerSession session = sessionOn(portStartingAt(512));
         session.authorize("w", "d=32");
-        session.suggestDifficulty(d(256));
-        assertThat(next(session)).isEqualTo(d(32));
+        session.suggestDifficulty(difficulty(256));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(32));
     }
 
     @Test
-    void rule18_aFixedPortListensToNoMiner() {
+    void rule18_fixedPortIgnoresMinerRequests() {
         Worker worker = workers.restore(1, "w");
-        worker.rememberDifficulty(d(64), clock.epochMillis());
-        MinerSession session = at(PortDifficulty.fixed(d(1000)));
+        worker.rememberDifficulty(difficulty(64), clock.epochMillis());
+        MinerSession session = sessionOn(PortDifficulty.fixed(difficulty(1000)));
         session.authorize("w", "d=32,sd=33");
-        session.suggestDifficulty(d(256));
+        session.suggestDifficulty(difficulty(256));
         session.nominalHashrate(BigInteger.TEN.pow(15));
-        assertThat(next(session)).isEqualTo(d(1000));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(1000));
         clock.advance(Duration.ofHours(1));
         session.onTick();
         assertThat(session.hasPendingDifficulty()).isFalse();
     }
 
     @Test
-    void rule18_theOperatorsWordForAWorkerComesBeforeThatForAPort() {
-        MinerSession session = at(PortDifficulty.fixed(d(1000)).withMinimum(d(500)));
+    void rule18_operatorWorkerOverrideBeatsPortSettings() {
+        MinerSession session = sessionOn(PortDifficulty.fixed(difficulty(1000)).withMinimum(difficulty(500)));
         Worker worker = Objects.requireNonNull(session.authorize("w", "d=32"));
-        assertThat(next(session)).isEqualTo(d(1000));
-        worker.fixDifficulty(d(7));
-        assertThat(next(session)).isEqualTo(d(7));
-        worker.fixDifficulty(d(1));
-        assertThat(next(session)).as("the pool's minimum").isEqualTo(d(2));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(1000));
+        worker.fixDifficulty(difficulty(7));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(7));
+        worker.fixDifficulty(difficulty(1));
+        assertThat(nextDifficulty(session)).as("the pool's minimum").isEqualTo(difficulty(2));
         worker.fixDifficulty(null);
-        assertThat(next(session)).isEqualTo(d(1000));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(1000));
     }
 
     @Test
-    void rule18_thePortsMinimumLiftsEveryWishOfAMiner() {
-        MinerSession session = at(starting(512).withMinimum(d(300)));
-        assertThat(next(session)).isEqualTo(d(512));
-        session.suggestDifficulty(d(8));
-        assertThat(next(session)).isEqualTo(d(300));
+    void rule18_portMinimumRaisesEveryMinerRequest() {
+        MinerSession session = sessionOn(portStartingAt(512).withMinimum(difficulty(300)));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(512));
+        session.suggestDifficulty(difficulty(8));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(300));
         session.authorize("w", "d=4");
-        assertThat(next(session)).isEqualTo(d(300));
-        session.minimumDifficulty(d(900));
-        assertThat(next(session)).as("the higher floor").isEqualTo(d(900));
-        MinerSession lower = at(starting(1).withMinimum(d(1)));
-        assertThat(next(lower)).as("the pool's minimum holds at every port").isEqualTo(d(2));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(300));
+        session.minimumDifficulty(difficulty(900));
+        assertThat(nextDifficulty(session)).as("the higher floor").isEqualTo(difficulty(900));
+        MinerSession lower = sessionOn(portStartingAt(1).withMinimum(difficulty(1)));
+        assertThat(nextDifficulty(lower))
+                .as("the pool's minimum holds at every port")
+                .isEqualTo(difficulty(2));
     }
 
     @Test
-    void rule18_aMinersMinimumLiftsAFixedPort() {
-        MinerSession session = at(PortDifficulty.fixed(d(1000)));
-        session.minimumDifficulty(d(4000));
-        assertThat(next(session)).isEqualTo(d(4000));
+    void rule18_minerMinimumRaisesFixedPortDifficulty() {
+        MinerSession session = sessionOn(PortDifficulty.fixed(difficulty(1000)));
+        session.minimumDifficulty(difficulty(4000));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(4000));
     }
 
     @Test
-    void rule18_theNetworkAndThePoolsMaximumAreCeilingsForPortsToo() {
-        MinerSession session = at(PortDifficulty.fixed(d(1_000_000)).withMinimum(d(500_000)));
-        assertThat(next(session)).isEqualTo(d(100_000));
-        assertThat(next(session, EASY_NETWORK)).isEqualTo(d(1));
+    void rule18_networkAndPoolMaximumCapPortDifficulty() {
+        MinerSession session =
+                sessionOn(PortDifficulty.fixed(difficulty(1_000_000)).withMinimum(difficulty(500_000)));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(100_000));
+        assertThat(nextDifficulty(session, EASY_NETWORK)).isEqualTo(difficulty(1));
     }
 
     @Test
-    void rule18_eachPortFollowsItsMinersInItsOwnWay() {
-        VardiffConfig config = VardiffConfig.defaults().withStartDifficulty(d(4096));
-        MinerSession session = at(PortDifficulty.of(new PoissonVardiff(config)));
-        assertThat(next(session)).isEqualTo(d(4096));
+    void rule18_eachPortHasItsOwnVardiffPolicy() {
+        VardiffConfig config = VardiffConfig.defaults().withStartDifficulty(difficulty(4096));
+        MinerSession session = sessionOn(PortDifficulty.of(new PoissonVardiff(config)));
+        assertThat(nextDifficulty(session)).isEqualTo(difficulty(4096));
         clock.advance(Duration.ofMinutes(10));
         session.onTick();
         assertThat(session.hasPendingDifficulty()).as("idle: gets easier").isTrue();
-        MinerSession pools = at(PortDifficulty.POOL);
-        next(pools);
+        MinerSession poolDefaultSession = sessionOn(PortDifficulty.POOL);
+        nextDifficulty(poolDefaultSession);
         clock.advance(Duration.ofMinutes(10));
-        pools.onTick();
-        assertThat(pools.hasPendingDifficulty()).isFalse();
+        poolDefaultSession.onTick();
+        assertThat(poolDefaultSession.hasPendingDifficulty()).isFalse();
     }
 
     @Test
-    void theNominalHashrateIsJudgedByThePortsPolicy() {
+    void nominalHashrateUsesPortPolicy() {
         VardiffConfig fast = VardiffConfig.defaults().withInterval(Duration.ofSeconds(1));
         VardiffConfig slow = VardiffConfig.defaults().withInterval(Duration.ofSeconds(10));
         BigInteger speed = BigInteger.valueOf(1L << 40);
-        MinerSession often = at(PortDifficulty.of(new PoissonVardiff(fast)));
-        MinerSession seldom = at(PortDifficulty.of(new PoissonVardiff(slow)));
-        often.nominalHashrate(speed);
-        seldom.nominalHashrate(speed);
-        ShareTarget easy = ShareTarget.of(next(often), 1);
-        assertThat(next(seldom).compareTo(easy.difficulty().scaledBy(new java.math.BigDecimal(9))))
+        MinerSession fastSession = sessionOn(PortDifficulty.of(new PoissonVardiff(fast)));
+        MinerSession slowSession = sessionOn(PortDifficulty.of(new PoissonVardiff(slow)));
+        fastSession.nominalHashrate(speed);
+        slowSession.nominalHashrate(speed);
+        ShareTarget easy = ShareTarget.of(nextDifficulty(fastSession), 1);
+        assertThat(nextDifficulty(slowSession).compareTo(easy.difficulty().scaledBy(new java.math.BigDecimal(9))))
                 .isPositive();
     }
 
     @Test
-    void aFixedDifficultyBelowTheMinimumIsAMistake() {
-        PortDifficulty fixed = PortDifficulty.fixed(d(10));
-        assertThatThrownBy(() -> fixed.withMinimum(d(11))).isInstanceOf(IllegalArgumentException.class);
-        assertThat(fixed.withMinimum(d(10)).minimum()).isEqualTo(d(10));
+    void rejectsFixedDifficultyBelowMinimum() {
+        PortDifficulty fixed = PortDifficulty.fixed(difficulty(10));
+        assertThatThrownBy(() -> fixed.withMinimum(difficulty(11))).isInstanceOf(IllegalArgumentException.class);
+        assertThat(fixed.withMinimum(difficulty(10)).minimum()).isEqualTo(difficulty(10));
     }
 }

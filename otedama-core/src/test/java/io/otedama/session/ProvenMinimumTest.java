@@ -40,7 +40,7 @@ class ProvenMinimumTest implements MinerConnection {
         return session;
     }
 
-    private static void share(MinerSession session, Difficulty difficulty) {
+    private static void acceptShare(MinerSession session, Difficulty difficulty) {
         session.deliver(0, ShareVerdict.ACCEPTED, ShareTarget.of(difficulty, 1), ReplyQueue.UNKNOWN_HASH);
     }
 
@@ -54,13 +54,13 @@ class ProvenMinimumTest implements MinerConnection {
 
     @ParameterizedTest
     @MethodSource("waysToSetAMinimum")
-    void aMinimumCountsFromTheFirstShareUntilTheSessionEnds(Consumer<MinerSession> way) {
+    void minimumAppliesFromFirstShareUntilSessionCloses(Consumer<MinerSession> setMinimum) {
         MinerSession session = session(PortDifficulty.POOL);
-        way.accept(session);
+        setMinimum.accept(session);
         session.onTick();
         assertThat(census.highestMinimum()).isNull();
 
-        share(session, HIGH);
+        acceptShare(session, HIGH);
         assertThat(census.highestMinimum()).isEqualTo(HIGH);
 
         session.close();
@@ -69,9 +69,9 @@ class ProvenMinimumTest implements MinerConnection {
     }
 
     @Test
-    void anEasierShareProvesOnlyItsOwnDifficulty() {
+    void easierShareProvesOnlyItsOwnDifficulty() {
         MinerSession session = session(PortDifficulty.POOL);
-        share(session, Difficulty.of(64));
+        acceptShare(session, Difficulty.of(64));
         assertThat(census.highestMinimum()).isEqualTo(Difficulty.ONE);
 
         session.minimumDifficulty(HIGH);
@@ -80,31 +80,31 @@ class ProvenMinimumTest implements MinerConnection {
     }
 
     @Test
-    void aDifficultyThatTheOperatorFixedIsNoMinimumBecauseUpstreamsCapIt() {
+    void operatorFixedDifficultyIsNotAMinimumBecauseUpstreamsCapIt() {
         MinerSession session = session(PortDifficulty.POOL);
         session.authorize("rig", "x").fixDifficulty(HIGH);
-        share(session, HIGH);
+        acceptShare(session, HIGH);
 
         assertThat(census.highestMinimum()).isEqualTo(Difficulty.ONE);
     }
 
     @Test
-    void theHighestMinimumLastsUntilEveryMinerWithItHasLeftOrFallenSilent() {
+    void highestMinimumLastsUntilItsMinersDisconnectOrGoIdle() {
         PortDifficulty rentals = PortDifficulty.POOL.withMinimum(HIGH);
         MinerSession leaving = session(rentals);
-        MinerSession silent = session(rentals);
-        share(leaving, HIGH);
-        share(silent, HIGH);
-        share(session(PortDifficulty.POOL), HIGH);
-        silent.onTick();
+        MinerSession idle = session(rentals);
+        acceptShare(leaving, HIGH);
+        acceptShare(idle, HIGH);
+        acceptShare(session(PortDifficulty.POOL), HIGH);
+        idle.onTick();
 
         leaving.close();
         clock.advance(Duration.ofNanos(ProvenMinimum.PROOF_LIFETIME_NS - 1));
-        silent.onTick();
+        idle.onTick();
         assertThat(census.highestMinimum()).isEqualTo(HIGH);
 
         clock.advance(Duration.ofNanos(1));
-        silent.onTick();
+        idle.onTick();
         assertThat(census.highestMinimum()).isEqualTo(Difficulty.ONE);
     }
 

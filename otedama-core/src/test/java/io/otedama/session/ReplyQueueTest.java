@@ -35,7 +35,7 @@ class ReplyQueueTest {
     private final AtomicInteger wakeUps = new AtomicInteger();
     private final ReplyQueue queue = new ReplyQueue(8, wakeUps::incrementAndGet);
 
-    private static final class Recording implements MinerConnection {
+    private static final class RecordingConnection implements MinerConnection {
         private final List<Long> tokens = new ArrayList<>();
         private final MinerSession session = new MinerSession(this, 1, TERMS);
         private int flushes;
@@ -54,9 +54,9 @@ class ReplyQueueTest {
     }
 
     @Test
-    void rule16_verdictsComeInOrderWithOneWakeUpAndOneFlush() {
-        Recording a = new Recording();
-        Recording b = new Recording();
+    void rule16_verdictsArriveInOrderWithOneWakeUpAndOneFlush() {
+        RecordingConnection a = new RecordingConnection();
+        RecordingConnection b = new RecordingConnection();
         for (long t = 0; t < 3; t++) {
             queue.offer(a.session, t, ShareVerdict.ACCEPTED, null);
             queue.offer(b.session, t, ShareVerdict.DUPLICATE, null);
@@ -74,15 +74,15 @@ class ReplyQueueTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void rule16_aConnectionThatThrowsTakesNoVerdictFromOthers(boolean error) {
-        Recording broken = new Recording();
+    void rule16_throwingConnectionDoesNotLoseOtherVerdicts(boolean error) {
+        RecordingConnection broken = new RecordingConnection();
         broken.fault = () -> {
             if (error) {
                 throw new AssertionError("broken");
             }
             throw new IllegalStateException("broken");
         };
-        Recording good = new Recording();
+        RecordingConnection good = new RecordingConnection();
         queue.offer(broken.session, 1, ShareVerdict.ACCEPTED, null);
         queue.offer(good.session, 2, ShareVerdict.ACCEPTED, null);
         assertThatThrownBy(queue::drain).hasMessage("broken");
@@ -94,8 +94,8 @@ class ReplyQueueTest {
     }
 
     @Test
-    void aFullQueueWaitsForTheLoopAndAClosedOneForNobody() throws Exception {
-        Recording miner = new Recording();
+    void fullQueueBlocksUntilDrainedAndClosedQueueNeverBlocks() throws Exception {
+        RecordingConnection miner = new RecordingConnection();
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
             for (long t = 0; t < 100; t++) {
                 queue.offer(miner.session, t, ShareVerdict.ACCEPTED, null);
@@ -118,11 +118,11 @@ class ReplyQueueTest {
     }
 
     @Test
-    void aLoopThatHasEndedStopsNothing() {
+    void stoppedEventLoopDoesNotBlockProducer() {
         ReplyQueue orphan = new ReplyQueue(8, () -> {
             throw new RejectedExecutionException("the loop has ended");
         });
-        Recording miner = new Recording();
+        RecordingConnection miner = new RecordingConnection();
         for (long t = 0; t < 20; t++) {
             orphan.offer(miner.session, t, ShareVerdict.ACCEPTED, null);
             orphan.endOfBatch();
@@ -132,7 +132,7 @@ class ReplyQueueTest {
 
     @Test
     void verdictsOfAClosedSessionAreDropped() {
-        Recording miner = new Recording();
+        RecordingConnection miner = new RecordingConnection();
         queue.offer(miner.session, 1, ShareVerdict.ACCEPTED, null);
         miner.session.close();
         queue.drain();

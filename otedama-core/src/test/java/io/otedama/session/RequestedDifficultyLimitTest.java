@@ -57,7 +57,7 @@ class RequestedDifficultyLimitTest {
         }
     }
 
-    private MiningJob nextJob(boolean ofFamily) {
+    private MiningJob nextJob(boolean hasPuzzle) {
         Job job = Job.builder()
                 .number(++jobNumber)
                 .header(0x20000000, Hash256.ZERO, HARD_NETWORK, 100)
@@ -67,16 +67,16 @@ class RequestedDifficultyLimitTest {
         return (MiningJob) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {MiningJob.class},
-                (proxy, method, arguments) -> ofFamily && method.getName().equals("puzzle")
+                (proxy, method, arguments) -> hasPuzzle && method.getName().equals("puzzle")
                         ? new UnusedPuzzle()
                         : method.invoke(job, arguments));
     }
 
     /** Mines for ten minutes at a constant hashrate, and returns the last difficulty. */
-    private Difficulty mine(PortDifficulty port, boolean ofFamily, int hashesPerSecond) {
+    private Difficulty mine(PortDifficulty port, boolean hasPuzzle, int hashesPerSecond) {
         SessionDifficulty session = new SessionDifficulty(terms, port);
         session.applyPassword(PasswordOptions.parse("w", "d=" + REQUESTED));
-        session.assign(nextJob(ofFamily));
+        session.assign(nextJob(hasPuzzle));
         long end = clock.epochMillis() + Duration.ofMinutes(10).toMillis();
         while (clock.epochMillis() < end) {
             ShareTarget target = Objects.requireNonNull(session.current());
@@ -84,7 +84,7 @@ class RequestedDifficultyLimitTest {
                     .dividedBy(hashesPerSecond));
             session.onShare(target, ReplyQueue.UNKNOWN_HASH, true);
             if (session.isPending()) {
-                session.assign(nextJob(ofFamily));
+                session.assign(nextJob(hasPuzzle));
             }
         }
         return Objects.requireNonNull(session.current()).difficulty();
@@ -96,12 +96,12 @@ class RequestedDifficultyLimitTest {
     }
 
     @Test
-    void aModerateShareRateKeepsTheRequestedDifficulty() {
+    void moderateShareRateKeepsRequestedDifficulty() {
         assertThat(mine(PortDifficulty.POOL, true, 50)).isEqualTo(REQUESTED);
     }
 
     @Test
-    void theOperatorsFixedDifficultyAndCheapHashesAreNotLimited() {
+    void operatorFixedDifficultyAndCheapHashesAreNotLimited() {
         assertThat(mine(PortDifficulty.fixed(REQUESTED), true, 2_000)).isEqualTo(REQUESTED);
         assertThat(mine(PortDifficulty.POOL, false, 2_000)).isEqualTo(REQUESTED);
     }

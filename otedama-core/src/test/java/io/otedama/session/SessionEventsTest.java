@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class SessionEventsTest {
     @Test
-    void aRejectedLoginIsPublishedWithoutThePasswordInItsUserName() {
+    void rejectedLoginEventOmitsPasswordEmbeddedInUserName() {
         List<PoolEvent> events = new ArrayList<>();
         new SessionEvents(PoolClock.system(), events::add).rejected("bob.rig.password=hunter2", "192.0.2.1", "banned");
         assertThat(events).singleElement().asString().contains("bob.rig").doesNotContain("hunter2");

@@ -13,12 +13,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class SessionKeeperTest {
-    private static final int RETURNING = 100_000;
-    private static final Difficulty D = Difficulty.of("1.5");
+    private static final int WORKER_COUNT = 100_000;
+    private static final Difficulty DIFFICULTY = Difficulty.of("1.5");
 
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final FakeSessionStore store = new FakeSessionStore();
-    private WorkerTable workers = new WorkerTable(RETURNING);
+    private WorkerTable workers = new WorkerTable(WORKER_COUNT);
 
     private Worker mine(String name, Difficulty difficulty) {
         Worker worker = workers.acquire(name, Owner.of("account"));
@@ -36,19 +36,19 @@ class SessionKeeperTest {
 
     private SessionKeeper restart(SessionKeeper keeper) {
         keeper.close();
-        workers = new WorkerTable(RETURNING);
+        workers = new WorkerTable(WORKER_COUNT);
         return start();
     }
 
     @Test
-    void aHundredThousandReturningWorkersGetTheirDifficultyBack() {
+    void restoresDifficultyOfHundredThousandWorkers() {
         SessionKeeper keeper = start();
-        for (int i = 0; i < RETURNING; i++) {
+        for (int i = 0; i < WORKER_COUNT; i++) {
             mine("account.w" + i, Difficulty.of(i + 1));
         }
         keeper = restart(keeper);
         clock.advance(Duration.ofMillis(Worker.REMEMBER_MILLIS));
-        for (int i = 0; i < RETURNING; i++) {
+        for (int i = 0; i < WORKER_COUNT; i++) {
             Worker worker = workers.acquire("account.w" + i, Owner.of("account"));
             assertThat(worker.rememberedDifficulty(clock.epochMillis())).isEqualTo(Difficulty.of(i + 1));
             assertThat(worker.statistics().acceptedShares()).isEqualTo(1);
@@ -58,9 +58,9 @@ class SessionKeeperTest {
     }
 
     @Test
-    void fifteenMinutesAfterTheLastShareADifficultyIsNoLongerGood() {
+    void rememberedDifficultyExpiresFifteenMinutesAfterLastShare() {
         SessionKeeper keeper = start();
-        mine("a", D);
+        mine("a", DIFFICULTY);
         keeper = restart(keeper);
         clock.advance(Duration.ofMillis(Worker.REMEMBER_MILLIS + 1));
         Worker worker = workers.acquire("a", Owner.of("account"));
@@ -70,10 +70,10 @@ class SessionKeeperTest {
     }
 
     @Test
-    void whatTheJournalKnowsBetterStays() {
+    void newerJournalStateOverridesStoredState() {
         long now = clock.epochMillis();
-        store.kept.put("a", new WorkerState(D, now - 1_000, 5, 2));
-        store.kept.put("b", new WorkerState(D, now, 9, 0));
+        store.states.put("a", new WorkerState(DIFFICULTY, now - 1_000, 5, 2));
+        store.states.put("b", new WorkerState(DIFFICULTY, now, 9, 0));
         Worker a = workers.restore(1, "a");
         a.rememberDifficulty(Difficulty.of(7), now);
         for (int i = 0; i < 6; i++) {
@@ -85,25 +85,25 @@ class SessionKeeperTest {
         assertThat(a.rememberedDifficulty(now)).isEqualTo(Difficulty.of(7));
         assertThat(a.statistics().acceptedShares()).isEqualTo(6);
         assertThat(a.statistics().rejectedShares()).isEqualTo(2);
-        assertThat(b.rememberedDifficulty(now)).isEqualTo(D);
+        assertThat(b.rememberedDifficulty(now)).isEqualTo(DIFFICULTY);
         assertThat(b.statistics().acceptedShares()).isEqualTo(9);
         keeper.close();
     }
 
     @Test
-    void aNameThatLeftEarlyIsStillKnownWhenItComesBack() {
-        store.kept.put("a", new WorkerState(D, clock.epochMillis(), 5, 2));
+    void storedStateSurvivesEarlyDisconnect() {
+        store.states.put("a", new WorkerState(DIFFICULTY, clock.epochMillis(), 5, 2));
         SessionKeeper keeper = start();
         workers.release(workers.acquire("a", Owner.of("account")));
         assertThat(workers.size()).isZero();
         assertThat(workers.acquire("a", Owner.of("account")).rememberedDifficulty(clock.epochMillis()))
-                .isEqualTo(D);
+                .isEqualTo(DIFFICULTY);
         keeper.close();
     }
 
     @Test
-    void aTimeFromAClockThatWasWrongCountsAsNow() {
-        store.kept.put("a", new WorkerState(D, Long.MAX_VALUE, 5, 2));
+    void futureTimestampIsTreatedAsNow() {
+        store.states.put("a", new WorkerState(DIFFICULTY, Long.MAX_VALUE, 5, 2));
         SessionKeeper keeper = start();
         clock.advance(Duration.ofMillis(Worker.REMEMBER_MILLIS + 1));
         assertThat(workers.acquire("a", Owner.of("account")).rememberedDifficulty(clock.epochMillis()))
@@ -112,12 +112,12 @@ class SessionKeeperTest {
     }
 
     @Test
-    void onlyChangesAreSavedAndARoundWithoutThemWritesNothing() {
+    void savesOnlyChangesAndSkipsSyncWithoutThem() {
         SessionKeeper keeper = start();
         workers.acquire("no share yet", Owner.of("account"));
-        Worker worker = mine("a", D);
+        Worker worker = mine("a", DIFFICULTY);
         keeper.runRound();
-        assertThat(store.kept).containsOnlyKeys("a");
+        assertThat(store.states).containsOnlyKeys("a");
         assertThat(store.syncs).isEqualTo(1);
         keeper.runRound();
         assertThat(store.syncs).isEqualTo(1);
@@ -128,28 +128,28 @@ class SessionKeeperTest {
     }
 
     @Test
-    void whoWasNotSeenForThirtyDaysIsForgottenWhileThePoolRuns() {
+    void workersIdleForThirtyDaysAreRemovedAtRuntime() {
         SessionKeeper keeper = new SessionKeeper(store, workers, clock);
-        mine("gone", D);
+        mine("gone", DIFFICULTY);
         keeper.runRound();
-        assertThat(store.kept).containsOnlyKeys("gone");
+        assertThat(store.states).containsOnlyKeys("gone");
         clock.advance(Duration.ofDays(31));
-        mine("here", D);
+        mine("here", DIFFICULTY);
         for (int i = 0; i < SessionKeeper.MAINTENANCE_ROUNDS; i++) {
             keeper.runRound();
         }
-        assertThat(store.kept).containsOnlyKeys("here");
+        assertThat(store.states).containsOnlyKeys("here");
         keeper.close();
     }
 
     @Test
-    void aLargeStoreIsSyncedRarelyThoughItChangesAllTheTime() {
+    void largeStoreIsSyncedRarelyDespiteConstantChanges() {
         SessionKeeper keeper = new SessionKeeper(store, workers, clock);
         for (int i = 0; i <= SessionKeeper.SMALL_STORE_WORKERS; i++) {
-            mine("account.w" + i, D);
+            mine("account.w" + i, DIFFICULTY);
         }
         for (int i = 0; i < 3 * SessionKeeper.MAINTENANCE_ROUNDS; i++) {
-            mine("account.w0", D);
+            mine("account.w0", DIFFICULTY);
             keeper.runRound();
         }
         assertThat(store.syncs).isEqualTo(3);
@@ -157,42 +157,42 @@ class SessionKeeperTest {
     }
 
     @Test
-    void aStoreThatFailsIsTriedAgainUntilItWorks() {
+    void failingStoreIsRetriedUntilItRecovers() {
         store.failing = true;
         SessionKeeper keeper = start();
-        mine("a", D);
+        mine("a", DIFFICULTY);
         keeper.runRound();
         assertThat(keeper.health().status()).isEqualTo(Status.DEGRADED);
         assertThat(keeper.health().detail()).contains("the disk is gone");
         store.failing = false;
         keeper.runRound();
         assertThat(keeper.health().status()).isEqualTo(Status.UP);
-        assertThat(store.kept).containsKey("a");
+        assertThat(store.states).containsKey("a");
         store.failing = true;
         keeper.close();
         assertThat(store.closed).isTrue();
     }
 
     @Test
-    void aFullStoreGivesThePlaceOfTheLongGoneToThoseWhoMine() {
+    void fullStoreEvictsIdleWorkersForActiveOnes() {
         store.maxWorkers = 2;
-        store.kept.put("gone", new WorkerState(D, clock.epochMillis(), 1, 1));
+        store.states.put("gone", new WorkerState(DIFFICULTY, clock.epochMillis(), 1, 1));
         SessionKeeper keeper = start();
         clock.advance(Duration.ofMillis(Worker.REMEMBER_MILLIS + 1));
-        mine("a", D);
-        mine("b", D);
+        mine("a", DIFFICULTY);
+        mine("b", DIFFICULTY);
         keeper.runRound();
-        assertThat(store.kept).containsOnlyKeys("a", "b");
+        assertThat(store.states).containsOnlyKeys("a", "b");
         assertThat(keeper.health().status()).isEqualTo(Status.UP);
-        mine("c", D);
+        mine("c", DIFFICULTY);
         keeper.runRound();
-        assertThat(store.kept).containsOnlyKeys("a", "b");
+        assertThat(store.states).containsOnlyKeys("a", "b");
         assertThat(keeper.health().status()).isEqualTo(Status.DEGRADED);
         keeper.close();
     }
 
     @Test
-    void theFirstLoginSurvivesRestarts() {
+    void firstLoginTimeSurvivesRestarts() {
         SessionKeeper keeper = start();
         long first = clock.epochMillis() / 1_000 * 1_000;
         for (int run = 0; run < 3; run++) {
@@ -200,9 +200,9 @@ class SessionKeeperTest {
             worker.statistics().loggedIn("", clock.epochMillis());
             assertThat(worker.statistics().activity().firstLoginMillis()).isEqualTo(first);
             clock.advance(Duration.ofDays(1));
-            mine("a", D);
+            mine("a", DIFFICULTY);
             keeper = restart(keeper);
-            store.kept.values().forEach(state -> {
+            store.states.values().forEach(state -> {
                 ByteBuffer stored = ByteBuffer.allocate(WorkerState.BYTES);
                 state.encode(stored, 0);
                 assertThat(WorkerState.decode(stored, 0)).isEqualTo(state);
@@ -212,9 +212,9 @@ class SessionKeeperTest {
     }
 
     @Test
-    void aStateWithoutAFirstLoginCountsFromItsLastShare() {
+    void missingFirstLoginTimeDefaultsToLastShare() {
         long lastShare = clock.epochMillis() - 60_000;
-        store.kept.put("a", new WorkerState(D, lastShare, 5, 2));
+        store.states.put("a", new WorkerState(DIFFICULTY, lastShare, 5, 2));
         SessionKeeper keeper = start();
         Worker worker = workers.acquire("a", Owner.of("account"));
         worker.statistics().loggedIn("", clock.epochMillis());

@@ -12,15 +12,15 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("removal")
 class SessionMemoryTest {
     @Test
-    void ofALongPasswordOnlyTheBeginningIsRead() {
-        String filling = "x".repeat(PasswordOptions.MAX_CHARS - 4);
-        assertThat(PasswordOptions.parse("", filling + ",d=7").fixed()).isEqualTo(Difficulty.of(7));
-        assertThat(PasswordOptions.parse("", filling + ",d=75").fixed()).isEqualTo(Difficulty.of(7));
-        assertThat(PasswordOptions.parse("", filling + "x;d=7").fixed()).isNull();
+    void onlyPrefixOfLongPasswordIsParsed() {
+        String padding = "x".repeat(PasswordOptions.MAX_CHARS - 4);
+        assertThat(PasswordOptions.parse("", padding + ",d=7").fixed()).isEqualTo(Difficulty.of(7));
+        assertThat(PasswordOptions.parse("", padding + ",d=75").fixed()).isEqualTo(Difficulty.of(7));
+        assertThat(PasswordOptions.parse("", padding + "x;d=7").fixed()).isNull();
     }
 
     @Test
-    void rule06_targetsWhoseJobsHaveAllLeftTheTableAreForgotten() {
+    void rule06_targetsOfEvictedJobsAreDiscarded() {
         TargetHistory history = new TargetHistory();
         long job = 1;
         for (int i = 1; i <= 100; i++) {

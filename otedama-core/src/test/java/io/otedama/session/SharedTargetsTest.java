@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class SharedTargetsTest {
     @Test
-    void keysThatShareASlotGetTheirOwnResults() {
+    void collidingCacheKeysGetTheirOwnResults() {
         for (int whole = 1; whole <= 2 * SharedTargets.SLOTS; whole++) {
             Difficulty difficulty = Difficulty.of(whole);
             Target network = difficulty.toTarget(1);

@@ -16,7 +16,7 @@ class TargetHistoryTest {
     }
 
     @Test
-    void rule06_everyJobKeepsTheTargetOfItsTime() {
+    void rule06_eachJobKeepsTargetItWasSentWith() {
         TargetHistory history = new TargetHistory();
         assertThat(history.forJob(1)).isNull();
         history.add(10, target(1));
@@ -31,7 +31,7 @@ class TargetHistoryTest {
     }
 
     @Test
-    void rule06_afterTheLimitTheOldestJobsAreNoLongerKnown() {
+    void rule06_oldestJobsAreEvictedBeyondLimit() {
         SeededRandom random = SeededRandom.forTest(getClass());
         TargetHistory history = new TargetHistory();
         TreeMap<Long, ShareTarget> model = new TreeMap<>();
@@ -44,9 +44,9 @@ class TargetHistoryTest {
                 model.pollFirstEntry();
             }
             for (int probe = 0; probe < 5; probe++) {
-                long asked = random.nextInt((int) job + 3);
-                var expected = model.floorEntry(asked);
-                assertThat(history.forJob(asked)).isEqualTo(expected == null ? null : expected.getValue());
+                long queriedJob = random.nextInt((int) job + 3);
+                var expected = model.floorEntry(queriedJob);
+                assertThat(history.forJob(queriedJob)).isEqualTo(expected == null ? null : expected.getValue());
             }
         }
     }

@@ -24,8 +24,8 @@ import org.jspecify.annotations.NullMarked;
 final class VardiffSimulation {
     static final long SECOND = 1_000_000_000L;
 
-    private static final long FLIGHT = SECOND / 5;
-    private static final long TIMER = 5 * SECOND;
+    private static final long NETWORK_DELAY_NS = SECOND / 5;
+    private static final long TIMER_INTERVAL_NS = 5 * SECOND;
     private static final double HASHES_PER_DIFFICULTY = 0x1p48 / 0xffff;
 
     /** A difficulty update sent to the miner. */
@@ -42,8 +42,8 @@ final class VardiffSimulation {
     private long clockErrorNs;
     private long nextJobNs;
     private long nextTimerNs;
-    private Difficulty inForce;
-    private Difficulty wanted;
+    private Difficulty currentDifficulty;
+    private Difficulty pendingDifficulty;
     private Difficulty mined;
     private double minedDifficulty;
     private long minedFromNs;
@@ -57,18 +57,18 @@ final class VardiffSimulation {
         this.vardiff = policy.open(0);
         this.random = new SplittableRandom(seed);
         this.hashrate = hashrate;
-        this.inForce = start;
-        this.wanted = start;
+        this.currentDifficulty = start;
+        this.pendingDifficulty = start;
         mine(start);
         this.nextJobNs = jobIntervalNs;
-        this.nextTimerNs = TIMER;
+        this.nextTimerNs = TIMER_INTERVAL_NS;
     }
 
     VardiffSimulation within(DifficultyBounds newBounds) {
         bounds = newBounds;
-        inForce = newBounds.clamp(inForce);
-        wanted = inForce;
-        mine(inForce);
+        currentDifficulty = newBounds.clamp(currentDifficulty);
+        pendingDifficulty = currentDifficulty;
+        mine(currentDifficulty);
         return this;
     }
 
@@ -83,12 +83,12 @@ final class VardiffSimulation {
     }
 
     /** Steps the session's clock without affecting the miner. */
-    void stepClock(long byNs) {
-        clockErrorNs += byNs;
+    void stepClock(long offsetNs) {
+        clockErrorNs += offsetNs;
     }
 
-    void run(long forNs) {
-        long endNs = nowNs + forNs;
+    void run(long durationNs) {
+        long endNs = nowNs + durationNs;
         while (nowNs < endNs) {
             step(endNs);
         }
@@ -114,7 +114,7 @@ final class VardiffSimulation {
      * vardiff does) and twice the ideal one.
      */
     boolean isWithinTwo(Difficulty ideal) {
-        double now = inForce.toBigDecimal().doubleValue();
+        double now = currentDifficulty.toBigDecimal().doubleValue();
         return now >= ideal.toPowerOfTwo().toBigDecimal().doubleValue() / 2
                 && now <= ideal.toBigDecimal().doubleValue() * 2;
     }
@@ -124,26 +124,26 @@ final class VardiffSimulation {
      * short is exact.
      */
     private void step(long endNs) {
-        long switchNs = mined.equals(inForce) ? Long.MAX_VALUE : minedFromNs;
+        long switchNs = mined.equals(currentDifficulty) ? Long.MAX_VALUE : minedFromNs;
         long eventNs = Math.min(Math.min(endNs, switchNs), Math.min(nextJobNs, nextTimerNs));
         long shareNs = nextShareNs();
         expectedCredit += (Math.min(eventNs, shareNs) - nowNs) * (hashrate / HASHES_PER_DIFFICULTY / SECOND);
         if (shareNs < eventNs) {
             nowNs = shareNs;
-            share();
+            submitShare();
             return;
         }
         nowNs = eventNs;
         if (nowNs == switchNs) {
-            mine(inForce);
+            mine(currentDifficulty);
         }
         if (nowNs == nextTimerNs) {
-            nextTimerNs += TIMER;
-            ask();
+            nextTimerNs += TIMER_INTERVAL_NS;
+            pollVardiff();
         }
         if (nowNs == nextJobNs) {
             nextJobNs += jobIntervalNs;
-            job();
+            sendJob();
         }
     }
 
@@ -161,28 +161,28 @@ final class VardiffSimulation {
         minedDifficulty = difficulty.toBigDecimal().doubleValue();
     }
 
-    private void share() {
+    private void submitShare() {
         shares++;
         credited += minedDifficulty;
         creditedVariance += minedDifficulty * minedDifficulty;
-        if (mined.equals(inForce)) {
+        if (mined.equals(currentDifficulty)) {
             vardiff.onShare(nowNs + clockErrorNs);
-            ask();
+            pollVardiff();
         }
     }
 
-    private void ask() {
-        Difficulty proposed = vardiff.propose(inForce, nowNs + clockErrorNs);
+    private void pollVardiff() {
+        Difficulty proposed = vardiff.propose(currentDifficulty, nowNs + clockErrorNs);
         if (proposed != null) {
-            wanted = proposed;
+            pendingDifficulty = proposed;
         }
     }
 
-    private void job() {
-        Difficulty next = bounds.clamp(wanted);
-        if (!next.equals(inForce)) {
-            inForce = next;
-            minedFromNs = nowNs + FLIGHT;
+    private void sendJob() {
+        Difficulty next = bounds.clamp(pendingDifficulty);
+        if (!next.equals(currentDifficulty)) {
+            currentDifficulty = next;
+            minedFromNs = nowNs + NETWORK_DELAY_NS;
             messages.add(new Message(nowNs, next));
             vardiff.onChanged(nowNs + clockErrorNs);
         }
@@ -198,8 +198,8 @@ final class VardiffSimulation {
         return messages;
     }
 
-    Difficulty inForce() {
-        return inForce;
+    Difficulty currentDifficulty() {
+        return currentDifficulty;
     }
 
     long nowNs() {

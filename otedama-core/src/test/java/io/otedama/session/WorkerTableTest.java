@@ -13,7 +13,7 @@ class WorkerTableTest {
 
     private final WorkerTable workers = new WorkerTable(2);
 
-    private Worker mined(String name) {
+    private Worker workerWithShares(String name) {
         Worker worker = workers.acquire(name, OWNER, START);
         worker.markJournaled(true);
         worker.rememberDifficulty(Difficulty.ONE, START);
@@ -22,8 +22,8 @@ class WorkerTableTest {
     }
 
     @Test
-    void aNameWhoseWorkBelongsToAnotherAccountFromNowOnIsAnotherWorker() {
-        Worker before = mined("a");
+    void nameReassignedToAnotherAccountBecomesNewWorker() {
+        Worker before = workerWithShares("a");
         assertThat(workers.acquire("a", Owner.of("account", new byte[] {1}))).isSameAs(before);
         Worker after = workers.acquire("a", Owner.of("another"));
         assertThat(after.id()).isNotEqualTo(before.id());
@@ -35,7 +35,7 @@ class WorkerTableTest {
     }
 
     @Test
-    void twoAccountsThatUseOneNameAtATimeAreTwoWorkers() {
+    void twoAccountsUsingSameNameAreSeparateWorkers() {
         Worker first = workers.acquire("a", Owner.of("alice"));
         Worker second = workers.acquire("a", Owner.of("bob"));
         assertThat(second.id()).isNotEqualTo(first.id());
@@ -44,9 +44,9 @@ class WorkerTableTest {
     }
 
     @Test
-    void workersThatHaveNotMinedForLongMakeRoomForNewOnes() {
-        Worker a = mined("a");
-        Worker b = mined("b");
+    void longIdleWorkersAreEvictedForNewOnes() {
+        Worker a = workerWithShares("a");
+        Worker b = workerWithShares("b");
         assertThat(workers.acquire("c", OWNER, LATER - 1))
                 .as("both have mined lately")
                 .isNull();

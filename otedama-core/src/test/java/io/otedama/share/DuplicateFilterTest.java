@@ -26,7 +26,7 @@ class DuplicateFilterTest {
     }
 
     @Test
-    void rule14_theTipGoesToBAndBackAndDuplicatesAreStillKnown() {
+    void rule14_duplicatesAreDetectedAfterTipSwitchesBack() {
         DuplicateFilter filter = new DuplicateFilter(8, 100);
         filter.onPreviousBlock(block(1));
         assertThat(filter.add(block(1), hash(7))).isEqualTo(Result.NEW);
@@ -37,7 +37,7 @@ class DuplicateFilterTest {
     }
 
     @Test
-    void rule14_theBlockThatWasCurrentLongestAgoIsForgottenAndNoOther() {
+    void rule14_onlyLeastRecentTipIsEvicted() {
         DuplicateFilter filter = new DuplicateFilter(8, 100);
         for (int b = 1; b <= 4; b++) {
             filter.onPreviousBlock(block(b));
@@ -54,7 +54,7 @@ class DuplicateFilterTest {
     }
 
     @Test
-    void rule14_aFullSetRefusesAndEvictsNothing() {
+    void rule14_fullSetRejectsWithoutEvicting() {
         DuplicateFilter filter = new DuplicateFilter(0, 1000);
         filter.onPreviousBlock(block(1));
         for (int i = 0; i < 1000; i++) {
@@ -71,7 +71,7 @@ class DuplicateFilterTest {
     }
 
     @Test
-    void rule14_theSetBehavesLikeAHashSet() {
+    void rule14_setBehavesLikeHashSet() {
         SeededRandom random = SeededRandom.forTest(getClass());
         for (int round = 0; round < 30; round++) {
             int max = 1 + random.nextInt(3000);
@@ -111,16 +111,16 @@ class DuplicateFilterTest {
     }
 
     @Test
-    void theFirstBlocksTakeNoMemoryThatWasReserved() {
+    void firstBlocksUseReservedMemoryWithoutAllocating() {
         assertThat(allocatedByFirstBlocks(Long.MAX_VALUE)).isLessThan(100_000);
         assertThat(allocatedByFirstBlocks(1_000_000))
                 .as("too little to reserve")
                 .isBetween(10_000_000L, 100_000L * 24 * (DuplicateFilter.BLOCKS_KEPT + 1));
     }
 
-    private static long allocatedByFirstBlocks(long mostBytes) {
+    private static long allocatedByFirstBlocks(long maxBytes) {
         DuplicateFilter filter = new DuplicateFilter(100_000, 1_000_000);
-        filter.reserve(mostBytes);
+        filter.reserve(maxBytes);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int b = 1; b <= 2 * DuplicateFilter.BLOCKS_KEPT; b++) {
@@ -130,7 +130,7 @@ class DuplicateFilterTest {
     }
 
     @Test
-    void rule14_theAllZeroHashIsAHashLikeOthers() {
+    void rule14_allZeroHashIsHandledLikeAnyOther() {
         HashSegments set = new HashSegments(10);
         assertThat(set.add(new byte[32])).isEqualTo(Result.NEW);
         assertThat(set.add(new byte[32])).isEqualTo(Result.DUPLICATE);
@@ -140,7 +140,7 @@ class DuplicateFilterTest {
     }
 
     @Test
-    void aSetThatIsUsedAgainIsEmptyHoweverMuchOfItWasClearedBefore() {
+    void reusedSetIsEmptyEvenIfOnlyPartlyClearedInAdvance() {
         SeededRandom random = SeededRandom.forTest(getClass());
         DuplicateFilter filter = new DuplicateFilter(2_000, 4_000);
         for (int b = 1; b <= 40; b++) {

@@ -17,8 +17,8 @@ class FixedRootTest {
     private static final long TIME = 1_700_000_000;
 
     private final ShareValidator validator = new ShareValidator(ProofOfWorks.byName("sha256d"));
-    private final ShareCandidate keeping = new ShareCandidate();
-    private final ShareCandidate plain = new ShareCandidate();
+    private final ShareCandidate cached = new ShareCandidate();
+    private final ShareCandidate uncached = new ShareCandidate();
 
     private static Job job(long number) {
         JobVariant variant = new JobVariant(ClientClass.STANDARD, "", 0, new byte[] {(byte) number, 2}, new byte[] {3});
@@ -31,7 +31,7 @@ class FixedRootTest {
                 .build();
     }
 
-    private void check(ShareCandidate c, Job job, int nonce) {
+    private void assertAccepted(ShareCandidate c, Job job, int nonce) {
         c.use(job, job.variant(ClientClass.STANDARD), ShareTarget.of(Difficulty.MIN, 1));
         c.extranonce1 = 7;
         c.extranonce1Size = 4;
@@ -42,17 +42,17 @@ class FixedRootTest {
     }
 
     @Test
-    void lateSharesAndNewJobsHaveTheirOwn() {
-        keeping.fixedRoot = new FixedRoot();
+    void lateSharesAndNewJobsGetTheirOwnMerkleRoot() {
+        cached.fixedRoot = new FixedRoot();
         Job first = job(1);
         Job second = job(2);
         int nonce = 0;
         for (Job job : List.of(first, first, second, second, first, second)) {
             nonce++;
-            check(plain, job, nonce);
-            check(keeping, job, nonce);
-            assertThat(keeping.headerHash).isEqualTo(plain.headerHash);
-            assertThat(keeping.header).isEqualTo(plain.header);
+            assertAccepted(uncached, job, nonce);
+            assertAccepted(cached, job, nonce);
+            assertThat(cached.headerHash).isEqualTo(uncached.headerHash);
+            assertThat(cached.header).isEqualTo(uncached.header);
         }
     }
 }

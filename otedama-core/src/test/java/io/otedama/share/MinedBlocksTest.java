@@ -47,9 +47,9 @@ class MinedBlocksTest {
                 .solutions(s -> {})
                 .build();
         c.variant = variant;
-        c.extranonce1 = number(coinbase, cut, size1);
+        c.extranonce1 = readBigEndian(coinbase, cut, size1);
         c.extranonce1Size = size1;
-        c.extranonce2 = number(coinbase, cut + size1, size2);
+        c.extranonce2 = readBigEndian(coinbase, cut + size1, size2);
         c.extranonce2Size = size2;
         c.ntime = header.time();
         c.nonce = header.nonce();
@@ -57,16 +57,16 @@ class MinedBlocksTest {
         return c;
     }
 
-    private static long number(byte[] bytes, int at, int size) {
+    private static long readBigEndian(byte[] bytes, int offset, int size) {
         long value = 0;
         for (int i = 0; i < size; i++) {
-            value = value << 8 | (bytes[at + i] & 0xff);
+            value = value << 8 | (bytes[offset + i] & 0xff);
         }
         return value;
     }
 
     /** Returns the coinbase as it is hashed: without the marker, the flag and the 34-byte witness item. */
-    static byte[] stripped(byte[] coinbase) {
+    static byte[] withoutWitness(byte[] coinbase) {
         if (coinbase[4] != 0) {
             return coinbase;
         }
@@ -83,9 +83,9 @@ class MinedBlocksTest {
         "383616, 52, 2, 5, ''",
         "481829, 46, 8, 8, 000000000000000000917cba69f69b758fe396c8e30ae97bbcf08c4eb975e726"
     })
-    void rule13_aMinedBlockIsRecognisedFromItsParts(int height, int cut, int size1, int size2, String known) {
+    void rule13_minedBlockIsRecognisedFromItsParts(int height, int cut, int size1, int size2, String expectedHash) {
         Vectors v = Vectors.mainnet(height);
-        byte[] coinbase = stripped(v.bytes("coinbase"));
+        byte[] coinbase = withoutWitness(v.bytes("coinbase"));
         ShareCandidate c = candidate(v.bytes("header"), coinbase, cut, size1, size2, v.hashes("branch"));
         ShareVerdict verdict =
                 new ShareValidator(ProofOfWorks.byName("sha256d")).validate(c, Integer.toUnsignedLong(c.ntime));
@@ -96,8 +96,8 @@ class MinedBlocksTest {
         assertThat(Hex.encode(s.coinbase())).isEqualTo(Hex.encode(coinbase));
         assertThat(s.blockHash())
                 .isEqualTo(BlockHeader.parse(v.bytes("header"), 0).hash());
-        if (!known.isEmpty()) {
-            assertThat(s.blockHash()).hasToString(known);
+        if (!expectedHash.isEmpty()) {
+            assertThat(s.blockHash()).hasToString(expectedHash);
         }
     }
 
@@ -113,7 +113,7 @@ class MinedBlocksTest {
     }
 
     @Test
-    void rule15_theNetworkTargetOfBlock227836IsMetOnlyAboveItsDifficulty() {
+    void rule15_block227836MeetsShareTargetOnlyUpToItsHashDifficulty() {
         Vectors v = Vectors.mainnet(227836);
         ShareCandidate c = candidate(v.bytes("header"), v.bytes("coinbase"), 58, 4, 4, v.hashes("branch"));
         ShareValidator validator = new ShareValidator(ProofOfWorks.byName("sha256d"));
@@ -124,7 +124,7 @@ class MinedBlocksTest {
     }
 
     @Test
-    void rule13_anAuxPowParentIsJudgedByScryptAndKnownBySha256d() {
+    void rule13_auxPowParentIsValidatedWithScryptAndIdentifiedBySha256d() {
         byte[] aux = Vectors.of("dogecoin_371337_auxpow.txt").bytes("auxpow");
         byte[] coinbase = Arrays.copyOf(aux, coinbaseLength(aux));
         int branchAt = coinbase.length + 32;

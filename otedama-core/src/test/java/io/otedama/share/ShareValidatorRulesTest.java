@@ -48,7 +48,7 @@ class ShareValidatorRulesTest {
         "3fffe000, 1fffe000, 00000000, 20000000",
         "20000000, 18000000, 08000000, 28000000"
     })
-    void rule01_theBitsReplaceTheJobsInsideTheMask(String job, String mask, String bits, String expected) {
+    void rule01_versionBitsReplaceJobVersionInsideMask(String job, String mask, String bits, String expected) {
         ShareCandidate rolled = candidate(hex(job), 0x1d00ffff);
         rolled.hasVersionBits = true;
         rolled.versionMask = hex(mask);
@@ -58,7 +58,7 @@ class ShareValidatorRulesTest {
     }
 
     @Test
-    void rule01_theSixthParameterMissingMeansTheJobsVersion() {
+    void rule01_missingVersionBitsMeanJobVersion() {
         ShareCandidate plain = candidate(0x3fffe004, 0x1d00ffff);
         plain.versionMask = 0x1fffe000;
         assertThat(validator.validate(plain, JOB_TIME)).isEqualTo(ShareVerdict.ACCEPTED);
@@ -73,7 +73,7 @@ class ShareValidatorRulesTest {
         "00000000, 00002000",
         "1fffe000, ffffffff"
     })
-    void rule01_bitsOutsideTheMaskAreRefused(String mask, String bits) {
+    void rule01_rejectsBitsOutsideMask(String mask, String bits) {
         c.hasVersionBits = true;
         c.versionMask = hex(mask);
         c.versionBits = hex(bits);
@@ -82,30 +82,30 @@ class ShareValidatorRulesTest {
     }
 
     @Test
-    void rule07_ntimeFromTheMinimumTimeToTwoHoursAheadOfJobAndClock() {
-        assertThat(at(MIN_TIME - 1, JOB_TIME)).isEqualTo(ShareVerdict.TIME_TOO_OLD);
-        assertThat(at(MIN_TIME, JOB_TIME)).isEqualTo(ShareVerdict.ACCEPTED);
+    void rule07_ntimeMustBeBetweenMinTimeAndTwoHoursAheadOfJobAndClock() {
+        assertThat(validateAt(MIN_TIME - 1, JOB_TIME)).isEqualTo(ShareVerdict.TIME_TOO_OLD);
+        assertThat(validateAt(MIN_TIME, JOB_TIME)).isEqualTo(ShareVerdict.ACCEPTED);
         // If the clock is ahead, the job's time sets the limit.
-        assertThat(at(JOB_TIME + 7200, JOB_TIME + 100)).isEqualTo(ShareVerdict.ACCEPTED);
-        assertThat(at(JOB_TIME + 7201, JOB_TIME + 100)).isEqualTo(ShareVerdict.TIME_TOO_NEW);
+        assertThat(validateAt(JOB_TIME + 7200, JOB_TIME + 100)).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(validateAt(JOB_TIME + 7201, JOB_TIME + 100)).isEqualTo(ShareVerdict.TIME_TOO_NEW);
         // If the clock is behind, the clock sets the limit.
-        assertThat(at(JOB_TIME - 50 + 7200, JOB_TIME - 50)).isEqualTo(ShareVerdict.ACCEPTED);
-        assertThat(at(JOB_TIME - 50 + 7201, JOB_TIME - 50)).isEqualTo(ShareVerdict.TIME_TOO_NEW);
+        assertThat(validateAt(JOB_TIME - 50 + 7200, JOB_TIME - 50)).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(validateAt(JOB_TIME - 50 + 7201, JOB_TIME - 50)).isEqualTo(ShareVerdict.TIME_TOO_NEW);
     }
 
     @Test
     void rule07_timesAreUnsigned() {
-        assertThat(at(0xffffffffL, JOB_TIME)).isEqualTo(ShareVerdict.TIME_TOO_NEW);
-        assertThat(at(0, JOB_TIME)).isEqualTo(ShareVerdict.TIME_TOO_OLD);
+        assertThat(validateAt(0xffffffffL, JOB_TIME)).isEqualTo(ShareVerdict.TIME_TOO_NEW);
+        assertThat(validateAt(0, JOB_TIME)).isEqualTo(ShareVerdict.TIME_TOO_OLD);
     }
 
-    private ShareVerdict at(long ntime, long now) {
+    private ShareVerdict validateAt(long ntime, long now) {
         c.ntime = (int) ntime;
         return validator.validate(c, now);
     }
 
     @Test
-    void rule13_everyReasonToRefuseComesAfterTheLookForABlock() {
+    void rule13_blockCheckPrecedesEveryRejection() {
         ShareCandidate easy = candidate(0x20000000, 0x207fffff);
         easy.target = null;
         easy.hasVersionBits = true;

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the rejection reason of each verdict, on which statistics, alarms and the guard rely. */
 class ShareVerdictTest {
     @Test
-    void aJobThatThePoolHasForgottenIsAsStaleAsOneThatIsOver() {
+    void unknownJobIsClassifiedAsStale() {
         assertThat(ShareVerdict.JOB_NOT_FOUND.reason())
                 .isEqualTo(ShareVerdict.STALE.reason())
                 .isEqualTo(RejectReason.STALE);
@@ -20,7 +20,7 @@ class ShareVerdictTest {
     @ParameterizedTest
     @CsvSource({"DUPLICATE, DUPLICATE", "BAD_EXTRANONCE2, MALFORMED", "JOURNAL_UNAVAILABLE, OTHER", "OVERLOADED, OTHER"
     })
-    void others(ShareVerdict verdict, RejectReason reason) {
+    void otherVerdictsMapToTheirRejectReason(ShareVerdict verdict, RejectReason reason) {
         assertThat(verdict.reason()).isEqualTo(reason);
     }
 }

@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("removal")
 class ProgressJournalTest {
     @Test
-    void aLongReadSaysHowFarItIs() {
+    void longReadReportsProgress() {
         InMemoryJournal journal = new InMemoryJournal();
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
         for (int i = 1; i <= 3 * ProgressJournal.CLOCK_CHECK_RECORDS; i++) {
             journal.append(new BootRecord().encode(bytes, i, i, Hash256.ZERO, "test"));
         }
         journal.flush();
-        List<Long> told = new ArrayList<>();
-        try (JournalCursor cursor = new ProgressJournal(journal, 0, told::add).readFrom(11)) {
+        List<Long> reported = new ArrayList<>();
+        try (JournalCursor cursor = new ProgressJournal(journal, 0, reported::add).readFrom(11)) {
             while (cursor.next()) {
                 assertThat(cursor.record().sequence()).isPositive();
             }
         }
-        assertThat(told)
+        assertThat(reported)
                 .containsExactly(
                         10L + ProgressJournal.CLOCK_CHECK_RECORDS, 10L + 2 * ProgressJournal.CLOCK_CHECK_RECORDS);
     }

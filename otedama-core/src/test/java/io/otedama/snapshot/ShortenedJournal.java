@@ -7,7 +7,7 @@ import io.otedama.spi.ShareJournal;
 
 /** A journal whose oldest records were deleted. It records the retention that was requested. Thread-safe. */
 final class ShortenedJournal implements ShareJournal {
-    private final ShareJournal whole;
+    private final ShareJournal delegate;
     private volatile long first;
 
     /** The sequence last passed to {@code retain}, or 0 before the first call. */
@@ -19,8 +19,8 @@ final class ShortenedJournal implements ShareJournal {
     /** The lowest sequence at which any cursor started. */
     volatile long lowestRead = Long.MAX_VALUE;
 
-    ShortenedJournal(ShareJournal whole, long first) {
-        this.whole = whole;
+    ShortenedJournal(ShareJournal delegate, long first) {
+        this.delegate = delegate;
         this.first = first;
     }
 
@@ -30,22 +30,22 @@ final class ShortenedJournal implements ShareJournal {
 
     @Override
     public long append(RecordView record) {
-        return whole.append(record);
+        return delegate.append(record);
     }
 
     @Override
     public void flush() {
-        whole.flush();
+        delegate.flush();
     }
 
     @Override
     public long durableSequence() {
-        return whole.durableSequence();
+        return delegate.durableSequence();
     }
 
     @Override
     public void force() {
-        forced = whole.durableSequence();
+        forced = delegate.durableSequence();
     }
 
     @Override
@@ -59,7 +59,7 @@ final class ShortenedJournal implements ShareJournal {
             throw new JournalException("record " + sequence + " was deleted, the first one is " + first);
         }
         lowestRead = Math.min(lowestRead, sequence);
-        return whole.readFrom(sequence);
+        return delegate.readFrom(sequence);
     }
 
     @Override
@@ -69,6 +69,6 @@ final class ShortenedJournal implements ShareJournal {
 
     @Override
     public void close() {
-        whole.close();
+        delegate.close();
     }
 }

@@ -57,23 +57,23 @@ class SnapshotCoinsTest {
     private static final String TICKER = "NMC";
 
     private final Random random = SeededRandom.forTest(getClass());
-    private final InMemoryJournal whole = new InMemoryJournal();
-    private final ShortenedJournal journal = new ShortenedJournal(whole, 1);
+    private final InMemoryJournal fullJournal = new InMemoryJournal();
+    private final ShortenedJournal journal = new ShortenedJournal(fullJournal, 1);
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final List<Throwable> errors = new CopyOnWriteArrayList<>();
     private final InMemoryLedgerStore store = new InMemoryLedgerStore();
-    private final RandomCourse course = new RandomCourse(random, CHAIN.genesis(), this::publish);
-    private Life life;
-    private CompletableFuture<Long> last;
+    private final RandomJournalWriter writer = new RandomJournalWriter(random, CHAIN.genesis(), this::publish);
+    private PoolRun poolRun;
+    private CompletableFuture<Long> lastPublished;
 
     /** One run of a pool, reduced to its ledgers. */
-    private final class Life {
-        final Accounting own = new Accounting(journal);
+    private final class PoolRun {
+        final Accounting accounting = new Accounting(journal);
         final SharePipeline ring = new SharePipeline(
                 PipelineConfig.forCores(1).withDuplicates(64, 1 << 20),
                 new Sha256dProofOfWork(),
                 journal,
-                own,
+                accounting,
                 new DuplicateFilter(64, 1 << 20),
                 clock,
                 new InMemoryMetrics(),
@@ -83,45 +83,45 @@ class SnapshotCoinsTest {
                 store, POLICY, journal, journal::retain, ring, clock, (where, error, fatal) -> errors.add(error));
         final List<MergedBooks> coins;
 
-        Life(boolean withCoin) {
+        PoolRun(boolean withCoin) {
             BooksStart start = new BooksStart(journal, store);
-            long from = start.restore(own, RandomCourse.POOL, CHAIN);
-            new JournalReplay(own, new DuplicateFilter(0, 1 << 20), new WorkerTable(100), ring.hashrate())
+            long from = start.restore(accounting, RandomJournalWriter.POOL, CHAIN);
+            new JournalReplay(accounting, new DuplicateFilter(0, 1 << 20), new WorkerTable(100), ring.hashrate())
                     .run(journal, from);
-            CoinsStart known =
+            CoinsStart coinsStart =
                     new CoinsStart(journal, withCoin ? List.of(new MergedBooks(journal, COIN, TICKER)) : List.of());
-            coins = known.run(start.begin(), true);
+            coins = coinsStart.run(start.begin(), true);
             ring.merged().addAll(coins);
-            keeper.keep(coins, known.unknown());
+            keeper.keep(coins, coinsStart.unknown());
             List<RecordView> first = new ArrayList<>();
-            coins.forEach(coin -> first.addAll(coin.introductions(own, 1)));
+            coins.forEach(coin -> first.addAll(coin.introductions(accounting, 1)));
             ring.start();
-            first.forEach(record -> last = ring.publish(record));
+            first.forEach(record -> lastPublished = ring.publish(record));
         }
 
-        void end() {
+        void stop() {
             keeper.close();
             ring.close();
         }
     }
 
     @BeforeEach
-    void begin() {
-        whole.retain(1);
-        life = new Life(false);
-        course.begin("pplns:window=400,fee=100");
-        last.join(); // Wait, so that an immediate restart finds the pool's name in the journal.
+    void setUp() {
+        fullJournal.retain(1);
+        poolRun = new PoolRun(false);
+        writer.start("pplns:window=400,fee=100");
+        lastPublished.join(); // Wait, so that an immediate restart finds the pool's name in the journal.
     }
 
     @AfterEach
-    void end() {
-        life.end();
+    void stop() {
+        poolRun.stop();
         assertThat(errors).isEmpty();
     }
 
     private void restart(boolean withCoin) {
-        life.end();
-        life = new Life(withCoin);
+        poolRun.stop();
+        poolRun = new PoolRun(withCoin);
     }
 
     /** Publishes the record, giving two of every three workers an address on the merge-mined chain. */
@@ -133,18 +133,18 @@ class SnapshotCoinsTest {
             String name = worker.workerName() + (id % 3 == 0 ? "" : "." + TICKER + "=N" + id);
             sent = new WorkerRecord().encode(bytes(), record.epochMillis(), id, name, worker.account());
         }
-        last = life.ring.publish(sent);
+        lastPublished = poolRun.ring.publish(sent);
     }
 
     private static ByteBuffer bytes() {
         return ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private void terms(String chain) {
+    private void publishTerms(String chain) {
         PayoutTerms terms = PayoutTerms.parse("pplns:window=300,fee=50");
         RecordView config = new ConfigRecord()
                 .encodeKeeping(bytes(), 1, terms.scheme(), terms.parameterText(), terms.feeBasisPoints(), 0, "");
-        last = life.ring.publish(MergedRecord.of(chain, config));
+        lastPublished = poolRun.ring.publish(MergedRecord.of(chain, config));
     }
 
     /**
@@ -154,41 +154,43 @@ class SnapshotCoinsTest {
     private void mine(int rounds, boolean blocks) {
         for (int round = 0; round < rounds; round++) {
             for (int part = 0; part < 5; part++) {
-                course.run(RECORDS / 5);
+                writer.run(RECORDS / 5);
                 if (blocks) {
-                    var hash = RandomCourse.hash(random);
+                    var hash = RandomJournalWriter.hash(random);
                     for (Status status : List.of(Status.FOUND, Status.IN_CHAIN, Status.MATURE)) {
                         RecordView block = new BlockRecord().encode(bytes(), 1, status, 7, hash, 1, 1, 1, 10_007, 0);
-                        last = life.ring.publish(MergedRecord.of(COIN, block));
+                        lastPublished = poolRun.ring.publish(MergedRecord.of(COIN, block));
                     }
                 }
             }
-            Objects.requireNonNull(last).join();
-            life.keeper.snapshotIfDue();
+            Objects.requireNonNull(lastPublished).join();
+            poolRun.keeper.snapshotIfDue();
             journal.shorten(Math.max(journal.firstSequence(), journal.retained));
         }
-        course.run(50);
-        Objects.requireNonNull(last).join();
+        writer.run(50);
+        Objects.requireNonNull(lastPublished).join();
     }
 
     private static MergedBooks replay(JournalSource source) {
-        MergedBooks books = new MergedBooks(source, COIN, TICKER);
-        books.replay(source);
-        return books;
+        MergedBooks ledger = new MergedBooks(source, COIN, TICKER);
+        ledger.replay(source);
+        return ledger;
     }
 
-    private static Map<String, Long> balances(Accounting books) {
+    private static Map<String, Long> balances(Accounting accounting) {
         Map<String, Long> all = new TreeMap<>();
-        for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {
-            all.put(books.accounts().name(account), books.ledger().balance(account, Bucket.PAYABLE));
+        for (int account = AccountTable.FIRST_MINER;
+                account < accounting.accounts().size();
+                account++) {
+            all.put(accounting.accounts().name(account), accounting.ledger().balance(account, Bucket.PAYABLE));
         }
         return all;
     }
 
     @Test
-    void theyGoOnFromASnapshotWhetherTheCoinIsStillMinedOrNot() {
+    void mergedLedgersResumeFromSnapshotEvenIfCoinIsNoLongerMined() {
         restart(true);
-        terms(COIN);
+        publishTerms(COIN);
         mine(4, true);
         assertThat(journal.firstSequence()).isGreaterThan(RECORDS);
         restart(false);
@@ -196,38 +198,40 @@ class SnapshotCoinsTest {
         mine(3, false);
         assertThat(journal.firstSequence()).as("it is still shortened").isGreaterThan(before);
         restart(true);
-        byte[] expected = replay(whole).books().state();
-        assertThat(life.coins.get(0).books().state()).isEqualTo(expected);
+        byte[] expected = replay(fullJournal).books().state();
+        assertThat(poolRun.coins.get(0).books().state()).isEqualTo(expected);
         mine(1, true);
         store.damage(store.sequences().get(0));
         restart(true);
-        assertThat(life.coins.get(0).books().state())
-                .isEqualTo(replay(whole).books().state())
+        assertThat(poolRun.coins.get(0).books().state())
+                .isEqualTo(replay(fullJournal).books().state())
                 .isNotEqualTo(expected);
     }
 
     @Test
-    void whoFollowsTheJournalHasThemToo() {
+    void followerSnapshotsIncludeMergedLedgers() {
         restart(true);
-        terms(COIN);
-        InMemoryLedgerStore elsewhere = new InMemoryLedgerStore();
-        FollowedSnapshots follower = new FollowedSnapshots(whole, elsewhere);
+        publishTerms(COIN);
+        InMemoryLedgerStore followerStore = new InMemoryLedgerStore();
+        FollowedSnapshots follower = new FollowedSnapshots(fullJournal, followerStore);
         for (int i = 0; i < 3; i++) {
             mine(1, true);
             assertThat(follower.take()).isTrue();
         }
         LedgerSnapshot newest = store.load(store.sequences().get(0));
         assertThat(newest.coins()).hasSize(1);
-        assertThat(elsewhere.load(newest.sequence())).usingRecursiveComparison().isEqualTo(newest);
+        assertThat(followerStore.load(newest.sequence()))
+                .usingRecursiveComparison()
+                .isEqualTo(newest);
     }
 
     @Test
-    void aCoinMayComeWhenTheJournalHasLostItsBeginning() {
+    void coinCanBeAddedAfterOldJournalRecordsWereDeleted() {
         mine(4, false);
         long first = journal.firstSequence();
         assertThat(first).isGreaterThan(RECORDS);
         restart(true);
-        terms(COIN);
+        publishTerms(COIN);
         mine(1, true);
         assertThat(journal.firstSequence())
                 .as("until two snapshots have the coin")
@@ -235,22 +239,22 @@ class SnapshotCoinsTest {
         mine(3, true);
         assertThat(journal.firstSequence()).isGreaterThan(first + RECORDS);
         restart(true);
-        assertThat(balances(life.coins.get(0).books()))
-                .isEqualTo(balances(replay(whole).books()))
+        assertThat(balances(poolRun.coins.get(0).books()))
+                .isEqualTo(balances(replay(fullJournal).books()))
                 .hasSizeGreaterThan(5)
                 .doesNotContainValue(0L);
     }
 
     /** Simulates snapshots from versions that did not include merge-mined coins. */
     @Test
-    void aSnapshotWithoutThemIsNoReasonToForgetThem() {
+    void snapshotWithoutMergedLedgersDoesNotLoseThem() {
         restart(true);
-        terms(COIN);
+        publishTerms(COIN);
         mine(1, true);
-        store.kept.replaceAll((sequence, snapshot) -> snapshot.with(List.of(), snapshot.retainFrom()));
+        store.snapshots.replaceAll((sequence, snapshot) -> snapshot.with(List.of(), snapshot.retainFrom()));
         restart(true);
-        assertThat(life.coins.get(0).books().state())
-                .isEqualTo(replay(whole).books().state());
+        assertThat(poolRun.coins.get(0).books().state())
+                .isEqualTo(replay(fullJournal).books().state());
         mine(1, true);
         assertThat(journal.firstSequence()).isEqualTo(1);
         mine(1, true);
@@ -258,14 +262,14 @@ class SnapshotCoinsTest {
     }
 
     @Test
-    void withoutTheDefinitionOfItsChainNothingIsForgotten() {
-        terms("gone");
+    void journalIsRetainedWhileChainDefinitionIsMissing() {
+        publishTerms("gone");
         mine(1, false);
         restart(true);
         mine(3, true);
         assertThat(store.sequences()).as("of the first life").hasSize(1);
         assertThat(journal.firstSequence()).isEqualTo(1);
-        ComponentHealth health = life.keeper.health();
+        ComponentHealth health = poolRun.keeper.health();
         assertThat(health.status()).isEqualTo(ComponentHealth.Status.DEGRADED);
         assertThat(health.detail()).contains("the journal has a ledger for gone, whose definition is missing");
     }

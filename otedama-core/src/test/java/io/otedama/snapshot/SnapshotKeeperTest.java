@@ -51,21 +51,21 @@ class SnapshotKeeperTest {
     private static final SnapshotPolicy POLICY = new SnapshotPolicy(RECORDS, Duration.ofMinutes(10));
     private static final Network CHAIN = Network.BITCOIN_REGTEST;
 
-    private final InMemoryJournal whole = new InMemoryJournal();
-    private final ShortenedJournal journal = new ShortenedJournal(whole, 1);
+    private final InMemoryJournal fullJournal = new InMemoryJournal();
+    private final ShortenedJournal journal = new ShortenedJournal(fullJournal, 1);
     private final Accounting live = new Accounting(journal);
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final List<Throwable> errors = new CopyOnWriteArrayList<>();
     private final InMemoryLedgerStore store = new InMemoryLedgerStore();
-    private final RandomCourse course =
-            new RandomCourse(SeededRandom.forTest(getClass()), CHAIN.genesis(), this::publish);
+    private final RandomJournalWriter writer =
+            new RandomJournalWriter(SeededRandom.forTest(getClass()), CHAIN.genesis(), this::publish);
     private SharePipeline ring;
     private SnapshotKeeper keeper;
-    private CompletableFuture<Long> last;
+    private CompletableFuture<Long> lastPublished;
 
     @BeforeEach
     void start() {
-        whole.retain(1);
+        fullJournal.retain(1);
         ring = new SharePipeline(
                 PipelineConfig.forCores(2).withDuplicates(64, 1 << 20),
                 new Sha256dProofOfWork(),
@@ -79,7 +79,7 @@ class SnapshotKeeperTest {
         ring.start();
         keeper = new SnapshotKeeper(
                 store, POLICY, journal, journal::retain, ring, clock, (where, error, fatal) -> errors.add(error));
-        course.begin("pplns:window=400,fee=100");
+        writer.start("pplns:window=400,fee=100");
     }
 
     @AfterEach
@@ -89,70 +89,71 @@ class SnapshotKeeperTest {
     }
 
     private void publish(RecordView record) {
-        last = ring.publish(record, null);
+        lastPublished = ring.publish(record, null);
     }
 
     private void run(int records) {
-        course.run(records);
-        Objects.requireNonNull(last).join();
+        writer.run(records);
+        Objects.requireNonNull(lastPublished).join();
     }
 
-    private List<SnapshotRecord> marks() {
-        List<SnapshotRecord> marks = new ArrayList<>();
-        try (JournalCursor cursor = whole.readFrom(1)) {
+    private List<SnapshotRecord> snapshotRecords() {
+        List<SnapshotRecord> snapshotRecords = new ArrayList<>();
+        try (JournalCursor cursor = fullJournal.readFrom(1)) {
             while (cursor.next()) {
                 if (cursor.record().type() == RecordType.SNAPSHOT) {
                     ByteBuffer copy = ByteBuffer.allocate(SnapshotRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);
                     cursor.record().copyTo(copy, 0, cursor.record().sequence());
-                    marks.add((SnapshotRecord) new SnapshotRecord().wrap(new RecordView().wrap(copy, 0)));
+                    snapshotRecords.add((SnapshotRecord) new SnapshotRecord().wrap(new RecordView().wrap(copy, 0)));
                 }
             }
         }
-        return marks;
+        return snapshotRecords;
     }
 
     @Test
-    void oneIsTakenAfterEnoughRecordsOrEnoughTime() {
+    void snapshotIsTakenAfterRecordCountOrInterval() {
         keeper.snapshotIfDue();
-        assertThat(store.kept).isEmpty();
+        assertThat(store.snapshots).isEmpty();
         run(RECORDS);
         keeper.snapshotIfDue();
-        assertThat(store.kept).hasSize(1);
+        assertThat(store.snapshots).hasSize(1);
         run(10);
         keeper.snapshotIfDue();
-        assertThat(store.kept).hasSize(1);
+        assertThat(store.snapshots).hasSize(1);
         clock.advance(POLICY.interval());
         keeper.snapshotIfDue();
-        assertThat(store.kept).hasSize(2);
+        assertThat(store.snapshots).hasSize(2);
         assertThat(keeper.health().status()).isEqualTo(Status.UP);
         assertThat(errors).isEmpty();
     }
 
     @Test
-    void theirNumberAloneDecidesWhenTheIntervalIsForEver() {
+    void onlyRecordCountTriggersSnapshotWhenIntervalIsInfinite() {
         SnapshotPolicy policy = new SnapshotPolicy(RECORDS, ChronoUnit.FOREVER.getDuration());
-        try (SnapshotKeeper patient = new SnapshotKeeper(
+        try (SnapshotKeeper countOnlyKeeper = new SnapshotKeeper(
                 store, policy, journal, journal::retain, ring, clock, (where, error, fatal) -> errors.add(error))) {
             run(10);
-            patient.snapshotIfDue();
-            assertThat(store.kept).isEmpty();
+            countOnlyKeeper.snapshotIfDue();
+            assertThat(store.snapshots).isEmpty();
         }
     }
 
     @Test
-    void theJournalRemembersEachWithItsDigestAndEveryReplayComparesIt() {
+    void journalRecordsSnapshotDigestAndReplayVerifiesIt() {
         for (int i = 0; i < 3; i++) {
             run(RECORDS);
             keeper.snapshotIfDue();
         }
-        assertThat(marks()).hasSize(3);
-        long newest = marks().get(2).stateSequence();
-        assertThat(store.load(newest).digest()).isEqualTo(marks().get(2).digest());
+        assertThat(snapshotRecords()).hasSize(3);
+        long newest = snapshotRecords().get(2).stateSequence();
+        assertThat(store.load(newest).digest())
+                .isEqualTo(snapshotRecords().get(2).digest());
         assertThat(replay().state()).isEqualTo(ring.query(Accounting::state).join());
 
         ByteBuffer bytes = ByteBuffer.allocate(SnapshotRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         publish(new SnapshotRecord().encode(bytes, clock.epochMillis(), newest - 7, Hash256.ZERO));
-        Objects.requireNonNull(last).join();
+        Objects.requireNonNull(lastPublished).join();
         assertThatThrownBy(this::replay)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining(
@@ -160,9 +161,9 @@ class SnapshotKeeperTest {
     }
 
     @Test
-    void whoFollowsTheJournalTakesTheSameWhenItTellsOfOne() {
-        InMemoryLedgerStore elsewhere = new InMemoryLedgerStore();
-        FollowedSnapshots follower = new FollowedSnapshots(journal, elsewhere);
+    void followerTakesSameSnapshotOnSnapshotRecord() {
+        InMemoryLedgerStore followerStore = new InMemoryLedgerStore();
+        FollowedSnapshots follower = new FollowedSnapshots(journal, followerStore);
         assertThat(follower.take()).isFalse();
         for (int i = 0; i < 4; i++) {
             run(RECORDS);
@@ -170,36 +171,37 @@ class SnapshotKeeperTest {
             assertThat(follower.take()).isTrue();
             assertThat(follower.take()).isFalse();
         }
-        assertThat(elsewhere.kept.keySet()).isEqualTo(store.kept.keySet());
-        store.kept.forEach((sequence, snapshot) -> assertThat(elsewhere.kept.get(sequence))
+        assertThat(followerStore.snapshots.keySet()).isEqualTo(store.snapshots.keySet());
+        store.snapshots.forEach((sequence, snapshot) -> assertThat(followerStore.snapshots.get(sequence))
                 .usingRecursiveComparison()
                 .isEqualTo(snapshot));
 
         run(10);
         ByteBuffer bytes = ByteBuffer.allocate(SnapshotRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        publish(new SnapshotRecord().encode(bytes, clock.epochMillis(), whole.durableSequence() - 3, Hash256.ZERO));
-        Objects.requireNonNull(last).join();
+        publish(new SnapshotRecord()
+                .encode(bytes, clock.epochMillis(), fullJournal.durableSequence() - 3, Hash256.ZERO));
+        Objects.requireNonNull(lastPublished).join();
         assertThatThrownBy(follower::take).isInstanceOf(IllegalStateException.class);
-        assertThat(elsewhere.kept).hasSize(SnapshotKeeper.KEPT);
+        assertThat(followerStore.snapshots).hasSize(SnapshotKeeper.KEPT);
     }
 
     private Accounting replay() {
-        Accounting books = new Accounting(journal);
-        new JournalReplay(books, new DuplicateFilter(0, 1 << 20), new WorkerTable(100), new HashrateEstimate())
+        Accounting accounting = new Accounting(journal);
+        new JournalReplay(accounting, new DuplicateFilter(0, 1 << 20), new WorkerTable(100), new HashrateEstimate())
                 .run(journal);
-        return books;
+        return accounting;
     }
 
     @Test
-    void theNewestTwoStayAndTheJournalKeepsWhatBothNeed() {
+    void keepsNewestTwoSnapshotsAndJournalRecordsTheyNeed() {
         run(RECORDS);
         keeper.snapshotIfDue();
         assertThat(journal.retained).as("with one snapshot").isZero();
         for (int i = 0; i < 4; i++) {
             run(RECORDS);
             keeper.snapshotIfDue();
-            assertThat(store.kept).hasSize(SnapshotKeeper.KEPT);
-            long needed = store.kept.values().stream()
+            assertThat(store.snapshots).hasSize(SnapshotKeeper.KEPT);
+            long needed = store.snapshots.values().stream()
                     .mapToLong(LedgerSnapshot::retainFrom)
                     .min()
                     .orElseThrow();
@@ -212,15 +214,15 @@ class SnapshotKeeperTest {
     }
 
     @Test
-    void oneOfManyStaysForGoodAndExplainsOldBlocks() {
+    void periodicSnapshotIsKeptPermanentlyToExplainOldBlocks() {
         for (int i = 0; i < StoredSnapshots.KEEP_ONE_IN + 4; i++) {
             run(RECORDS);
             keeper.snapshotIfDue();
         }
-        assertThat(store.kept).hasSize(SnapshotKeeper.KEPT + 1);
-        long stays = Collections.min(store.kept.keySet());
-        assertThat(stays)
-                .isBetween((long) RECORDS * StoredSnapshots.KEEP_ONE_IN, whole.durableSequence() - 2 * RECORDS);
+        assertThat(store.snapshots).hasSize(SnapshotKeeper.KEPT + 1);
+        long permanentSequence = Collections.min(store.snapshots.keySet());
+        assertThat(permanentSequence)
+                .isBetween((long) RECORDS * StoredSnapshots.KEEP_ONE_IN, fullJournal.durableSequence() - 2 * RECORDS);
 
         List<BlockBook.Entry> newestFirst = replay().blocks().list();
         Collections.reverse(newestFirst);
@@ -231,11 +233,11 @@ class SnapshotKeeperTest {
                 .orElseThrow();
         journal.lowestRead = Long.MAX_VALUE;
         assertThat(OfflineLedger.explain(journal, store, expected.block())).contains(expected);
-        assertThat(journal.lowestRead).isGreaterThan(stays / 2);
+        assertThat(journal.lowestRead).isGreaterThan(permanentSequence / 2);
     }
 
     @Test
-    void aDamagedNewestOneIsPassedOverAtTheNextStart() {
+    void damagedNewestSnapshotIsSkippedAtStartup() {
         for (int i = 0; i < 4; i++) {
             run(RECORDS);
             keeper.snapshotIfDue();
@@ -246,23 +248,23 @@ class SnapshotKeeperTest {
         byte[] expected = ring.query(Accounting::state).join();
         store.damage(store.sequences().get(0));
 
-        Accounting books = new Accounting(journal);
-        long from = new BooksStart(journal, store).restore(books, RandomCourse.POOL, CHAIN);
-        assertThat(books.lastSequence()).isEqualTo(store.sequences().get(1));
-        new JournalReplay(books, new DuplicateFilter(0, 1 << 20), new WorkerTable(100), new HashrateEstimate())
+        Accounting accounting = new Accounting(journal);
+        long from = new BooksStart(journal, store).restore(accounting, RandomJournalWriter.POOL, CHAIN);
+        assertThat(accounting.lastSequence()).isEqualTo(store.sequences().get(1));
+        new JournalReplay(accounting, new DuplicateFilter(0, 1 << 20), new WorkerTable(100), new HashrateEstimate())
                 .run(journal, from);
-        assertThat(books.state()).isEqualTo(expected);
+        assertThat(accounting.state()).isEqualTo(expected);
     }
 
     @Test
-    void booksThatDifferFromTheJournalStopSnapshotsAndDeleting() {
+    void ledgerMismatchStopsSnapshotsAndJournalDeletion() {
         run(RECORDS);
         keeper.snapshotIfDue();
         run(RECORDS);
         keeper.snapshotIfDue();
         long retained = journal.retained;
-        ring.query(books -> {
-                    books.credits().credit(1, 0, 1);
+        ring.query(accounting -> {
+                    accounting.credits().credit(1, 0, 1);
                     return 0;
                 })
                 .join();
@@ -278,12 +280,12 @@ class SnapshotKeeperTest {
         assertThat(keeper.finish()).as("nobody marks such books").isTrue();
         assertThat(errors).hasSize(1);
         assertThat(store.sequences()).isEqualTo(before);
-        assertThat(marks()).hasSize(2);
+        assertThat(snapshotRecords()).hasSize(2);
         assertThat(journal.retained).isEqualTo(retained);
     }
 
     @Test
-    void aSnapshotIsNotKeptBeforeItsRecordsAreSafe() {
+    void snapshotIsSavedOnlyAfterItsRecordsAreSynced() {
         AtomicLong forcedBefore = new AtomicLong();
         keeper.close();
         InMemoryLedgerStore watched = new InMemoryLedgerStore() {
@@ -303,23 +305,23 @@ class SnapshotKeeperTest {
     }
 
     @Test
-    void aStoreThatFailsIsTriedAgainLater() {
+    void failingStoreIsRetriedLater() {
         run(RECORDS);
         store.failing = true;
         keeper.snapshotIfDue();
         assertThat(keeper.health().status()).isEqualTo(Status.DEGRADED);
         store.failing = false;
         keeper.snapshotIfDue();
-        assertThat(store.kept).isEmpty();
+        assertThat(store.snapshots).isEmpty();
         clock.advance(Duration.ofMillis(SnapshotKeeper.RETRY_MS));
         keeper.snapshotIfDue();
-        assertThat(store.kept).hasSize(1);
+        assertThat(store.snapshots).hasSize(1);
         assertThat(keeper.health().status()).isEqualTo(Status.UP);
         assertThat(errors).isEmpty();
     }
 
     @Test
-    void aSnapshotThatDoesNotReadBackIsNotReliedOn() {
+    void snapshotThatFailsReadBackIsDiscarded() {
         InMemoryLedgerStore damaging = new InMemoryLedgerStore() {
             @Override
             public void save(LedgerSnapshot snapshot) {
@@ -332,36 +334,36 @@ class SnapshotKeeperTest {
             run(RECORDS);
             other.snapshotIfDue();
             assertThat(other.health().status()).isEqualTo(Status.DEGRADED);
-            assertThat(damaging.kept).isEmpty();
-            assertThat(marks()).isEmpty();
+            assertThat(damaging.snapshots).isEmpty();
+            assertThat(snapshotRecords()).isEmpty();
         }
     }
 
     @Test
-    void withoutTheBeginningOfTheJournalNothingCanBeProved() {
+    void firstSnapshotCannotBeVerifiedWithoutStartOfJournal() {
         run(RECORDS);
         journal.shorten(5);
         keeper.snapshotIfDue();
         assertThat(keeper.health().status()).isEqualTo(Status.DEGRADED);
         assertThat(keeper.health().detail()).contains("the journal begins at record 5");
-        assertThat(store.kept).isEmpty();
+        assertThat(store.snapshots).isEmpty();
     }
 
     @Test
-    void whatCannotBeRestoredIsNoSnapshot() {
+    void rejectsSnapshotThatCannotBeRestored() {
         run(RECORDS);
         keeper.snapshotIfDue();
         LedgerSnapshot good = store.load(store.sequences().get(0));
-        byte[] cut = java.util.Arrays.copyOf(good.state(), good.state().length - 3);
+        byte[] truncated = java.util.Arrays.copyOf(good.state(), good.state().length - 3);
         LedgerSnapshot bad = new LedgerSnapshot(
                 good.sequence(),
                 good.format(),
                 good.poolName(),
                 good.genesis(),
-                LedgerSnapshot.digest(cut),
+                LedgerSnapshot.digest(truncated),
                 good.replayFrom(),
                 good.retainFrom(),
-                cut);
+                truncated);
         assertThatThrownBy(() -> StoredSnapshots.checkRestores(bad, journal))
                 .isInstanceOf(LedgerStoreException.class)
                 .hasMessageContaining("cannot be restored");

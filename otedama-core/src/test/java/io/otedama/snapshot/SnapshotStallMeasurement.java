@@ -36,16 +36,16 @@ class SnapshotStallMeasurement {
     private static final int BITS = 0x1d00ffff;
 
     private final InMemoryJournal journal = new InMemoryJournal(1_024);
-    private final Accounting books = new Accounting(journal);
+    private final Accounting accounting = new Accounting(journal);
     private final ByteBuffer bytes = ByteBuffer.allocate(2_048).order(ByteOrder.LITTLE_ENDIAN);
 
     private void append(RecordView record) {
         record.assignSequence(journal.append(record));
-        books.apply(record);
+        accounting.apply(record);
     }
 
     @Test
-    void theRingWaitsOnlyForTheBooksToBeWrittenIntoMemory() {
+    void ringBufferStallsOnlyWhileLedgerIsSerializedInMemory() {
         journal.retain(1);
         append(new BootRecord().encode(bytes, 1, 1, Hash256.ZERO, "stall"));
         PayoutTerms terms = PayoutTerms.parse("pplns:window=2,fee=100");
@@ -58,10 +58,10 @@ class SnapshotStallMeasurement {
             append(new ShareRecord().encode(bytes, 1, 1, miner, 0, new byte[Hash256.BYTES], target, BITS));
         }
         long[] nanos = new long[ROUNDS];
-        Claim claim = Claim.of(books);
+        Claim claim = Claim.of(accounting);
         for (int i = 0; i < ROUNDS; i++) {
             long begin = System.nanoTime();
-            claim = Claim.of(books);
+            claim = Claim.of(accounting);
             nanos[i] = System.nanoTime() - begin;
         }
         long digest = System.nanoTime();

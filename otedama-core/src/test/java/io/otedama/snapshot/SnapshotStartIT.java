@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SnapshotStartIT {
     private static final int STEPS = 6_000;
     private static final int SHARES_ON_LAST_TIP = 20;
-    private static final int EVERY = SeededRandom.rounds(900, 150);
+    private static final int SNAPSHOT_INTERVAL = SeededRandom.rounds(900, 150);
     private static final Network CHAIN = Network.BITCOIN_REGTEST;
 
     private final SeededRandom random = SeededRandom.forTest(getClass());
@@ -54,12 +54,12 @@ class SnapshotStartIT {
 
     private void run(String terms) {
         journal.retain(1);
-        RandomCourse course = new RandomCourse(random, CHAIN.genesis(), this::append);
-        course.begin(terms);
+        RandomJournalWriter writer = new RandomJournalWriter(random, CHAIN.genesis(), this::append);
+        writer.start(terms);
         SnapshotProof proof = new SnapshotProof(journal);
         for (int i = 0; i < STEPS; i++) {
-            course.step();
-            if (i % EVERY == EVERY / 2) {
+            writer.step();
+            if (i % SNAPSHOT_INTERVAL == SNAPSHOT_INTERVAL / 2) {
                 Optional<LedgerSnapshot> base = snapshots.isEmpty() || random.nextInt(4) == 0
                         ? Optional.empty()
                         : Optional.of(snapshots.get(random.nextInt(snapshots.size())));
@@ -67,19 +67,19 @@ class SnapshotStartIT {
             }
         }
         // The random sequence may end just after a tip change, leaving too few shares to resubmit as duplicates.
-        course.shares(SHARES_ON_LAST_TIP);
+        writer.shares(SHARES_ON_LAST_TIP);
     }
 
     /** The state that is rebuilt at startup. */
-    private final class Started {
-        final Accounting books = new Accounting(journal);
+    private final class RestoredState {
+        final Accounting accounting = new Accounting(journal);
         final DuplicateFilter filter = new DuplicateFilter(0, 1 << 20);
         final WorkerTable workers = new WorkerTable(1_000);
         final long records;
 
-        Started(InMemoryLedgerStore store) {
-            long from = new BooksStart(journal, store).restore(books, RandomCourse.POOL, CHAIN);
-            records = new JournalReplay(books, filter, workers, new HashrateEstimate()).run(journal, from);
+        RestoredState(InMemoryLedgerStore store) {
+            long from = new BooksStart(journal, store).restore(accounting, RandomJournalWriter.POOL, CHAIN);
+            records = new JournalReplay(accounting, filter, workers, new HashrateEstimate()).run(journal, from);
         }
 
         Map<String, Integer> ids() {
@@ -109,7 +109,7 @@ class SnapshotStartIT {
         }
 
         /** Resubmits every share in the journal and returns the duplicate filter's results. */
-        List<Result> everyShareAgain() {
+        List<Result> resubmitAllShares() {
             List<Result> results = new ArrayList<>();
             Map<Long, Hash256> blocks = new HashMap<>();
             byte[] hash = new byte[Hash256.BYTES];
@@ -129,9 +129,9 @@ class SnapshotStartIT {
         }
     }
 
-    private static InMemoryLedgerStore storeOf(LedgerSnapshot... kept) {
+    private static InMemoryLedgerStore storeOf(LedgerSnapshot... stored) {
         InMemoryLedgerStore store = new InMemoryLedgerStore();
-        for (LedgerSnapshot snapshot : kept) {
+        for (LedgerSnapshot snapshot : stored) {
             store.save(snapshot);
         }
         return store;
@@ -147,41 +147,41 @@ class SnapshotStartIT {
                 "solo",
                 "pps:fee=200,reserve=100000000"
             })
-    void aStartFromAnySnapshotIsAStartFromTheFirstRecord(String terms) {
+    void startFromAnySnapshotEqualsFullReplay(String terms) {
         run(terms);
-        Started whole = new Started(storeOf());
-        List<Result> expected = whole.everyShareAgain();
+        RestoredState fullReplay = new RestoredState(storeOf());
+        List<Result> expected = fullReplay.resubmitAllShares();
         Map<Result, Integer> counts = new EnumMap<>(Result.class);
         expected.forEach(result -> counts.merge(result, 1, Integer::sum));
         // Hashes on evicted tips that returned count as new; shares that are still valid are rejected as duplicates.
         assertThat(counts.get(Result.DUPLICATE)).isGreaterThanOrEqualTo(SHARES_ON_LAST_TIP);
         assertThat(counts.get(Result.BLOCK_FORGOTTEN)).isGreaterThan(10);
         for (LedgerSnapshot snapshot : snapshots) {
-            Started started = new Started(storeOf(snapshot));
+            RestoredState restored = new RestoredState(storeOf(snapshot));
             String name = snapshot.toString();
-            assertThat(started.books.state()).as(name).isEqualTo(live.state());
-            assertThat(started.books.retainFrom()).as(name).isEqualTo(live.retainFrom());
-            assertThat(started.ids()).as(name).isEqualTo(whole.ids());
-            assertThat(started.counts()).as(name).isEqualTo(whole.counts());
-            assertThat(started.remembered()).as(name).isEqualTo(whole.remembered());
-            assertThat(started.everyShareAgain()).as(name).isEqualTo(expected);
+            assertThat(restored.accounting.state()).as(name).isEqualTo(live.state());
+            assertThat(restored.accounting.retainFrom()).as(name).isEqualTo(live.retainFrom());
+            assertThat(restored.ids()).as(name).isEqualTo(fullReplay.ids());
+            assertThat(restored.counts()).as(name).isEqualTo(fullReplay.counts());
+            assertThat(restored.remembered()).as(name).isEqualTo(fullReplay.remembered());
+            assertThat(restored.resubmitAllShares()).as(name).isEqualTo(expected);
         }
-        Started last = new Started(storeOf(snapshots.get(snapshots.size() - 1)));
-        assertThat(last.records).as("records read").isLessThan(whole.records / 4);
+        RestoredState last = new RestoredState(storeOf(snapshots.get(snapshots.size() - 1)));
+        assertThat(last.records).as("records read").isLessThan(fullReplay.records / 4);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"pplns:fee=100"})
-    void nothingBeforeWhatASnapshotNamesIsRead(String terms) {
+    void recordsBeforeRetentionPointAreNeverRead(String terms) {
         run(terms);
         LedgerSnapshot snapshot = snapshots.get(snapshots.size() - 1);
         long first = snapshot.retainFrom();
         assertThat(first).isGreaterThan(1_000);
         ShortenedJournal shortened = new ShortenedJournal(journal, first);
-        Accounting books = new Accounting(shortened);
-        long from = new BooksStart(shortened, storeOf(snapshot)).restore(books, RandomCourse.POOL, CHAIN);
-        new JournalReplay(books, new DuplicateFilter(0, 1 << 20), new WorkerTable(1_000), new HashrateEstimate())
+        Accounting accounting = new Accounting(shortened);
+        long from = new BooksStart(shortened, storeOf(snapshot)).restore(accounting, RandomJournalWriter.POOL, CHAIN);
+        new JournalReplay(accounting, new DuplicateFilter(0, 1 << 20), new WorkerTable(1_000), new HashrateEstimate())
                 .run(shortened, from);
-        assertThat(books.state()).isEqualTo(live.state());
+        assertThat(accounting.state()).isEqualTo(live.state());
     }
 }

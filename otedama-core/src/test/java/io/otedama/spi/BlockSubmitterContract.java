@@ -54,7 +54,7 @@ public abstract class BlockSubmitterContract {
     }
 
     @Test
-    void aGoodBlockIsAccepted() {
+    void acceptsValidBlock() {
         byte[] block = fixture.goodBlock();
         byte[] before = block.clone();
 
@@ -66,7 +66,7 @@ public abstract class BlockSubmitterContract {
     }
 
     @Test
-    void theSameBlockAgainIsASuccessToo() {
+    void duplicateSubmissionCountsAsSuccess() {
         byte[] block = fixture.goodBlock();
         submit(block);
 
@@ -81,12 +81,12 @@ public abstract class BlockSubmitterContract {
      * retry.
      */
     @Test
-    void anUnknownParentIsNoVerdict() {
+    void unknownParentThrowsInsteadOfRejecting() {
         assertThatThrownBy(() -> submit(fixture.orphanBlock())).isInstanceOf(NodeException.class);
     }
 
     @Test
-    void bytesThatAreNoBlockAreRejected() {
+    void rejectsMalformedBlock() {
         SubmitResult result = submit(new byte[] {0});
 
         assertThat(result.outcome()).isEqualTo(Outcome.REJECTED);
@@ -94,7 +94,7 @@ public abstract class BlockSubmitterContract {
     }
 
     @Test
-    void aNodeThatIsAwayIsAnExceptionNotAVerdict() {
+    void unreachableNodeThrowsInsteadOfRejecting() {
         byte[] block = fixture.goodBlock();
         fixture.stopNode();
 

@@ -54,7 +54,7 @@ public abstract class ChainViewContract {
     }
 
     @Test
-    void everyBlockOnTopConfirms() {
+    void eachLaterBlockAddsAConfirmation() {
         Hash256 block = fixture.tip();
 
         fixture.newTip();
@@ -74,14 +74,14 @@ public abstract class ChainViewContract {
     }
 
     @Test
-    void aBlockNobodyHeardOfIsUnknown() {
-        Hash256 never = Sha256d.of(new byte[] {1, 2, 3});
+    void unseenBlockIsUnknown() {
+        Hash256 unknownHash = Sha256d.of(new byte[] {1, 2, 3});
 
-        assertThat(fixture.view().find(never)).isEqualTo(BlockPosition.UNKNOWN);
+        assertThat(fixture.view().find(unknownHash)).isEqualTo(BlockPosition.UNKNOWN);
     }
 
     @Test
-    void withoutANodeThereIsNoAnswer() {
+    void throwsWhenNoNodeIsReachable() {
         Hash256 tip = fixture.tip();
         fixture.stopNodes();
 

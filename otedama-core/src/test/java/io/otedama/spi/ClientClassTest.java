@@ -19,13 +19,13 @@ class ClientClassTest {
         "WHATSMINER, 6500",
         "STANDARD, 16000",
     })
-    void rule12_eachClassHasItsSize(ClientClass clientClass, int bytes) {
+    void rule12_eachClassHasItsCoinbaseSizeLimit(ClientClass clientClass, int bytes) {
         assertThat(clientClass.maxCoinbaseBytes()).isEqualTo(bytes);
         assertThat(ClientClass.all()).hasSizeLessThanOrEqualTo(ClientClass.MAX_CLASSES);
     }
 
     @Test
-    void theOrderIsThatOfTheSizes() {
+    void classesAreOrderedByCoinbaseSize() {
         assertThat(ClientClass.all())
                 .containsExactly(ClientClass.values())
                 .isSortedAccordingTo(Comparator.comparingInt(ClientClass::maxCoinbaseBytes));
@@ -53,7 +53,7 @@ class ClientClassTest {
         "not NiceHash/1.0.0, UNKNOWN",
         "'', UNKNOWN",
     })
-    void rule12_theUserAgentTellsTheClass(String userAgent, ClientClass clientClass) {
+    void rule12_userAgentDeterminesClass(String userAgent, ClientClass clientClass) {
         assertThat(ClientClass.ofUserAgent(userAgent)).isEqualTo(clientClass);
     }
 }

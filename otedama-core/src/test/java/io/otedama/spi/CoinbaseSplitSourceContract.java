@@ -15,7 +15,7 @@ public abstract class CoinbaseSplitSourceContract {
     protected abstract CoinbaseSplitSource source();
 
     @Test
-    void theOutputsPaySomethingAndNeverMoreThanThereIs() {
+    void outputsArePositiveAndNeverExceedCoinbaseValue() {
         for (long value : VALUES) {
             for (ClientClass clientClass : ClientClass.all()) {
                 for (int budget : BUDGETS) {
@@ -33,7 +33,7 @@ public abstract class CoinbaseSplitSourceContract {
     }
 
     @Test
-    void whatIsAskedAgainIsAnsweredAgain() {
+    void sameRequestYieldsSameSplit() {
         CoinbaseSplitSource source = source();
         assertThat(source.perOwner()).isEqualTo(source.perOwner());
         for (ClientClass clientClass : ClientClass.all()) {

@@ -16,7 +16,7 @@ class FakeWalletTest extends WalletContract {
 
     private static final class InMemory implements Fixture {
         private final FakeWallet wallet = new FakeWallet();
-        private int strangers;
+        private int addressCount;
 
         private InMemory() {
             for (int i = 0; i < 5; i++) {
@@ -31,7 +31,7 @@ class FakeWalletTest extends WalletContract {
 
         @Override
         public byte[] stranger() {
-            return Address.parse(FakeAddresses.of(++strangers), Network.BITCOIN_REGTEST)
+            return Address.parse(FakeAddresses.of(++addressCount), Network.BITCOIN_REGTEST)
                     .script();
         }
 

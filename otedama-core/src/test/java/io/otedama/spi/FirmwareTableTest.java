@@ -25,13 +25,13 @@ class FirmwareTableTest {
     @TempDir
     Path directory;
 
-    private FirmwareTable with(String... lines) throws IOException {
+    private FirmwareTable tableWith(String... lines) throws IOException {
         Path file = Files.write(directory.resolve("firmware.txt"), List.of(lines));
         return FirmwareTable.builtIn("sha256d", null).overriddenBy(file, "sha256d", null);
     }
 
     @Test
-    void everyBuiltInRowHasItsSource() {
+    void everyBuiltInRowCitesItsSource() {
         assertThat(FirmwareTable.builtIn("sha256d", null).rows())
                 .hasSizeGreaterThan(10)
                 .allSatisfy(row -> assertThat(row.source()).isNotBlank())
@@ -40,7 +40,7 @@ class FirmwareTableTest {
     }
 
     @Test
-    void difficultiesAreThoseOfTheAlgorithm() {
+    void difficultiesDependOnAlgorithm() {
         FirmwareTable bitcoin = FirmwareTable.builtIn("sha256d", null);
         assertThat(bitcoin.of("NiceHash/1.0.0").lowest()).isEqualTo(Difficulty.of(524_288));
         assertThat(bitcoin.of("bfgminer/5.5.0").lowest()).isNull();
@@ -51,15 +51,15 @@ class FirmwareTableTest {
     }
 
     @Test
-    void noRowGoesBelowWhatTheOperatorHasSet() {
+    void noRowGoesBelowConfiguredMinimum() {
         FirmwareTable table = FirmwareTable.builtIn("sha256d", Difficulty.of(2));
         assertThat(table.of("NerdMinerV2/1.8").lowest()).isEqualTo(Difficulty.of(2));
         assertThat(table.of("NiceHash/1.0.0").lowest()).isEqualTo(Difficulty.of(524_288));
     }
 
     @Test
-    void anOperatorsRowsComeFirst() throws IOException {
-        FirmwareTable table = with("# mine", "", ROW, "bit | 600 | - | - | no | 1 | asked | mine");
+    void operatorRowsOverrideBuiltInRows() throws IOException {
+        FirmwareTable table = tableWith("# mine", "", ROW, "bit | 600 | - | - | no | 1 | asked | mine");
         Firmware acme = table.of("ACME/7 rev b");
         assertThat(acme.clientClass()).isEqualTo(ClientClass.ANTMINER_S21);
         assertThat(acme.lowest()).isEqualTo(Difficulty.of(64));
@@ -71,9 +71,9 @@ class FirmwareTableTest {
     }
 
     @Test
-    void whoSendsTheSameExtranonce2WhateverItIsToldIsToldThat() throws IOException {
-        FirmwareTable table =
-                with("acme | 600 | - | - | no | Only 4 | asked | mine", "beta | 600 | - | - | no | 4 | asked | mine");
+    void firmwareWithFixedExtranonce2SizeIsAssignedThatSize() throws IOException {
+        FirmwareTable table = tableWith(
+                "acme | 600 | - | - | no | Only 4 | asked | mine", "beta | 600 | - | - | no | 4 | asked | mine");
         assertThat(table.of("acme/1").extranonce2Bytes(8)).isEqualTo(4);
         assertThat(table.of("beta/1").extranonce2Bytes(8)).isEqualTo(8);
     }
@@ -81,7 +81,7 @@ class FirmwareTableTest {
     /** Covers a byte order mark, CRLF line endings, upper case, and tabs from a spreadsheet. */
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-    void aFileAsWindowsSavesIt(String charset) throws IOException {
+    void parsesFileSavedOnWindows(String charset) throws IOException {
         String text = "\ufeff# mine\r\nAcme Rig/\t3000\tSHA256D: 64\t-\tUnasked\t4\tEnded\tm\u00fcller\r\n"
                 + "Beta | 600 |\u00a0- | -\t| NO | 1 | Asked | mine\r\n\r\n";
         Path file = Files.write(directory.resolve("windows.txt"), text.getBytes(Charset.forName(charset)));
@@ -93,7 +93,7 @@ class FirmwareTableTest {
     }
 
     @Test
-    void everyWrongLineIsTold() throws IOException {
+    void reportsEveryInvalidLine() throws IOException {
         Path file = Files.writeString(directory.resolve("wrong.txt"), "a | 1\n\nb | 2\n");
         assertThat(FirmwareTable.problems(file))
                 .extracting(ConfigProblem::key)
@@ -101,7 +101,7 @@ class FirmwareTableTest {
     }
 
     @Test
-    void aFileThatIsNotThereIsNamed() {
+    void errorNamesMissingFile() {
         Path file = directory.resolve("none.txt");
         assertThatThrownBy(() -> FirmwareTable.sizesOnly().overriddenBy(file, "sha256d", null))
                 .isInstanceOf(ConfigurationException.class)
@@ -111,7 +111,7 @@ class FirmwareTableTest {
 
     @ParameterizedTest
     @CsvSource({"~/no-such-rows.txt, no-such-rows.txt: does not exist", "ro\0ws, otedama.firmware: is not a path"})
-    void aPropertyNamesAFileAsPeopleTypeIt(String typed, String message) {
+    void systemPropertyAcceptsPathsAsUsersTypeThem(String typed, String message) {
         System.setProperty(FirmwareTable.PROPERTY, typed);
         try {
             assertThatThrownBy(() -> FirmwareTable.load("sha256d", null))
@@ -138,8 +138,8 @@ class FirmwareTableTest {
                 "acme | 3000 | - | - | no | only 9 | asked | x; extranonce2 is '9'",
                 "acme | 3000 | - | - | no | 4 | never | x; reconnects is 'never'",
             })
-    void whatIsNotUnderstoodIsToldWithItsLine(String row, String problem) {
-        assertThatThrownBy(() -> with("# mine", row))
+    void parseErrorIncludesLineNumber(String row, String problem) {
+        assertThatThrownBy(() -> tableWith("# mine", row))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("firmware.txt line 2")
                 .hasMessageContaining(problem);

@@ -74,7 +74,7 @@ public abstract class GuardStoreContract {
     }
 
     @Test
-    void whatWasKeptLastIsThereAtOnceAndLater() throws Exception {
+    void lastReplaceIsVisibleImmediatelyAndAfterReopen() throws Exception {
         store.replace(samples(10));
         store.replace(samples(100));
         assertThat(store.load()).isEqualTo(samples(100));
@@ -86,7 +86,7 @@ public abstract class GuardStoreContract {
     }
 
     @Test
-    void theLargestRecordIsKept() throws Exception {
+    void storesLargestPossibleRecord() throws Exception {
         StandingEvent event = new StandingEvent(Long.MIN_VALUE, "K".repeat(60), Long.MAX_VALUE, Long.MIN_VALUE);
         String subject = "s".repeat(GuardRecord.MAX_SUBJECT_CHARS);
         GuardRecord largest = new GuardRecord(
@@ -103,13 +103,13 @@ public abstract class GuardStoreContract {
     }
 
     @Test
-    void tooMuchIsRefusedAndWhatWasThereStays() {
+    void rejectsInvalidRecordsAndKeepsExistingOnes() {
         store.replace(samples(3));
         GuardRecord record = sample(0);
         GuardRecord nameless = new GuardRecord("", 0, 0, "NONE", 0, List.of(), null);
         GuardRecord longName =
                 new GuardRecord("s".repeat(GuardRecord.MAX_SUBJECT_CHARS + 1), 0, 0, "NONE", 0, List.of(), null);
-        GuardRecord busy = new GuardRecord(
+        GuardRecord tooManyEvents = new GuardRecord(
                 "s",
                 0,
                 0,
@@ -117,18 +117,18 @@ public abstract class GuardStoreContract {
                 0,
                 Collections.nCopies(GuardRecord.MAX_EVENTS + 1, new StandingEvent(0, "K", 1, 1)),
                 null);
-        for (List<GuardRecord> wrong : List.of(
+        for (List<GuardRecord> invalid : List.of(
                 Collections.nCopies(GuardStore.MAX_RECORDS + 1, record),
                 List.of(nameless),
                 List.of(longName),
-                List.of(busy))) {
-            assertThatThrownBy(() -> store.replace(wrong)).isInstanceOf(IllegalArgumentException.class);
+                List.of(tooManyEvents))) {
+            assertThatThrownBy(() -> store.replace(invalid)).isInstanceOf(IllegalArgumentException.class);
         }
         assertThat(store.load()).isEqualTo(samples(3));
     }
 
     @Test
-    void aClosedStoreSaysSo() {
+    void closedStoreThrows() {
         store.close();
         store.close();
         assertThatThrownBy(() -> store.load()).isInstanceOf(GuardStoreException.class);

@@ -16,7 +16,7 @@ class InMemoryJournalTest extends ShareJournalContract {
     }
 
     @Test
-    void theOldestChunkLeavesWhenAllAreFull() {
+    void evictsOldestChunkWhenFull() {
         for (int i = 1; i <= 2 * PER_CHUNK; i++) {
             journal.append(record(LARGE, i));
             assertThat(journal.firstSequence()).isEqualTo(1);
@@ -37,7 +37,7 @@ class InMemoryJournalTest extends ShareJournalContract {
     }
 
     @Test
-    void aReaderThatIsOvertakenIsToldSoAndOneThatKeepsUpReadsForEver() {
+    void overtakenReaderFailsAndCurrentReaderContinues() {
         JournalCursor slow = journal.readFrom(1);
         JournalCursor fast = journal.readFrom(1);
         for (int i = 1; i <= 5 * PER_CHUNK; i++) {
@@ -54,7 +54,7 @@ class InMemoryJournalTest extends ShareJournalContract {
     }
 
     @Test
-    void whatIsNoLongerRetainedGoesAndTheMemoryWithIt() {
+    void releasesChunksThatAreNoLongerRetained() {
         journal.retain(3);
         for (int i = 1; i <= 4 * PER_CHUNK; i++) {
             journal.append(record(LARGE, i));
@@ -68,7 +68,7 @@ class InMemoryJournalTest extends ShareJournalContract {
     }
 
     @Test
-    void fewerThanTwoChunksAreRefused() {
+    void rejectsFewerThanTwoChunks() {
         assertThatThrownBy(() -> new InMemoryJournal(1)).isInstanceOf(IllegalArgumentException.class);
     }
 }

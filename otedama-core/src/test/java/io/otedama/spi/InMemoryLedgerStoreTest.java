@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 class InMemoryLedgerStoreTest extends LedgerStoreContract {
-    private final Map<Long, LedgerSnapshot> kept = new ConcurrentSkipListMap<>();
+    private final Map<Long, LedgerSnapshot> snapshots = new ConcurrentSkipListMap<>();
 
     @Override
     protected LedgerStore open(Path directory) {
-        return new InMemoryLedgerStore(kept);
+        return new InMemoryLedgerStore(snapshots);
     }
 }

@@ -3,20 +3,20 @@ package io.otedama.spi;
 import io.otedama.testkit.InMemoryQueryStore;
 
 class InMemoryQueryStoreTest extends QueryStoreContract {
-    private final InMemoryQueryStore kept = new InMemoryQueryStore();
+    private final InMemoryQueryStore inMemoryStore = new InMemoryQueryStore();
 
     @Override
     protected QueryStore open() {
-        return kept;
+        return inMemoryStore;
     }
 
     @Override
     protected QueryStore reopen() {
-        return kept;
+        return inMemoryStore;
     }
 
     @Override
     protected PoolQuery query() {
-        return kept;
+        return inMemoryStore;
     }
 }

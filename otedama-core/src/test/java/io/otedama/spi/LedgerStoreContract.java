@@ -60,10 +60,10 @@ public abstract class LedgerStoreContract {
     }
 
     /** Asserts that the snapshot equals the one that {@link #snapshot} creates for these arguments. */
-    public static void check(LedgerSnapshot found, long sequence, int stateBytes) {
+    public static void check(LedgerSnapshot actual, long sequence, int stateBytes) {
         LedgerSnapshot expected = snapshot(sequence, stateBytes);
-        assertThat(found.state()).isEqualTo(expected.state());
-        assertThat(found).usingRecursiveComparison().ignoringFields("state").isEqualTo(expected);
+        assertThat(actual.state()).isEqualTo(expected.state());
+        assertThat(actual).usingRecursiveComparison().ignoringFields("state").isEqualTo(expected);
     }
 
     @Test
@@ -72,7 +72,7 @@ public abstract class LedgerStoreContract {
     }
 
     @Test
-    void whatIsSavedIsThereAtOnceTheNewestFirst() {
+    void savedSnapshotsAreListedImmediatelyNewestFirst() {
         for (long sequence : new long[] {9, 1_000, 10}) {
             store.save(snapshot(sequence, 100));
         }
@@ -83,7 +83,7 @@ public abstract class LedgerStoreContract {
     }
 
     @Test
-    void closedAndOpenedAgainItHasEverything() {
+    void snapshotsSurviveReopen() {
         store.save(snapshot(Long.MAX_VALUE - 1, 1));
         store.save(snapshot(1, LARGE_BYTES));
         store.save(snapshot(2, 0));
@@ -95,7 +95,7 @@ public abstract class LedgerStoreContract {
     }
 
     @Test
-    void theSameSequenceIsReplaced() {
+    void savingSameSequenceReplacesSnapshot() {
         store.save(snapshot(7, 1_000));
         store.save(snapshot(7, 10));
         assertThat(store.sequences()).containsExactly(7L);
@@ -103,7 +103,7 @@ public abstract class LedgerStoreContract {
     }
 
     @Test
-    void aDeletedSnapshotIsGoneAndTheOthersStay() {
+    void deleteRemovesOnlyThatSnapshot() {
         store.save(snapshot(7, 10));
         store.save(snapshot(8, 10));
         store.delete(7);
@@ -118,15 +118,15 @@ public abstract class LedgerStoreContract {
     }
 
     @Test
-    void whatTheCallerDoesWithTheBytesLaterDoesNotMatter() {
-        LedgerSnapshot mine = snapshot(7, 10);
-        store.save(mine);
-        mine.state()[3]++;
+    void modifyingBytesAfterSaveDoesNotAffectStore() {
+        LedgerSnapshot saved = snapshot(7, 10);
+        store.save(saved);
+        saved.state()[3]++;
         check(store.load(7), 7, 10);
     }
 
     @Test
-    void onceClosedItSaysSo() {
+    void closedStoreThrows() {
         store.save(snapshot(7, 10));
         store.close();
         store.close();

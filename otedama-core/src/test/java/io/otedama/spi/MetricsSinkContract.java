@@ -35,7 +35,7 @@ public abstract class MetricsSinkContract {
     protected abstract double valueOf(String name);
 
     @Test
-    void aGaugeShowsWhatIsTrueNow() {
+    void gaugeShowsCurrentValue() {
         AtomicLong connections = new AtomicLong(3);
         sink().gauge("connections", "Connections", connections::get);
         assertThat(valueOf("connections")).isEqualTo(3);
@@ -44,7 +44,7 @@ public abstract class MetricsSinkContract {
     }
 
     @Test
-    void gaugesOfOneNameAddUpUntilTheyAreClosed() {
+    void gaugesWithSameNameAreSummedUntilClosed() {
         MetricsSink.Gauge first = sink().gauge("connections", "Connections", () -> 2);
         MetricsSink.Gauge second = sink().gauge("connections", "Connections", () -> 40);
         assertThat(valueOf("connections")).isEqualTo(42);
@@ -58,7 +58,7 @@ public abstract class MetricsSinkContract {
     }
 
     @Test
-    void aGaugeThatThrowsHidesNoOther() {
+    void throwingGaugeDoesNotHideOthers() {
         sink().gauge("connections", "Connections", () -> {
             throw new IllegalStateException("gone");
         });
@@ -67,13 +67,13 @@ public abstract class MetricsSinkContract {
     }
 
     @Test
-    void aNewCounterStandsAtZero() {
+    void newCounterIsZero() {
         sink().counter("shares.accepted", "Accepted shares");
         assertThat(countOf("shares.accepted")).isZero();
     }
 
     @Test
-    void aCounterAddsUp() {
+    void counterAccumulates() {
         MetricsSink.Counter counter = sink().counter("shares.accepted", "Accepted shares");
         counter.increment();
         counter.add(41);
@@ -90,7 +90,7 @@ public abstract class MetricsSinkContract {
     }
 
     @Test
-    void theSameNameIsTheSameCounter() {
+    void sameNameReturnsSameCounter() {
         sink().counter("blocks.found", "Blocks").increment();
         sink().counter("blocks.found", "Blocks").increment();
         sink().counter("blocks.lost", "Blocks").increment();
@@ -99,7 +99,7 @@ public abstract class MetricsSinkContract {
     }
 
     @Test
-    void theSameNameIsTheSameRecorder() {
+    void sameNameReturnsSameRecorder() {
         sink().latency("share.reply", "Reply").record(1000);
         sink().latency("share.reply", "Reply").record(3000);
         assertThat(recordsOf("share.reply")).isEqualTo(2);
@@ -117,13 +117,13 @@ public abstract class MetricsSinkContract {
 
     /** A hung disk can cause such a duration. */
     @Test
-    void aDurationOfADayIsTaken() {
+    void recordsDurationOfOneDay() {
         sink().latency("share.reply", "Reply").record(TimeUnit.DAYS.toNanos(1));
         assertThat(recordsOf("share.reply")).isEqualTo(1);
     }
 
     @Test
-    void anyThreadMayUpdateAndNothingIsLost() throws InterruptedException {
+    void concurrentUpdatesAreNotLost() throws InterruptedException {
         MetricsSink.Counter counter = sink().counter("shares.accepted", "Accepted shares");
         MetricsSink.LatencyRecorder recorder = sink().latency("share.reply", "Reply");
         CountDownLatch start = new CountDownLatch(THREADS);

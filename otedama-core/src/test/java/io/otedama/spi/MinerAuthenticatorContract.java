@@ -27,27 +27,27 @@ public abstract class MinerAuthenticatorContract {
     }
 
     private Owner owner(String user) {
-        Admission answer = authenticator().admit(user, password(user));
-        if (answer instanceof Refused refused) {
+        Admission admission = authenticator().admit(user, password(user));
+        if (admission instanceof Refused rejection) {
             throw new AssertionError(
-                    user + " is refused: " + refused.reason() + ". If it needs a password, override password(user)");
+                    user + " is refused: " + rejection.reason() + ". If it needs a password, override password(user)");
         }
-        return ((Admitted) answer).owner();
+        return ((Admitted) admission).owner();
     }
 
     /** Overriding {@link #password} declares that the authenticator checks passwords. */
     @Test
-    void aPasswordThatCountsIsTheOnlyOne() {
+    void rejectsWrongPasswordIfPasswordsAreChecked() {
         String user = spellingsOfOneAccount().get(0);
-        String right = password(user);
-        boolean counts = !right.equals(ANY_PASSWORD);
-        for (String wrong : List.of("", ANY_PASSWORD, right + "0", password(anotherAccount()))) {
-            if (counts && !wrong.equals(right)) {
+        String correctPassword = password(user);
+        boolean checksPasswords = !correctPassword.equals(ANY_PASSWORD);
+        for (String wrong : List.of("", ANY_PASSWORD, correctPassword + "0", password(anotherAccount()))) {
+            if (checksPasswords && !wrong.equals(correctPassword)) {
                 assertThat(authenticator().admit(user, wrong))
                         .as("%s with a wrong password", user)
                         .isInstanceOfSatisfying(
                                 Refused.class,
-                                refused -> assertThat(refused.loginFailed())
+                                rejection -> assertThat(rejection.loginFailed())
                                         .as("is a failed login")
                                         .isTrue());
             }
@@ -68,19 +68,19 @@ public abstract class MinerAuthenticatorContract {
     }
 
     @Test
-    void anyNameAndPasswordGetsAnAnswerAndTheSameOneAgain() {
+    void anyNameAndPasswordYieldsRepeatableResult() {
         SeededRandom random = SeededRandom.forTest(getClass());
         for (int i = 0; i < NAMES; i++) {
             StringBuilder name = new StringBuilder();
             for (int left = 1 + random.nextInt(Owner.MAX_ACCOUNT_CHARS); left > 0; left--) {
                 name.append((char) (' ' + random.nextInt('~' - ' ' + 1)));
             }
-            Admission answer = authenticator().admit(name.toString(), i % 2 == 0 ? "" : "p".repeat(i));
+            Admission admission = authenticator().admit(name.toString(), i % 2 == 0 ? "" : "p".repeat(i));
             assertThat(authenticator().admit(name.toString(), i % 2 == 0 ? "" : "p".repeat(i)))
                     .as(name.toString())
-                    .isEqualTo(answer);
-            if (answer instanceof Refused refused) {
-                assertThat(refused.reason()).isNotBlank();
+                    .isEqualTo(admission);
+            if (admission instanceof Refused rejection) {
+                assertThat(rejection.reason()).isNotBlank();
             }
         }
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class OwnerTest {
     @Test
-    void ownersAreEqualWhenAccountAndScriptAre() {
+    void equalityDependsOnAccountAndScript() {
         Owner owner = Owner.of("a", new byte[] {1, 2});
         assertThat(owner).isEqualTo(Owner.of("a", new byte[] {1, 2})).hasSameHashCodeAs(Owner.of("a", new byte[] {1, 2
         }));
@@ -20,7 +20,7 @@ class OwnerTest {
     }
 
     @Test
-    void theScriptIsCopiedBothWays() {
+    void scriptIsCopiedDefensively() {
         byte[] script = {1, 2};
         Owner owner = Owner.of("a", script);
         script[0] = 9;
@@ -33,13 +33,13 @@ class OwnerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, Owner.MAX_SCRIPT_BYTES + 1})
-    void aScriptNoAddressHasIsRefused(int bytes) {
+    void rejectsScriptOfInvalidLength(int bytes) {
         assertThatThrownBy(() -> Owner.of("a", new byte[bytes])).hasMessageContaining("has " + bytes + " bytes");
         assertThat(Owner.of("a", new byte[Owner.MAX_SCRIPT_BYTES]).script()).hasSize(Owner.MAX_SCRIPT_BYTES);
     }
 
     @Test
-    void anAccountIsPrintableAndBounded() {
+    void accountMustBePrintableAsciiOfLimitedLength() {
         for (String account : new String[] {"", "caf\u00e9", "a\n", "n".repeat(Owner.MAX_ACCOUNT_CHARS + 1)}) {
             assertThatThrownBy(() -> Owner.of(account)).hasMessageContaining("printable ASCII");
         }
@@ -47,7 +47,7 @@ class OwnerTest {
     }
 
     @Test
-    void everybodyMinesForThePartBeforeTheFirstDot() {
+    void everybodyAuthenticatorUsesTextBeforeFirstDotAsAccount() {
         MinerAuthenticator everybody = MinerAuthenticator.everybody();
         assertThat(everybody.admit("addr.rig.1", "")).isEqualTo(Admission.admitted(Owner.of("addr")));
         assertThat(everybody.admit("addr", "")).isEqualTo(Admission.admitted(Owner.of("addr")));

@@ -26,7 +26,8 @@ public abstract class QueryStoreContract {
             3, 1_000, StoredPayment.Status.INTENDED, hash(9), 12, List.of(new Output("alice", 100, 88)));
     private static final StoredRound ROUND =
             new StoredRound(hash(1), 1, 5, 900, 5_005, 7, new Work(1, -1), new Work(0, 1_000));
-    private static final StoredRound OPEN = new StoredRound(null, 6, 5, 5_005, 5_005, 0, Work.ZERO, new Work(0, 1_000));
+    private static final StoredRound OPEN_ROUND =
+            new StoredRound(null, 6, 5, 5_005, 5_005, 0, Work.ZERO, new Work(0, 1_000));
     private static final StoredWork WORK = new StoredWork("alice", 600_000, new Work(1, -1), 2);
 
     protected QueryStore store;
@@ -56,7 +57,7 @@ public abstract class QueryStoreContract {
         return Hash256.ofInternal(bytes);
     }
 
-    private static StorePosition at(long sequence) {
+    private static StorePosition position(long sequence) {
         return sequence == 0 ? StorePosition.NONE : new StorePosition(sequence, hash((int) sequence));
     }
 
@@ -64,25 +65,33 @@ public abstract class QueryStoreContract {
         return new StoredBlock(sequence, hash(seed), 100 + seed, status, 50, "alice", 5_000 + sequence);
     }
 
-    private static StoreBatch everything(long after, long position) {
+    private static StoreBatch fullBatch(long after, long position) {
         return new StoreBatch(
-                at(after),
-                at(position),
+                position(after),
+                position(position),
                 List.of(ALICE, FEE),
                 List.of(RIG),
                 List.of(block(5, 1, BlockRecord.Status.IN_CHAIN)),
                 List.of(CREDITS),
                 List.of(PAYMENT),
-                List.of(ROUND, OPEN),
+                List.of(ROUND, OPEN_ROUND),
                 List.of(WORK));
     }
 
     private static StoreBatch blocks(long after, long position, List<StoredBlock> blocks) {
         return new StoreBatch(
-                at(after), at(position), List.of(), List.of(), blocks, List.of(), List.of(), List.of(), List.of());
+                position(after),
+                position(position),
+                List.of(),
+                List.of(),
+                blocks,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 
-    private void assertEverythingIsThere() {
+    private void assertContainsFullBatch() {
         assertThat(query().account("alice")).contains(ALICE);
         assertThat(query().account("pool:fee")).contains(FEE);
         assertThat(query().workers("alice", -1, 10)).containsExactly(RIG);
@@ -90,7 +99,7 @@ public abstract class QueryStoreContract {
         assertThat(query().block(hash(1))).contains(block(5, 1, BlockRecord.Status.IN_CHAIN));
         assertThat(query().block(hash(2))).isEmpty();
         assertThat(query().accounts("", 10)).containsExactly(ALICE, FEE);
-        assertThat(query().rounds(PoolQuery.NEWEST, 10)).containsExactly(OPEN, ROUND);
+        assertThat(query().rounds(PoolQuery.NEWEST, 10)).containsExactly(OPEN_ROUND, ROUND);
         assertThat(query().credits(hash(1))).isEqualTo(CREDITS);
         assertThat(query().payments("alice", PoolQuery.NEWEST, 10)).containsExactly(PAYMENT);
         assertThat(query().work("alice", 0, 900_000)).containsExactly(WORK);
@@ -100,7 +109,7 @@ public abstract class QueryStoreContract {
         assertThat(query().work(0, 900_000)).containsExactly(new StoredWork("", 600_000, new Work(1, -1), 2));
     }
 
-    private void assertNothingIsThere() {
+    private void assertStoreIsEmpty() {
         assertThat(store.position()).isEqualTo(StorePosition.NONE);
         assertThat(query().account("alice")).isEmpty();
         assertThat(query().workers("alice", -1, 10)).isEmpty();
@@ -114,31 +123,31 @@ public abstract class QueryStoreContract {
 
     @Test
     void aNewStoreIsEmpty() {
-        assertNothingIsThere();
+        assertStoreIsEmpty();
     }
 
     @Test
-    void rowsAndPositionComeTogetherAndStay() throws Exception {
-        store.apply(everything(0, 6));
-        assertEverythingIsThere();
+    void rowsAndPositionAreStoredTogetherAndSurviveReopen() throws Exception {
+        store.apply(fullBatch(0, 6));
+        assertContainsFullBatch();
         store = reopen();
-        assertThat(store.position()).isEqualTo(at(6));
-        assertThat(query().position()).isEqualTo(at(6));
-        assertEverythingIsThere();
+        assertThat(store.position()).isEqualTo(position(6));
+        assertThat(query().position()).isEqualTo(position(6));
+        assertContainsFullBatch();
     }
 
     @Test
-    void theReadSideOfAStoreAnswersTheSame() {
-        store.apply(everything(0, 6));
+    void storeQueryReturnsSameData() {
+        store.apply(fullBatch(0, 6));
         assertThat(store.query().account("alice")).contains(ALICE);
-        assertThat(store.query().position()).isEqualTo(at(6));
+        assertThat(store.query().position()).isEqualTo(position(6));
     }
 
     @Test
-    void aBatchThatFailsHalfWayLeavesNothing() {
-        StoredPayment toNobody = new StoredPayment(
+    void failedBatchIsRolledBack() {
+        StoredPayment toUnknownAccount = new StoredPayment(
                 4, 0, StoredPayment.Status.INTENDED, hash(8), 0, List.of(new Output("never introduced", 1, 1)));
-        StoreBatch good = everything(0, 6);
+        StoreBatch good = fullBatch(0, 6);
         StoreBatch bad = new StoreBatch(
                 good.after(),
                 good.position(),
@@ -146,31 +155,31 @@ public abstract class QueryStoreContract {
                 good.workers(),
                 good.blocks(),
                 good.credits(),
-                List.of(PAYMENT, toNobody),
+                List.of(PAYMENT, toUnknownAccount),
                 good.rounds(),
                 good.work());
         assertThatThrownBy(() -> store.apply(bad)).isInstanceOf(StoreException.class);
-        assertNothingIsThere();
+        assertStoreIsEmpty();
         store.apply(good);
-        assertEverythingIsThere();
+        assertContainsFullBatch();
     }
 
     @Test
-    void aBatchThatDoesNotFollowIsRefused() {
-        store.apply(everything(0, 6));
-        for (StoreBatch stranger : List.of(everything(0, 6), everything(5, 7), everything(7, 8))) {
-            assertThatThrownBy(() -> store.apply(stranger)).isInstanceOf(StoreException.class);
+    void rejectsOutOfSequenceBatch() {
+        store.apply(fullBatch(0, 6));
+        for (StoreBatch outOfSequence : List.of(fullBatch(0, 6), fullBatch(5, 7), fullBatch(7, 8))) {
+            assertThatThrownBy(() -> store.apply(outOfSequence)).isInstanceOf(StoreException.class);
         }
-        assertThat(store.position()).isEqualTo(at(6));
-        assertEverythingIsThere();
+        assertThat(store.position()).isEqualTo(position(6));
+        assertContainsFullBatch();
     }
 
     @Test
-    void workIsAddedWithAllOfIts128Bits() {
-        store.apply(everything(0, 6));
+    void workIsSummedWithFull128BitPrecision() {
+        store.apply(fullBatch(0, 6));
         store.apply(new StoreBatch(
-                at(6),
-                at(7),
+                position(6),
+                position(7),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -183,9 +192,9 @@ public abstract class QueryStoreContract {
     }
 
     @Test
-    void oldWorkIsKeptByTheHourAndThenRemoved() {
+    void oldWorkIsAggregatedHourlyAndLaterRemoved() {
         long day = 24 * StoredWork.HOUR_MILLIS;
-        store.apply(everything(0, 6));
+        store.apply(fullBatch(0, 6));
         store.apply(work(6, 7, 0, 300_000, 900_000, 24 * day, 31 * day));
         assertThat(query().work("alice", 0, day))
                 .extracting(StoredWork::bucketMillis)
@@ -206,10 +215,10 @@ public abstract class QueryStoreContract {
 
     /** A rebuild passes the same rows in fewer batches. */
     @Test
-    void sharesDatedYearsAheadExpireNoHistory() {
+    void futureDatedSharesDoNotExpireHistory() {
         long day = 24 * StoredWork.HOUR_MILLIS;
         long ahead = 3_650 * day;
-        store.apply(everything(0, 6));
+        store.apply(fullBatch(0, 6));
         store.apply(work(6, 7, ahead));
         store.apply(work(7, 8, 900_000, ahead + 300_000, ahead + 6 * day, 1_200_000));
         store.apply(work(8, 9, 1_500_000));
@@ -225,18 +234,26 @@ public abstract class QueryStoreContract {
                 .mapToObj(bucket -> new StoredWork("alice", bucket, new Work(0, 1), 1))
                 .toList();
         return new StoreBatch(
-                at(after), at(position), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), rows);
+                position(after),
+                position(position),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                rows);
     }
 
     @Test
     void laterRowsReplaceEarlierOnes() {
-        store.apply(everything(0, 6));
+        store.apply(fullBatch(0, 6));
         StoredAccount richer = new StoredAccount("alice", true, 5, 6, 7, 8);
         StoredPayment confirmed = new StoredPayment(
                 3, 1_000, StoredPayment.Status.CONFIRMED, hash(10), 15, List.of(new Output("alice", 100, 85)));
         store.apply(new StoreBatch(
-                at(6),
-                at(7),
+                position(6),
+                position(7),
                 List.of(richer),
                 List.of(new StoredWorker(7, "alice.other", "alice")),
                 List.of(block(7, 1, BlockRecord.Status.ORPHANED)),
@@ -256,7 +273,7 @@ public abstract class QueryStoreContract {
     }
 
     @Test
-    void pagesGoFromTheNewestToTheOldest() {
+    void pagesRunFromNewestToOldest() {
         List<StoredBlock> all = LongStream.rangeClosed(1, 25)
                 .mapToObj(i -> block(i, (int) i, BlockRecord.Status.FOUND))
                 .toList();
@@ -272,7 +289,7 @@ public abstract class QueryStoreContract {
     }
 
     @Test
-    void roundsFromTheFirstOneGivenOnAreReplaced() {
+    void batchReplacesRoundsFromItsFirstRoundOnward() {
         store.apply(rounds(0, 5, round(1, 9, 1), round(10, 19, 2), round(20, 29, 3), round(30, 35, 0)));
         store.apply(rounds(5, 6, round(10, 29, 3), round(30, 36, 0)));
         assertThat(query().rounds(PoolQuery.NEWEST, 10))
@@ -284,8 +301,8 @@ public abstract class QueryStoreContract {
 
     private static StoreBatch rounds(long after, long position, StoredRound... rounds) {
         return new StoreBatch(
-                at(after),
-                at(position),
+                position(after),
+                position(position),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -302,11 +319,11 @@ public abstract class QueryStoreContract {
     }
 
     @Test
-    void workOfAllAccountsIsAddedWithAllOfIts128Bits() {
-        store.apply(everything(0, 6));
+    void poolWorkIsSummedWithFull128BitPrecision() {
+        store.apply(fullBatch(0, 6));
         StoreBatch feesWork = new StoreBatch(
-                at(6),
-                at(7),
+                position(6),
+                position(7),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -325,8 +342,8 @@ public abstract class QueryStoreContract {
     }
 
     @Test
-    void paymentsOfThePoolComeWithAllTheirOutputs() {
-        store.apply(everything(0, 6));
+    void poolPaymentsIncludeAllOutputs() {
+        store.apply(fullBatch(0, 6));
         StoredPayment both = new StoredPayment(
                 4,
                 2_000,
@@ -335,7 +352,15 @@ public abstract class QueryStoreContract {
                 3,
                 List.of(new Output("pool:fee", 7, 7), new Output("alice", 9, 9)));
         store.apply(new StoreBatch(
-                at(6), at(7), List.of(), List.of(), List.of(), List.of(), List.of(both), List.of(), List.of()));
+                position(6),
+                position(7),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(both),
+                List.of(),
+                List.of()));
         assertThat(query().payments(PoolQuery.NEWEST, 10)).containsExactly(both, PAYMENT);
         assertThat(query().payments(PoolQuery.NEWEST, 1)).containsExactly(both);
         assertThat(query().paymentTotals(PoolQuery.NEWEST, 10))
@@ -348,11 +373,11 @@ public abstract class QueryStoreContract {
     }
 
     @Test
-    void creditsOfAnAccountComeByBlockNewestFirst() {
-        store.apply(everything(0, 6));
+    void accountCreditsAreListedByBlockNewestFirst() {
+        store.apply(fullBatch(0, 6));
         store.apply(new StoreBatch(
-                at(6),
-                at(9),
+                position(6),
+                position(9),
                 List.of(),
                 List.of(),
                 List.of(block(7, 2, BlockRecord.Status.MATURE), block(8, 3, BlockRecord.Status.FOUND)),
@@ -369,28 +394,28 @@ public abstract class QueryStoreContract {
     }
 
     @Test
-    void accountsComeByName() {
-        store.apply(everything(0, 6));
+    void accountsAreSortedByName() {
+        store.apply(fullBatch(0, 6));
         assertThat(query().accounts("", 1)).containsExactly(ALICE);
         assertThat(query().accounts("alice", 1)).containsExactly(FEE);
         assertThat(query().accounts("pool:fee", 1)).isEmpty();
     }
 
     @Test
-    void namesAreComparedWholeAndWithTheirCase() {
+    void namesAreComparedInFullAndCaseSensitively() {
         String longest = "a".repeat(Owner.MAX_ACCOUNT_CHARS - 1);
         List<StoredAccount> all = Stream.of("Alice", longest + "a", longest + "b", "alice")
                 .map(name -> new StoredAccount(name, true, name.charAt(0), name.length(), 0, 0))
                 .toList();
-        store.apply(
-                new StoreBatch(at(0), at(1), all, List.of(), List.of(), List.of(), List.of(), List.of(), List.of()));
+        store.apply(new StoreBatch(
+                position(0), position(1), all, List.of(), List.of(), List.of(), List.of(), List.of(), List.of()));
         assertThat(query().accounts("", 10)).containsExactlyInAnyOrderElementsOf(all);
         assertThat(all)
                 .allSatisfy(row -> assertThat(query().account(row.name())).contains(row));
     }
 
     @Test
-    void limitsAreChecked() {
+    void rejectsLimitsOutOfRange() {
         assertThatThrownBy(() -> query().blocks(PoolQuery.NEWEST, 0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> query().rounds(PoolQuery.NEWEST, 0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> query().accounts("", 0)).isInstanceOf(IllegalArgumentException.class);
@@ -402,10 +427,10 @@ public abstract class QueryStoreContract {
 
     @Test
     void clearingLeavesAnEmptyStore() {
-        store.apply(everything(0, 6));
+        store.apply(fullBatch(0, 6));
         store.clear();
-        assertNothingIsThere();
-        store.apply(everything(0, 6));
-        assertEverythingIsThere();
+        assertStoreIsEmpty();
+        store.apply(fullBatch(0, 6));
+        assertContainsFullBatch();
     }
 }

@@ -64,7 +64,7 @@ public abstract class SessionStoreContract {
         return new WorkerState(difficulty, 1_700_000_000_000L + number, 3 * number, 7 * number);
     }
 
-    private Map<String, WorkerState> all() {
+    private Map<String, WorkerState> loadAll() {
         Map<String, WorkerState> found = new HashMap<>();
         store.forEach((name, state) -> assertThat(found.put(name, state)).isNull());
         return found;
@@ -74,33 +74,33 @@ public abstract class SessionStoreContract {
     void aNewStoreIsEmpty() {
         assertThat(store.size()).isZero();
         assertThat(store.load("nobody")).isNull();
-        assertThat(all()).isEmpty();
+        assertThat(loadAll()).isEmpty();
     }
 
     @Test
-    void whatIsSavedIsThereAtOnceAndReplacesWhatWas() {
+    void saveIsVisibleImmediatelyAndReplacesPreviousState() {
         assertThat(store.save("alice.rig", state(1))).isTrue();
         assertThat(store.save("bob", state(2))).isTrue();
         assertThat(store.save("alice.rig", state(3))).isTrue();
         assertThat(store.load("alice.rig")).isEqualTo(state(3));
         assertThat(store.size()).isEqualTo(2);
-        assertThat(all()).isEqualTo(Map.of("alice.rig", state(3), "bob", state(2)));
+        assertThat(loadAll()).isEqualTo(Map.of("alice.rig", state(3), "bob", state(2)));
     }
 
     @Test
-    void closedAndOpenedAgainItHasEverything() throws Exception {
+    void statesSurviveReopen() throws Exception {
         String longest = "x".repeat(SessionStore.MAX_NAME_CHARS);
         store.save(longest, state(1));
         store.save("y", new WorkerState(Difficulty.MAX, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE));
         store.save("z", new WorkerState(Difficulty.MIN, 0, 0, 0));
-        Map<String, WorkerState> before = all();
+        Map<String, WorkerState> before = loadAll();
         reopen();
-        assertThat(all()).isEqualTo(before).hasSize(3);
+        assertThat(loadAll()).isEqualTo(before).hasSize(3);
         assertThat(store.load(longest)).isEqualTo(state(1));
     }
 
     @Test
-    void aFullStoreRefusesNewNamesOnly() throws Exception {
+    void fullStoreRejectsOnlyNewNames() throws Exception {
         for (int i = 0; i < LIMIT; i++) {
             assertThat(store.save("w" + i, state(i))).isTrue();
         }
@@ -114,7 +114,7 @@ public abstract class SessionStoreContract {
     }
 
     @Test
-    void whoWasNotSeenForLongIsForgottenAndMakesRoom() throws Exception {
+    void forgetRemovesIdleWorkersAndFreesCapacity() throws Exception {
         for (int i = 0; i < LIMIT; i++) {
             store.save("w" + i, state(i));
         }
@@ -129,7 +129,7 @@ public abstract class SessionStoreContract {
     }
 
     @Test
-    void namesThatNoMinerCanHaveAreRefused() {
+    void rejectsInvalidWorkerNames() {
         for (String name : List.of("", "x".repeat(SessionStore.MAX_NAME_CHARS + 1), "\u00e9mile")) {
             assertThatThrownBy(() -> store.save(name, state(1))).isInstanceOf(IllegalArgumentException.class);
         }
@@ -137,7 +137,7 @@ public abstract class SessionStoreContract {
     }
 
     @Test
-    void onceClosedItSaysSo() {
+    void closedStoreThrows() {
         store.close();
         store.close();
         List<Runnable> calls = new ArrayList<>();
@@ -154,7 +154,7 @@ public abstract class SessionStoreContract {
         }
     }
 
-    private void anotherProcessIsRefused() {
+    private void assertSecondProcessIsRejected() {
         if (isExclusive()) {
             assertThatThrownBy(() -> open(directory, SessionStoreProcess.WORKERS))
                     .isInstanceOf(SessionStoreException.class)
@@ -163,10 +163,10 @@ public abstract class SessionStoreContract {
     }
 
     @Test
-    void aKilledProcessLeavesWhatItSyncedOrLater() throws Exception {
+    void syncedStateSurvivesProcessKill() throws Exception {
         store.close();
-        long acknowledged =
-                SessionStoreProcess.writeAndKill(getClass(), directory, jvmArguments(), this::anotherProcessIsRefused);
+        long acknowledged = SessionStoreProcess.writeAndKill(
+                getClass(), directory, jvmArguments(), this::assertSecondProcessIsRejected);
         store = open(directory, SessionStoreProcess.WORKERS);
         assertThat(store.size()).isEqualTo(SessionStoreProcess.WORKERS);
         store.forEach((name, state) -> {

@@ -37,10 +37,10 @@ final class SessionStoreProcess {
     }
 
     /**
-     * @param whileItLives called once while the process is writing
+     * @param whileRunning called once while the process is writing
      * @return the last round that the process reported as synced
      */
-    static long writeAndKill(Class<?> contract, Path directory, List<String> jvmArguments, Runnable whileItLives)
+    static long writeAndKill(Class<?> contract, Path directory, List<String> jvmArguments, Runnable whileRunning)
             throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -52,13 +52,13 @@ final class SessionStoreProcess {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            long rounds = acknowledgement(process.getInputStream());
+            long rounds = readAcknowledgement(process.getInputStream());
             while (rounds == 0) {
-                rounds = acknowledgement(process.getInputStream());
+                rounds = readAcknowledgement(process.getInputStream());
             }
-            whileItLives.run();
+            whileRunning.run();
             while (rounds < ROUNDS_BEFORE_KILL) {
-                rounds += acknowledgement(process.getInputStream());
+                rounds += readAcknowledgement(process.getInputStream());
             }
             process.destroyForcibly();
             assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
@@ -72,7 +72,7 @@ final class SessionStoreProcess {
      * Reads one byte and returns 1 if it is {@code =}, otherwise 0. Log lines may be interleaved, but none contains
      * that character.
      */
-    private static int acknowledgement(InputStream output) throws IOException {
+    private static int readAcknowledgement(InputStream output) throws IOException {
         int read = output.read();
         assertThat(read).as("the process ended by itself").isGreaterThanOrEqualTo(0);
         return read == '=' ? 1 : 0;

@@ -72,7 +72,7 @@ public abstract class ShareJournalContract {
     }
 
     @Test
-    void anEmptyJournalBeginsAtOne() {
+    void emptyJournalStartsAtSequenceOne() {
         assertThat(journal.firstSequence()).isEqualTo(1);
         assertThat(journal.durableSequence()).isZero();
         try (JournalCursor cursor = journal.readFrom(1)) {
@@ -92,7 +92,7 @@ public abstract class ShareJournalContract {
     }
 
     @Test
-    void aRecordIsCopiedWithItsSequence() {
+    void appendCopiesRecordAndAssignsSequence() {
         RecordView record = record(100, 3);
         journal.append(record);
         record.assignSequence(99);
@@ -121,7 +121,7 @@ public abstract class ShareJournalContract {
     }
 
     @Test
-    void whatIsNotDurableIsNotRead() {
+    void cursorReadsOnlyDurableRecords() {
         append(5);
         journal.flush();
         append(5);
@@ -131,20 +131,20 @@ public abstract class ShareJournalContract {
     }
 
     @Test
-    void whatIsDurableOutlivesARestart() throws Exception {
+    void durableRecordsSurviveRestart() throws Exception {
         append(10);
         journal.flush();
         journal.close();
-        ShareJournal again = reopen();
-        if (again != null) {
-            journal = again;
+        ShareJournal reopened = reopen();
+        if (reopened != null) {
+            journal = reopened;
             assertThat(journal.durableSequence()).isEqualTo(10);
-            assertHolds(1, 10);
+            assertContainsSequences(1, 10);
             assertThat(journal.append(record(40, 1))).isEqualTo(11);
         }
     }
 
-    private void assertHolds(long first, long last) {
+    private void assertContainsSequences(long first, long last) {
         try (JournalCursor cursor = journal.readFrom(first)) {
             assertThat(sequences(cursor))
                     .isEqualTo(LongStream.rangeClosed(first, last).boxed().toList());
@@ -152,7 +152,7 @@ public abstract class ShareJournalContract {
     }
 
     @Test
-    void cursorsBeginAnywhereAndKnowNothingOfEachOther() {
+    void cursorsStartAnywhereAndAreIndependent() {
         append(20);
         journal.flush();
         try (JournalCursor all = journal.readFrom(1);
@@ -166,7 +166,7 @@ public abstract class ShareJournalContract {
     }
 
     @Test
-    void aCursorFollowsLive() {
+    void cursorSeesNewlyFlushedRecords() {
         try (JournalCursor cursor = journal.readFrom(1)) {
             for (int i = 1; i <= 50; i++) {
                 assertThat(cursor.next()).isFalse();
@@ -179,7 +179,7 @@ public abstract class ShareJournalContract {
     }
 
     @Test
-    void sequencesThatAreNotHeldAreRefused() {
+    void rejectsSequencesOutsideJournal() {
         append(3);
         journal.flush();
         assertThatThrownBy(() -> journal.readFrom(0)).isInstanceOf(JournalException.class);
@@ -188,7 +188,7 @@ public abstract class ShareJournalContract {
     }
 
     @Test
-    void theSmallestAndTheLargestRecordFitAndOneByteBeyondIsRefused() {
+    void acceptsSmallestAndLargestRecordAndRejectsOneByteBeyond() {
         assertThat(journal.append(record(RecordView.HEADER_BYTES, 1))).isEqualTo(1);
         assertThat(journal.append(record(RecordView.MAX_BYTES, 2))).isEqualTo(2);
         assertThatThrownBy(() -> journal.append(record(RecordView.MAX_BYTES + 1, 3)))
@@ -231,7 +231,7 @@ public abstract class ShareJournalContract {
     }
 
     @Test
-    void whatIsRetainedStaysWhateverTheJournalsBound() {
+    void retainedRecordsAreKeptBeyondSizeLimit() {
         journal.retain(1);
         int count = 100;
         for (int i = 1; i <= count; i++) {
@@ -239,9 +239,9 @@ public abstract class ShareJournalContract {
             journal.flush();
         }
         assertThat(journal.firstSequence()).isEqualTo(1);
-        assertHolds(1, count);
+        assertContainsSequences(1, count);
         journal.retain(count + 1L); // The journal may now drop the records, but does not have to.
-        assertHolds(journal.firstSequence(), count);
+        assertContainsSequences(journal.firstSequence(), count);
     }
 
     @Test

@@ -23,12 +23,12 @@ class ShareRecordTest {
     }
 
     @Test
-    void aKnownDifficultyIsGivenOnlyWhereItIsTheSame() {
-        Difficulty known = Difficulty.of("1024.5");
+    void cachedDifficultyIsReusedOnlyIfEqual() {
+        Difficulty cached = Difficulty.of("1024.5");
         ShareRecord share = of(Difficulty.of("1024.5"));
-        assertThat(share.difficulty(known)).isSameAs(known);
-        assertThat(share.difficulty(null)).isEqualTo(known);
-        assertThat(share.difficulty(Difficulty.of("10245"))).isEqualTo(known);
-        assertThat(of(Difficulty.of("2048")).difficulty(known)).isEqualTo(Difficulty.of("2048"));
+        assertThat(share.difficulty(cached)).isSameAs(cached);
+        assertThat(share.difficulty(null)).isEqualTo(cached);
+        assertThat(share.difficulty(Difficulty.of("10245"))).isEqualTo(cached);
+        assertThat(of(Difficulty.of("2048")).difficulty(cached)).isEqualTo(Difficulty.of("2048"));
     }
 }

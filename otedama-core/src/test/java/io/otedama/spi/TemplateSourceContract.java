@@ -60,12 +60,12 @@ public abstract class TemplateSourceContract {
         await().atMost(SOON).until(() -> !updates.isEmpty());
     }
 
-    private TemplateUpdate last() {
+    private TemplateUpdate lastUpdate() {
         return updates.get(updates.size() - 1);
     }
 
     private void awaitTip(Hash256 tip) {
-        await().atMost(SOON).until(() -> last().template().previousBlock().equals(tip));
+        await().atMost(SOON).until(() -> lastUpdate().template().previousBlock().equals(tip));
     }
 
     @Test
@@ -81,28 +81,28 @@ public abstract class TemplateSourceContract {
     @Test
     void deliversATemplateOnEveryNewTip() {
         startAndAwaitFirst();
-        BlockTemplate before = last().template();
+        BlockTemplate before = lastUpdate().template();
 
         fixture.newTip();
         awaitTip(fixture.tip());
 
-        assertThat(last().template().height()).isEqualTo(before.height() + 1);
-        assertThat(last().reorg()).isFalse();
+        assertThat(lastUpdate().template().height()).isEqualTo(before.height() + 1);
+        assertThat(lastUpdate().reorg()).isFalse();
     }
 
     @Test
-    void refreshBringsATemplateThoughNothingChanged() {
+    void refreshDeliversTemplateEvenIfNothingChanged() {
         startAndAwaitFirst();
         int before = updates.size();
 
         fixture.source().refresh();
 
         await().atMost(SOON).until(() -> updates.size() > before);
-        assertThat(last().template().previousBlock()).isEqualTo(fixture.tip());
+        assertThat(lastUpdate().template().previousBlock()).isEqualTo(fixture.tip());
     }
 
     @Test
-    void aListenerThatThrowsHarmsNobody() {
+    void throwingListenerDoesNotAffectOthers() {
         fixture.source().subscribe(update -> {
             throw new IllegalStateException("listener broken on purpose");
         });
@@ -115,12 +115,12 @@ public abstract class TemplateSourceContract {
 
     @Test
     void callsListenersOneUpdateAtATime() {
-        AtomicInteger inside = new AtomicInteger();
+        AtomicInteger activeCalls = new AtomicInteger();
         AtomicBoolean overlapped = new AtomicBoolean();
         fixture.source().subscribe(update -> {
-            overlapped.compareAndSet(false, inside.incrementAndGet() > 1);
+            overlapped.compareAndSet(false, activeCalls.incrementAndGet() > 1);
             LockSupport.parkNanos(1);
-            inside.decrementAndGet();
+            activeCalls.decrementAndGet();
         });
         startAndAwaitFirst();
 

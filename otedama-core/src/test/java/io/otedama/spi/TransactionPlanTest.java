@@ -24,14 +24,14 @@ class TransactionPlanTest {
     }
 
     @Test
-    void theFeeIsBorneInProportionByLargestRemainder() {
+    void feeIsSplitProportionallyByLargestRemainder() {
         assertThat(afterFee(plan(500, 300, 100), 100)).containsExactly(444L, 267L, 89L);
         assertThat(afterFee(plan(1_000, 1_000, 1_000), 100)).containsExactly(966L, 967L, 967L);
         assertThat(afterFee(plan(7), 0)).containsExactly(7L);
     }
 
     @Test
-    void everyUnitOfTheFeeIsBorneOnce() {
+    void feeSharesAddUpToExactFee() {
         Random random = new Random(3);
         for (int round = 0; round < 1_000; round++) {
             long[] amounts = random.longs(1 + random.nextInt(50), 1_000, 5_000_000_000_000L)
@@ -45,19 +45,19 @@ class TransactionPlanTest {
     }
 
     @Test
-    void anOutputThatTheFeeEatsUpIsRefused() {
+    void rejectsOutputConsumedByFee() {
         TransactionPlan plan = plan(1, 1);
         assertThatThrownBy(() -> plan.afterFee(1)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void limitsHold() {
-        long[] most = new long[TransactionPlan.MAX_OUTPUTS];
-        Arrays.fill(most, 1_000);
-        assertThat(plan(most).outputs()).hasSize(most.length);
+    void enforcesOutputAndFeeRateLimits() {
+        long[] maxOutputs = new long[TransactionPlan.MAX_OUTPUTS];
+        Arrays.fill(maxOutputs, 1_000);
+        assertThat(plan(maxOutputs).outputs()).hasSize(maxOutputs.length);
         assertThatThrownBy(() -> plan(new long[0])).isInstanceOf(IllegalArgumentException.class);
-        long[] tooMany = Arrays.copyOf(most, most.length + 1);
-        tooMany[most.length] = 1_000;
+        long[] tooMany = Arrays.copyOf(maxOutputs, maxOutputs.length + 1);
+        tooMany[maxOutputs.length] = 1_000;
         assertThatThrownBy(() -> plan(tooMany)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> FeeRate.fixed(0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> FeeRate.estimated(0, 1_000)).isInstanceOf(IllegalArgumentException.class);

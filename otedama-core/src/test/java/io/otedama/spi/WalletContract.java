@@ -107,7 +107,7 @@ public abstract class WalletContract {
     }
 
     @Test
-    void preparesWhatIsPlannedAndSendsNothing() throws Exception {
+    void prepareFollowsPlanWithoutBroadcasting() throws Exception {
         long before = wallet().spendable();
         TransactionPlan plan = plan(FeePayer.WALLET, 1_000_000, 70_000, 1_000_000);
         PreparedTransaction prepared = wallet().prepare(plan);
@@ -120,7 +120,7 @@ public abstract class WalletContract {
     }
 
     @Test
-    void outputsBearTheFeeInProportion() throws Exception {
+    void outputsShareFeeProportionally() throws Exception {
         TransactionPlan plan = plan(FeePayer.OUTPUTS, 3_000_000, 20_000, 2_000_000);
         PreparedTransaction prepared = wallet().prepare(plan);
 
@@ -145,7 +145,7 @@ public abstract class WalletContract {
     }
 
     @Test
-    void broadcastMayBeRepeatedForEver() throws Exception {
+    void broadcastIsIdempotent() throws Exception {
         PreparedTransaction prepared = prepare(500_000);
         byte[] script = prepared.outputs().get(0).script();
         assertThat(send(prepared).isSuccess()).isTrue();
@@ -167,7 +167,7 @@ public abstract class WalletContract {
     }
 
     @Test
-    void preparedTransactionsShareNoCoin() throws Exception {
+    void preparedTransactionsShareNoUtxo() throws Exception {
         PreparedTransaction first = prepare(100_000);
         PreparedTransaction second = prepare(100_000);
         assertThat(first.inputs()).doesNotContainAnyElementsOf(second.inputs());
@@ -176,21 +176,21 @@ public abstract class WalletContract {
     }
 
     @Test
-    void aCoinSpentElsewhereIsAConflict() throws Exception {
+    void utxoSpentElsewhereCausesConflict() throws Exception {
         PreparedTransaction prepared = prepare(100_000);
-        Hash256 rival = fixture.spendElsewhere(prepared.inputs());
+        Hash256 conflicting = fixture.spendElsewhere(prepared.inputs());
         assertThat(send(prepared).outcome()).isEqualTo(Outcome.CONFLICT);
-        assertThat(state(prepared)).isEqualTo(TransactionState.conflicted(rival));
+        assertThat(state(prepared)).isEqualTo(TransactionState.conflicted(conflicting));
         fixture.mine(1);
         assertThat(send(prepared).outcome()).isEqualTo(Outcome.CONFLICT);
-        assertThat(state(prepared)).isEqualTo(TransactionState.conflicted(rival));
+        assertThat(state(prepared)).isEqualTo(TransactionState.conflicted(conflicting));
         assertThat(fixture.received(prepared.outputs().get(0).script())).isZero();
         wallet().lock(prepared.inputs()); // Spent UTXOs are ignored.
         wallet().unlock(prepared.inputs());
     }
 
     @Test
-    void unlockedCoinsAreFreeAgain() throws Exception {
+    void unlockedUtxosAreSpendableAgain() throws Exception {
         long before = wallet().spendable();
         PreparedTransaction prepared = prepare(100_000);
         wallet().unlock(prepared.inputs());
@@ -199,7 +199,7 @@ public abstract class WalletContract {
     }
 
     @Test
-    void afterARestartCoinsAreLockedAgain() throws Exception {
+    void utxosCanBeRelockedAfterRestart() throws Exception {
         PreparedTransaction first = prepare(100_000);
         fixture.restart();
         wallet().lock(first.inputs());
@@ -216,7 +216,7 @@ public abstract class WalletContract {
     }
 
     @Test
-    void whatIsNotThereCannotBePaid() throws Exception {
+    void cannotSpendMoreThanBalance() throws Exception {
         long all = wallet().spendable();
         List<PaymentOutput> exactly = List.of(new PaymentOutput(fixture.stranger(), all));
         List<PaymentOutput> more = List.of(new PaymentOutput(fixture.stranger(), all + 1));
@@ -232,12 +232,12 @@ public abstract class WalletContract {
     }
 
     @Test
-    void aRefusedPlanLocksNothing() throws Exception {
+    void rejectedPlanLocksNoUtxos() throws Exception {
         long before = wallet().spendable();
         List<PaymentOutput> outputs = plan(FeePayer.WALLET, 100_000).outputs();
-        TransactionPlan dear =
+        TransactionPlan expensive =
                 new TransactionPlan(outputs, FeeRate.fixed(50_000 * fixture.scale()), FeePayer.WALLET, 1_000);
-        assertThatThrownBy(() -> wallet().prepare(dear))
+        assertThatThrownBy(() -> wallet().prepare(expensive))
                 .isInstanceOf(WalletException.class)
                 .hasMessageContaining("more than the 1000 allowed");
         assertFails(Reason.REFUSED, () -> prepare(1)); // A dust output.
@@ -246,7 +246,7 @@ public abstract class WalletContract {
     }
 
     @Test
-    void bytesAndIdBelongTogether() throws Exception {
+    void broadcastRejectsBytesThatDoNotMatchTxid() throws Exception {
         PreparedTransaction prepared = prepare(100_000);
         assertThatThrownBy(() -> wallet().broadcast(prepared.raw(), Hash256.ZERO))
                 .isInstanceOf(IllegalArgumentException.class);
@@ -255,7 +255,7 @@ public abstract class WalletContract {
     }
 
     @Test
-    void thePlansOrderIsKept() throws Exception {
+    void outputsKeepPlanOrder() throws Exception {
         long[] amounts = new long[40];
         for (int i = 0; i < amounts.length; i++) {
             amounts[i] = 10_000 + (i * 7_919L) % 40;

@@ -74,8 +74,8 @@ public final class EasyChain implements CoinNode, TemplateSource, BlockSubmitter
     public synchronized SubmitResult submit(byte[] rawBlock, Hash256 blockHash) {
         submissions++;
         long end = System.nanoTime() + nanosPerBlock;
-        for (long left = nanosPerBlock; left > 0; left = end - System.nanoTime()) {
-            LockSupport.parkNanos(left);
+        for (long remainingNs = nanosPerBlock; remainingNs > 0; remainingNs = end - System.nanoTime()) {
+            LockSupport.parkNanos(remainingNs);
         }
         if (!BlockHeader.parse(rawBlock, 0).previousBlock().equals(chain.get(chain.size() - 1))) {
             return new SubmitResult(SubmitResult.Outcome.INCONCLUSIVE, "inconclusive");

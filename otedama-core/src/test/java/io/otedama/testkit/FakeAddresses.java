@@ -20,12 +20,12 @@ public final class FakeAddresses {
         byte[] head = new byte[1 + HASH_BYTES];
         payload.get(0, head);
         payload.put(1 + HASH_BYTES, checksum(head), 0, Integer.BYTES);
-        BigInteger left = new BigInteger(1, payload.array());
+        BigInteger remaining = new BigInteger(1, payload.array());
         StringBuilder text = new StringBuilder();
-        while (left.signum() > 0) {
-            BigInteger[] parts = left.divideAndRemainder(BigInteger.valueOf(ALPHABET.length()));
+        while (remaining.signum() > 0) {
+            BigInteger[] parts = remaining.divideAndRemainder(BigInteger.valueOf(ALPHABET.length()));
             text.append(ALPHABET.charAt(parts[1].intValue()));
-            left = parts[0];
+            remaining = parts[0];
         }
         return text.reverse().toString();
     }

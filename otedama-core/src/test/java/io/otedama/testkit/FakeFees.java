@@ -11,7 +11,7 @@ import java.util.List;
 final class FakeFees {
     private FakeFees() {}
 
-    static long need(TransactionPlan plan, long fee) {
+    static long requiredInput(TransactionPlan plan, long fee) {
         return plan.feePayer() == FeePayer.WALLET ? plan.total() + fee : plan.total();
     }
 

@@ -22,7 +22,7 @@ public final class FakeMergedNode implements MergedNode {
 
     public final BlockingQueue<Proof> proofs = new LinkedBlockingQueue<>(100);
     public final List<String> addresses = new CopyOnWriteArrayList<>();
-    public volatile SubmitResult answer = SubmitResult.ACCEPTED;
+    public volatile SubmitResult submitResult = SubmitResult.ACCEPTED;
 
     /** Reports the positions of blocks. */
     public volatile ChainView chain = block -> BlockPosition.UNKNOWN;
@@ -37,7 +37,7 @@ public final class FakeMergedNode implements MergedNode {
     private final int chainId;
     private final int bits;
     private int height;
-    private boolean away;
+    private boolean unreachable;
 
     public FakeMergedNode(int chainId, int bits) {
         this.chainId = chainId;
@@ -53,18 +53,18 @@ public final class FakeMergedNode implements MergedNode {
     }
 
     /** Advances the tip by one block. */
-    public synchronized void grow() {
+    public synchronized void advanceTip() {
         height++;
         notifyAll();
     }
 
-    public synchronized void away(boolean isAway) {
-        away = isAway;
+    public synchronized void setUnreachable(boolean unreachable) {
+        this.unreachable = unreachable;
         notifyAll();
     }
 
-    private synchronized void requireHere() {
-        if (away) {
+    private synchronized void requireReachable() {
+        if (unreachable) {
             throw new NodeException("fake merged node is away");
         }
     }
@@ -76,26 +76,26 @@ public final class FakeMergedNode implements MergedNode {
 
     @Override
     public synchronized MergedWork work(String address) {
-        requireHere();
+        requireReachable();
         addresses.add(address);
         return new MergedWork(hash(chainId, height + 1), chainId, hash(chainId, height), height + 1, bits, value);
     }
 
     @Override
-    public synchronized void awaitChange(Hash256 previousBlock, Duration longest) throws InterruptedException {
-        long endNs = System.nanoTime() + longest.toNanos();
-        while (!away && hash(chainId, height).equals(previousBlock) && System.nanoTime() - endNs < 0) {
+    public synchronized void awaitChange(Hash256 previousBlock, Duration timeout) throws InterruptedException {
+        long endNs = System.nanoTime() + timeout.toNanos();
+        while (!unreachable && hash(chainId, height).equals(previousBlock) && System.nanoTime() - endNs < 0) {
             TimeUnit.NANOSECONDS.timedWait(this, Math.max(1_000_000, endNs - System.nanoTime()));
         }
-        requireHere();
+        requireReachable();
     }
 
     @Override
     public SubmitResult submit(Hash256 block, byte[] proof) {
-        requireHere();
+        requireReachable();
         onSubmit.accept(block);
         proofs.add(new Proof(block, proof));
-        return answer;
+        return submitResult;
     }
 
     @Override
@@ -106,6 +106,6 @@ public final class FakeMergedNode implements MergedNode {
     @Override
     public void close() {
         closed = true;
-        away(true);
+        setUnreachable(true);
     }
 }

@@ -33,7 +33,7 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
     private final List<TemplateListener> listeners = new CopyOnWriteArrayList<>();
     private final Map<Hash256, BlockPosition> positions = new ConcurrentHashMap<>();
     public final List<byte[]> submitted = new CopyOnWriteArrayList<>();
-    public volatile SubmitResult answer = SubmitResult.ACCEPTED;
+    public volatile SubmitResult submitResult = SubmitResult.ACCEPTED;
     public volatile boolean unreachable;
     public volatile Network network = Network.BITCOIN_REGTEST;
     public volatile int bits;
@@ -44,13 +44,13 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
             .with(ComponentHealth.up("fake daemon", "its only part"));
 
     /** If true, the node starts without pushing a template. */
-    public volatile boolean silent;
+    public volatile boolean noInitialTemplate;
 
-    private volatile BlockTemplate first;
+    private volatile BlockTemplate firstTemplate;
 
     public FakeNode(int bits) {
         this.bits = bits;
-        this.first = template(1, Network.BITCOIN_REGTEST.genesis());
+        this.firstTemplate = template(1, Network.BITCOIN_REGTEST.genesis());
     }
 
     public BlockTemplate template(int height, Hash256 previous) {
@@ -79,7 +79,7 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
         return template;
     }
 
-    public void place(Hash256 block, BlockPosition position) {
+    public void setPosition(Hash256 block, BlockPosition position) {
         positions.put(block, position);
     }
 
@@ -94,8 +94,8 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
 
     @Override
     public void start() {
-        if (!silent) {
-            push(first, false);
+        if (!noInitialTemplate) {
+            push(firstTemplate, false);
         }
     }
 
@@ -148,7 +148,7 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
             throw new NodeException("fake node is unreachable");
         }
         submitted.add(rawBlock.clone());
-        return answer;
+        return submitResult;
     }
 
     @Override

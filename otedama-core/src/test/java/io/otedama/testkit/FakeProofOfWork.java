@@ -13,7 +13,7 @@ public final class FakeProofOfWork implements ProofOfWork {
     private final int rounds;
     private final int lanes;
     private final @Nullable FakeProofOfWork wide;
-    private final LongAdder together = new LongAdder();
+    private final LongAdder batchedHeaders = new LongAdder();
 
     private FakeProofOfWork(int rounds, int lanes, @Nullable FakeProofOfWork wide) {
         this.rounds = rounds;
@@ -32,13 +32,13 @@ public final class FakeProofOfWork implements ProofOfWork {
     }
 
     /** Returns an algorithm that is slow for a single header and fast for a batch. */
-    public static FakeProofOfWork quickerTogether() {
+    public static FakeProofOfWork fasterInBatches() {
         return new FakeProofOfWork(50, 1, new FakeProofOfWork(1, 8, null));
     }
 
     /** Returns the number of share headers that were hashed in batches. */
-    public long together() {
-        return wide == null ? together.sum() : wide.together();
+    public long batchedHeaders() {
+        return wide == null ? batchedHeaders.sum() : wide.batchedHeaders();
     }
 
     @Override
@@ -85,7 +85,7 @@ public final class FakeProofOfWork implements ProofOfWork {
         @Override
         public void hashAll(byte[][] headers, byte[][] out, int count) {
             boolean isTrial = Thread.currentThread().getName().endsWith("trial");
-            together.add(count > 1 && !isTrial ? count : 0);
+            batchedHeaders.add(count > 1 && !isTrial ? count : 0);
             PowHasher.super.hashAll(headers, out, count);
         }
     }

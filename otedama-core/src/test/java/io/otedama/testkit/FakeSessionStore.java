@@ -9,13 +9,13 @@ import java.util.function.BiConsumer;
 
 /** An in-memory session store that keeps its data after being closed and fails on demand. */
 public final class FakeSessionStore implements SessionStore {
-    public final Map<String, WorkerState> kept = new ConcurrentHashMap<>();
+    public final Map<String, WorkerState> states = new ConcurrentHashMap<>();
     public volatile boolean failing;
     public volatile boolean closed;
     public volatile int maxWorkers = DEFAULT_MAX_WORKERS;
     public volatile int syncs;
 
-    private void check() {
+    private void failIfRequested() {
         if (failing) {
             throw new SessionStoreException("the disk is gone");
         }
@@ -23,49 +23,49 @@ public final class FakeSessionStore implements SessionStore {
 
     @Override
     public WorkerState load(String worker) {
-        check();
-        return kept.get(worker);
+        failIfRequested();
+        return states.get(worker);
     }
 
     @Override
     public boolean save(String worker, WorkerState state) {
-        check();
-        if (kept.size() >= maxWorkers && !kept.containsKey(worker)) {
+        failIfRequested();
+        if (states.size() >= maxWorkers && !states.containsKey(worker)) {
             return false;
         }
-        kept.put(worker, state);
+        states.put(worker, state);
         return true;
     }
 
     @Override
     public int forget(long seenBeforeMillis) {
-        check();
-        int before = kept.size();
-        kept.values().removeIf(state -> state.lastSeenMillis() < seenBeforeMillis);
-        return before - kept.size();
+        failIfRequested();
+        int before = states.size();
+        states.values().removeIf(state -> state.lastSeenMillis() < seenBeforeMillis);
+        return before - states.size();
     }
 
     @Override
     @SuppressWarnings("NonAtomicVolatileUpdate")
     public void sync() {
-        check();
+        failIfRequested();
         syncs++;
     }
 
     @Override
     public void forEach(BiConsumer<String, WorkerState> action) {
-        check();
-        kept.forEach(action);
+        failIfRequested();
+        states.forEach(action);
     }
 
     @Override
     public int size() {
-        return kept.size();
+        return states.size();
     }
 
     @Override
     public void close() {
         closed = true;
-        check();
+        failIfRequested();
     }
 }

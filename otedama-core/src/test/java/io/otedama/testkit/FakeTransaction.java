@@ -68,19 +68,19 @@ public record FakeTransaction(Hash256 txid, byte[] raw, List<TxOutPoint> inputs,
     }
 
     /** Returns the outputs that pay other scripts. */
-    List<PaymentOutput> others(byte[] script) {
+    List<PaymentOutput> otherOutputs(byte[] script) {
         return outputs.stream().filter(o -> !Arrays.equals(o.script(), script)).toList();
     }
 
     /** Returns a copy with a higher fee, taken from the change output. */
-    FakeTransaction dearer(byte[] script, long more) {
+    FakeTransaction withHigherFee(byte[] script, long extraFee) {
         List<PaymentOutput> all = new ArrayList<>(outputs);
         PaymentOutput change = all.stream()
-                .filter(o -> Arrays.equals(o.script(), script) && o.amount() > more)
+                .filter(o -> Arrays.equals(o.script(), script) && o.amount() > extraFee)
                 .findFirst()
                 .orElseThrow(() -> new PaymentRefusedException("the change does not suffice"));
         all.remove(change);
-        all.add(0, new PaymentOutput(script, change.amount() - more)); // A fee bump may move the change output.
+        all.add(0, new PaymentOutput(script, change.amount() - extraFee)); // A fee bump may move the change output.
         return of(inputs, all);
     }
 }

@@ -45,16 +45,16 @@ public final class FakeWallet implements Wallet {
     public static final long DUST = 546;
 
     /** The number of confirmations after which a transaction is considered final. */
-    private static final int DEEP = 3;
+    private static final int FINAL_CONFIRMATIONS = 3;
 
     private static final byte[] CHANGE = {0x51};
 
-    private final Map<TxOutPoint, Long> coins = new LinkedHashMap<>();
+    private final Map<TxOutPoint, Long> utxos = new LinkedHashMap<>();
     private final Map<TxOutPoint, Hash256> spentBy = new HashMap<>();
-    private final Map<Hash256, FakeTransaction> known = new LinkedHashMap<>();
+    private final Map<Hash256, FakeTransaction> transactionsById = new LinkedHashMap<>();
     private final Map<Hash256, Integer> heights = new HashMap<>();
     private final Map<Hash256, Long> sentAt = new LinkedHashMap<>();
-    private final Set<Hash256> waiting = new HashSet<>();
+    private final Set<Hash256> mempool = new HashSet<>();
     private final Set<Hash256> prepared = new HashSet<>();
     private final Set<TxOutPoint> locked = new HashSet<>();
     private final Map<Hash256, Integer> lostAt = new HashMap<>();
@@ -73,25 +73,25 @@ public final class FakeWallet implements Wallet {
     public LongConsumer after = n -> {};
 
     /** The reason with which the node rejects new transactions, or null to accept them. */
-    public @Nullable String refusal;
+    public @Nullable String rejectionReason;
 
     /** The wallet's clock, in epoch milliseconds. */
     public LongSupplier now = () -> 0;
 
     /** Whether the node accepts a higher-fee replacement for a mempool transaction (RBF). */
-    public boolean replaces = true;
+    public boolean allowsReplacement = true;
 
     /** Whether a fee bump adds another input. */
-    public boolean raisesWithCoin;
+    public boolean feeBumpAddsInput;
 
     /** Whether it selects its newest UTXOs first, instead of its oldest. */
-    public boolean prefersNewCoins;
+    public boolean prefersNewUtxos;
 
     /** The minimum fee that the node's mempool accepts, in base units. */
-    public long leastFee;
+    public long minFee;
 
     /** Scripts that the node rejects as outputs, in hexadecimal. */
-    public final Set<String> refusedScripts = new HashSet<>();
+    public final Set<String> rejectedScripts = new HashSet<>();
 
     /** The node rejects a transaction with more outputs as too large. */
     public int maxOutputs = Integer.MAX_VALUE;
@@ -109,10 +109,10 @@ public final class FakeWallet implements Wallet {
     public Hash256 block = Hash256.ZERO;
 
     /** Whether it reports who built a transaction. */
-    public boolean tellsOrigins = true;
+    public boolean reportsOrigins = true;
 
     /** Whether it reports the block heights of its transactions. */
-    public boolean tellsHeights;
+    public boolean reportsHeights;
 
     /** Runs for each transaction that is read while scanning back to a known one, to simulate a long history. */
     public Runnable onRead = () -> {};
@@ -144,7 +144,7 @@ public final class FakeWallet implements Wallet {
 
     /** Adds a confirmed UTXO to the wallet. */
     public synchronized void fund(long amount) {
-        coins.put(new TxOutPoint(Sha256d.of(new byte[] {(byte) ++salt, (byte) (salt >> 8)}), 0), amount);
+        utxos.put(new TxOutPoint(Sha256d.of(new byte[] {(byte) ++salt, (byte) (salt >> 8)}), 0), amount);
     }
 
     public synchronized long calls() {
@@ -157,9 +157,11 @@ public final class FakeWallet implements Wallet {
 
     /** Mines blocks, the first of which confirms all mempool transactions. */
     public synchronized void mine(int blocks) {
-        waiting.forEach(txid -> heights.put(txid, height + 1));
-        waiting.stream().map(known::get).forEach(t -> t.change(CHANGE).forEach(coins::put));
-        waiting.clear();
+        mempool.forEach(txid -> heights.put(txid, height + 1));
+        mempool.stream()
+                .map(transactionsById::get)
+                .forEach(t -> t.change(CHANGE).forEach(utxos::put));
+        mempool.clear();
         height += blocks;
     }
 
@@ -167,12 +169,12 @@ public final class FakeWallet implements Wallet {
      * Simulates a reorg that removes a transaction from the chain and, optionally, the transactions that funded its
      * inputs.
      */
-    public synchronized void takeBack(Hash256 txid, boolean withCoins) {
+    public synchronized void reorgOut(Hash256 txid, boolean withInputs) {
         heights.remove(txid);
         evict(txid);
-        known.get(txid).change(CHANGE).keySet().forEach(coins::remove);
-        if (withCoins) {
-            known.get(txid).inputs().forEach(coins::remove);
+        transactionsById.get(txid).change(CHANGE).keySet().forEach(utxos::remove);
+        if (withInputs) {
+            transactionsById.get(txid).inputs().forEach(utxos::remove);
             lostAt.put(txid, height);
         }
     }
@@ -180,58 +182,61 @@ public final class FakeWallet implements Wallet {
     /** Simulates a restart of the wallet process, which clears the locks and the mempool. */
     public synchronized void restart() {
         locked.clear();
-        waiting.forEach(txid -> known.get(txid).inputs().forEach(spentBy::remove));
-        waiting.clear();
+        mempool.forEach(txid -> transactionsById.get(txid).inputs().forEach(spentBy::remove));
+        mempool.clear();
     }
 
     /** Simulates restoring the wallet from its keys: every transaction's send time becomes the time of the rescan. */
-    public synchronized void readIn() {
+    public synchronized void rescan() {
         sentAt.replaceAll((txid, at) -> now.getAsLong());
     }
 
     /** Spends these UTXOs in a conflicting transaction that pays no third party. */
     public synchronized Hash256 spendElsewhere(List<TxOutPoint> inputs) {
-        FakeTransaction rival = FakeTransaction.of(inputs, List.of(new PaymentOutput(CHANGE, ++salt)));
-        take(rival);
-        return rival.txid();
+        FakeTransaction conflicting = FakeTransaction.of(inputs, List.of(new PaymentOutput(CHANGE, ++salt)));
+        addToMempool(conflicting);
+        return conflicting.txid();
     }
 
     /** Spends UTXOs to these outputs, as another wallet with the same keys would. */
     public synchronized Hash256 pay(List<TxOutPoint> inputs, List<PaymentOutput> outputs) {
         FakeTransaction other = FakeTransaction.of(inputs, outputs);
-        take(other);
+        addToMempool(other);
         return other.txid();
     }
 
     /** Like {@link #pay}, but from a new UTXO of the output's amount, with the fee subtracted from the output. */
     public synchronized Hash256 payLessFee(PaymentOutput output, long fee) {
         fund(output.amount());
-        TxOutPoint coin = List.copyOf(coins.keySet()).get(coins.size() - 1);
-        return pay(List.of(coin), List.of(new PaymentOutput(output.script(), output.amount() - fee)));
+        TxOutPoint utxo = List.copyOf(utxos.keySet()).get(utxos.size() - 1);
+        return pay(List.of(utxo), List.of(new PaymentOutput(output.script(), output.amount() - fee)));
     }
 
     /** Returns the total paid to a script, including mempool transactions. */
     public synchronized long received(byte[] script) {
-        return known.keySet().stream()
-                .filter(this::isAlive)
-                .flatMap(txid -> known.get(txid).change(script).values().stream())
+        return transactionsById.keySet().stream()
+                .filter(this::isInMempoolOrChain)
+                .flatMap(txid -> transactionsById.get(txid).change(script).values().stream())
                 .mapToLong(Long::longValue)
                 .sum();
     }
 
     /** Returns the transactions in the mempool or in a block. */
     public synchronized List<FakeTransaction> transactions() {
-        return known.keySet().stream().filter(this::isAlive).map(known::get).toList();
+        return transactionsById.keySet().stream()
+                .filter(this::isInMempoolOrChain)
+                .map(transactionsById::get)
+                .toList();
     }
 
-    private boolean isAlive(Hash256 txid) {
-        return waiting.contains(txid) || heights.containsKey(txid);
+    private boolean isInMempoolOrChain(Hash256 txid) {
+        return mempool.contains(txid) || heights.containsKey(txid);
     }
 
     @Override
     public synchronized long spendable() {
-        long call = begin();
-        long sum = free().stream().mapToLong(coins::get).sum();
+        long call = startCall();
+        long sum = availableUtxos().stream().mapToLong(utxos::get).sum();
         after.accept(call);
         return sum;
     }
@@ -239,8 +244,8 @@ public final class FakeWallet implements Wallet {
     @Override
     public synchronized long funds() {
         return spendable()
-                + waiting.stream()
-                        .flatMap(txid -> known.get(txid).change(CHANGE).values().stream())
+                + mempool.stream()
+                        .flatMap(txid -> transactionsById.get(txid).change(CHANGE).values().stream())
                         .mapToLong(Long::longValue)
                         .sum();
     }
@@ -262,27 +267,27 @@ public final class FakeWallet implements Wallet {
         return rebroadcasts;
     }
 
-    private List<TxOutPoint> free() {
-        return coins.keySet().stream()
+    private List<TxOutPoint> availableUtxos() {
+        return utxos.keySet().stream()
                 .filter(c -> !locked.contains(c) && !spentBy.containsKey(c))
                 .toList();
     }
 
-    private long begin() {
+    private long startCall() {
         before.accept(++calls);
         return calls;
     }
 
     @Override
     public synchronized void lock(List<TxOutPoint> inputs) {
-        long call = begin();
+        long call = startCall();
         locked.addAll(inputs);
         after.accept(call);
     }
 
     @Override
     public synchronized void unlock(List<TxOutPoint> inputs) {
-        long call = begin();
+        long call = startCall();
         inputs.forEach(locked::remove);
         after.accept(call);
     }
@@ -294,30 +299,30 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public synchronized PreparedTransaction prepare(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
-        long call = begin();
+        long call = startCall();
         List<TxOutPoint> inputs = new ArrayList<>();
         long in = 0;
         long fee = 0;
-        List<TxOutPoint> candidates = new ArrayList<>(free());
-        if (prefersNewCoins) {
+        List<TxOutPoint> candidates = new ArrayList<>(availableUtxos());
+        if (prefersNewUtxos) {
             Collections.reverse(candidates);
         }
-        candidates.sort(Comparator.comparing(coin -> !spendFirst.contains(coin)));
-        for (TxOutPoint coin : candidates) {
-            inputs.add(coin);
-            in += coins.get(coin);
+        candidates.sort(Comparator.comparing(utxo -> !spendFirst.contains(utxo)));
+        for (TxOutPoint utxo : candidates) {
+            inputs.add(utxo);
+            in += utxos.get(utxo);
             fee = FakeFees.fee(plan, FakeFees.weight(plan, inputs.size()));
-            if (in >= FakeFees.need(plan, fee)) {
-                PreparedTransaction made = make(plan, inputs, in, fee);
+            if (in >= FakeFees.requiredInput(plan, fee)) {
+                PreparedTransaction result = buildTransaction(plan, inputs, in, fee);
                 locked.addAll(inputs);
                 after.accept(call);
-                return made;
+                return result;
             }
         }
         throw new WalletException(Reason.INSUFFICIENT_FUNDS, "there are only " + in);
     }
 
-    private PreparedTransaction make(TransactionPlan plan, List<TxOutPoint> inputs, long in, long fee) {
+    private PreparedTransaction buildTransaction(TransactionPlan plan, List<TxOutPoint> inputs, long in, long fee) {
         List<PaymentOutput> outputs = FakeFees.afterFee(plan, fee);
         if (outputs.stream().anyMatch(o -> o.amount() < DUST)) {
             throw new PaymentRefusedException("an output is dust");
@@ -328,10 +333,10 @@ public final class FakeWallet implements Wallet {
         if (outputs.size() > maxOutputs) {
             throw new PaymentRefusedException("tx-size");
         }
-        if (outputs.stream().anyMatch(o -> refusedScripts.contains(Hex.encode(o.script())))) {
+        if (outputs.stream().anyMatch(o -> rejectedScripts.contains(Hex.encode(o.script())))) {
             throw new PaymentRefusedException("scriptpubkey");
         }
-        long change = in - FakeFees.need(plan, fee);
+        long change = in - FakeFees.requiredInput(plan, fee);
         List<PaymentOutput> all = new ArrayList<>(outputs);
         if (change > 0) {
             all.add(new PaymentOutput(CHANGE, change));
@@ -348,31 +353,31 @@ public final class FakeWallet implements Wallet {
         if (!transaction.txid().equals(txid)) {
             throw new IllegalArgumentException("the bytes are not " + txid);
         }
-        long call = begin();
+        long call = startCall();
         BroadcastResult result = send(transaction);
         after.accept(call);
         return result;
     }
 
     private BroadcastResult send(FakeTransaction t) {
-        if (isAlive(t.txid())) {
+        if (isInMempoolOrChain(t.txid())) {
             return BroadcastResult.KNOWN;
         }
         if (!evictCheaper(t)) {
             return new BroadcastResult(Outcome.CONFLICT, "an input is spent");
         }
-        if (refusal != null) {
-            return new BroadcastResult(Outcome.REJECTED, refusal);
+        if (rejectionReason != null) {
+            return new BroadcastResult(Outcome.REJECTED, rejectionReason);
         }
-        if (fee(t) < leastFee) {
+        if (fee(t) < minFee) {
             return new BroadcastResult(Outcome.REJECTED, "mempool min fee not met");
         }
-        take(t);
+        addToMempool(t);
         return BroadcastResult.ACCEPTED;
     }
 
     private long fee(FakeTransaction t) {
-        long in = t.inputs().stream().mapToLong(i -> coins.getOrDefault(i, 0L)).sum();
+        long in = t.inputs().stream().mapToLong(i -> utxos.getOrDefault(i, 0L)).sum();
         return in - t.outputs().stream().mapToLong(PaymentOutput::amount).sum();
     }
 
@@ -381,76 +386,86 @@ public final class FakeWallet implements Wallet {
      * be replaced.
      */
     private boolean evictCheaper(FakeTransaction t) {
-        Set<Hash256> rivals = new HashSet<>();
-        t.inputs().stream().map(spentBy::get).filter(Objects::nonNull).forEach(rivals::add);
-        boolean dearer = rivals.stream().allMatch(r -> waiting.contains(r) && fee(known.get(r)) < fee(t));
-        if (!rivals.isEmpty() && (!replaces || !dearer || fee(t) < leastFee)) {
+        Set<Hash256> conflicts = new HashSet<>();
+        t.inputs().stream().map(spentBy::get).filter(Objects::nonNull).forEach(conflicts::add);
+        boolean paysMore =
+                conflicts.stream().allMatch(r -> mempool.contains(r) && fee(transactionsById.get(r)) < fee(t));
+        if (!conflicts.isEmpty() && (!allowsReplacement || !paysMore || fee(t) < minFee)) {
             return false;
         }
-        rivals.forEach(this::evict);
+        conflicts.forEach(this::evict);
         return true;
     }
 
     private void evict(Hash256 txid) {
-        waiting.remove(txid);
-        known.get(txid).inputs().forEach(spentBy::remove);
+        mempool.remove(txid);
+        transactionsById.get(txid).inputs().forEach(spentBy::remove);
     }
 
     /** Raises the mempool's minimum fee and evicts the transactions that pay less. */
-    public synchronized void dropBelow(long fee) {
-        leastFee = fee;
-        List.copyOf(waiting).stream().filter(txid -> fee(known.get(txid)) < fee).forEach(this::evict);
+    public synchronized void raiseMempoolMinFee(long fee) {
+        minFee = fee;
+        List.copyOf(mempool).stream()
+                .filter(txid -> fee(transactionsById.get(txid)) < fee)
+                .forEach(this::evict);
     }
 
     /**
      * Simulates the wallet's owner bumping the fee with external tools: the same payment under a new txid, with the
      * given extra fee.
      */
-    public synchronized Hash256 bumpFee(Hash256 txid, long more) {
-        FakeTransaction dearer = known.get(txid).dearer(CHANGE, more);
-        if (!evictCheaper(dearer)) {
+    public synchronized Hash256 bumpFee(Hash256 txid, long extraFee) {
+        FakeTransaction replacement = transactionsById.get(txid).withHigherFee(CHANGE, extraFee);
+        if (!evictCheaper(replacement)) {
             throw new IllegalStateException("cannot be replaced");
         }
-        take(dearer);
-        return dearer.txid();
+        addToMempool(replacement);
+        return replacement.txid();
     }
 
     @Override
     public synchronized PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
-        long call = begin();
+        long call = startCall();
         FakeTransaction old = FakeTransaction.parse(raw);
-        FakeTransaction dearer = (raisesWithCoin ? withCoin(old) : old).dearer(CHANGE, Math.max(fee, leastFee));
-        if (!replaces && waiting.contains(old.txid())) {
+        FakeTransaction replacement =
+                (feeBumpAddsInput ? withExtraInput(old) : old).withHigherFee(CHANGE, Math.max(fee, minFee));
+        if (!allowsReplacement && mempool.contains(old.txid())) {
             throw new PaymentRefusedException("txn-mempool-conflict");
         }
-        prepared.add(dearer.txid());
-        PaymentOutput change = dearer.outputs().get(0);
-        PreparedTransaction made = new PreparedTransaction(
-                dearer.txid(), dearer.raw(), dearer.inputs(), plan.outputs(), change.amount(), fee(dearer), 800);
+        prepared.add(replacement.txid());
+        PaymentOutput change = replacement.outputs().get(0);
+        PreparedTransaction result = new PreparedTransaction(
+                replacement.txid(),
+                replacement.raw(),
+                replacement.inputs(),
+                plan.outputs(),
+                change.amount(),
+                fee(replacement),
+                800);
         after.accept(call);
-        return made;
+        return result;
     }
 
-    private FakeTransaction withCoin(FakeTransaction old) {
-        TxOutPoint coin = free().get(0);
-        locked.add(coin);
+    private FakeTransaction withExtraInput(FakeTransaction old) {
+        TxOutPoint utxo = availableUtxos().get(0);
+        locked.add(utxo);
         List<TxOutPoint> inputs = new ArrayList<>(old.inputs());
-        inputs.add(coin);
+        inputs.add(utxo);
         List<PaymentOutput> outputs = new ArrayList<>(old.outputs());
-        outputs.add(new PaymentOutput(CHANGE, coins.get(coin)));
+        outputs.add(new PaymentOutput(CHANGE, utxos.get(utxo)));
         return FakeTransaction.of(inputs, outputs);
     }
 
     @Override
     public synchronized Optional<WalletTransaction> find(Hash256 txid) {
-        return Optional.ofNullable(forgotten.contains(txid) ? null : known.get(txid))
+        return Optional.ofNullable(forgotten.contains(txid) ? null : transactionsById.get(txid))
                 .map(t -> new WalletTransaction(
                         txid, t.raw(), t.inputs(), payeesUnknown.contains(txid) ? List.of() : t.outputs(), fee(t)));
     }
 
     @Override
     public synchronized Origin origin(Hash256 txid) {
-        if (!tellsOrigins) {
+        if (!reportsOrigins) {
             return Origin.UNKNOWN;
         }
         return prepared.contains(txid) ? Origin.POOL : Origin.OTHER;
@@ -458,14 +473,18 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public synchronized List<WalletSend> sentSince(long epochMillis) {
-        long call = begin();
+        long call = startCall();
         List<WalletSend> sends = new ArrayList<>();
         sentAt.forEach((txid, at) -> {
-            if (at >= epochMillis && isAlive(txid) && !forgotten.contains(txid)) {
-                int its = tellsHeights ? heights.getOrDefault(txid, WalletSend.WAITS) : WalletSend.UNTOLD;
+            if (at >= epochMillis && isInMempoolOrChain(txid) && !forgotten.contains(txid)) {
+                int reportedHeight = reportsHeights ? heights.getOrDefault(txid, WalletSend.WAITS) : WalletSend.UNTOLD;
                 boolean hidden = payeesUnknown.contains(txid);
                 sends.add(new WalletSend(
-                        txid, at, hidden ? List.of() : known.get(txid).others(CHANGE), its, hidden));
+                        txid,
+                        at,
+                        hidden ? List.of() : transactionsById.get(txid).otherOutputs(CHANGE),
+                        reportedHeight,
+                        hidden));
             }
         });
         after.accept(call);
@@ -474,9 +493,9 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public synchronized List<PaymentOutput> sentBy(Hash256 txid) {
-        long call = begin();
-        List<PaymentOutput> outputs = known.containsKey(txid) && !payeesUnknown.contains(txid)
-                ? known.get(txid).others(CHANGE)
+        long call = startCall();
+        List<PaymentOutput> outputs = transactionsById.containsKey(txid) && !payeesUnknown.contains(txid)
+                ? transactionsById.get(txid).otherOutputs(CHANGE)
                 : List.of();
         after.accept(call);
         return outputs;
@@ -497,14 +516,14 @@ public final class FakeWallet implements Wallet {
             onRead.run();
             Hash256 txid = all.get(--first).txid();
             Integer at = heights.get(txid);
-            isLast = at != null && height - at + 1 >= DEEP && isKnown.test(txid);
+            isLast = at != null && height - at + 1 >= FINAL_CONFIRMATIONS && isKnown.test(txid);
         }
         return all.subList(first, all.size());
     }
 
     @Override
     public synchronized Optional<Hash256> settledBlock() {
-        return Optional.of(block).filter(known -> !known.equals(Hash256.ZERO));
+        return Optional.of(block).filter(hash -> !hash.equals(Hash256.ZERO));
     }
 
     @Override
@@ -525,17 +544,17 @@ public final class FakeWallet implements Wallet {
         return Optional.ofNullable(lag);
     }
 
-    private void take(FakeTransaction t) {
+    private void addToMempool(FakeTransaction t) {
         sentAt.putIfAbsent(t.txid(), now.getAsLong());
-        known.put(t.txid(), t);
+        transactionsById.put(t.txid(), t);
         forgotten.remove(t.txid());
-        waiting.add(t.txid());
+        mempool.add(t.txid());
         t.inputs().forEach(i -> spentBy.put(i, t.txid()));
     }
 
     @Override
     public synchronized TransactionState state(Hash256 txid, List<TxOutPoint> inputs) {
-        long call = begin();
+        long call = startCall();
         TransactionState state = find(txid, inputs);
         after.accept(call);
         return state;
@@ -555,7 +574,7 @@ public final class FakeWallet implements Wallet {
         if (at != null) {
             return TransactionState.confirmed(height - at + 1, block, at);
         }
-        if (waiting.contains(txid)) {
+        if (mempool.contains(txid)) {
             return TransactionState.IN_MEMPOOL;
         }
         if (lostAt.containsKey(txid)) {

@@ -22,10 +22,10 @@ public final class FaultyJournal implements ShareJournal {
     private volatile int durable;
     private long appends;
     private long flushes;
-    private long refused;
+    private long failedAppends;
 
     /** The error of the last append or flush, or null if it succeeded. */
-    private volatile String trouble;
+    private volatile String lastError;
 
     /** Selects the appends that fail, by number. */
     public volatile LongPredicate failAppend = n -> false;
@@ -76,8 +76,8 @@ public final class FaultyJournal implements ShareJournal {
     }
 
     /** Returns the number of appends that failed on demand. */
-    public synchronized long refused() {
-        return refused;
+    public synchronized long failedAppends() {
+        return failedAppends;
     }
 
     public synchronized long flushes() {
@@ -91,8 +91,8 @@ public final class FaultyJournal implements ShareJournal {
             throw new JournalException("length " + length);
         }
         if (failAppend.test(++appends)) {
-            refused++;
-            trouble = "append " + appends + " fails as told";
+            failedAppends++;
+            lastError = "append " + appends + " fails as told";
             throw new JournalException("append " + appends + " fails as told");
         }
         ByteBuffer copy = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
@@ -106,12 +106,12 @@ public final class FaultyJournal implements ShareJournal {
         if (failFlush.test(++flushes)) {
             durable = Math.min(records.size(), durable + keptByFailedFlush);
             records.subList(durable, records.size()).clear();
-            trouble = "flush " + flushes + " fails as told";
+            lastError = "flush " + flushes + " fails as told";
             throw new JournalException("flush " + flushes + " fails as told");
         }
         if (records.size() > durable) {
             durable = records.size();
-            trouble = null;
+            lastError = null;
         }
     }
 
@@ -141,8 +141,8 @@ public final class FaultyJournal implements ShareJournal {
 
     @Override
     public ComponentHealth health() {
-        String now = trouble;
-        return now == null ? ComponentHealth.up("journal", "takes records") : ComponentHealth.down("journal", now);
+        String error = lastError;
+        return error == null ? ComponentHealth.up("journal", "takes records") : ComponentHealth.down("journal", error);
     }
 
     @Override

@@ -54,27 +54,27 @@ public final class HonestTraffic {
     }
 
     /** Adds home miners, each with its own address and account. */
-    public HonestTraffic homes(int machines) {
-        for (int i = 0; i < machines; i++) {
+    public HonestTraffic homes(int minerCount) {
+        for (int i = 0; i < minerCount; i++) {
             add("home" + i + ".x", "192.0.2." + i, new Group(), 1);
         }
         return this;
     }
 
     /** Adds a farm: many workers of one account behind one address. */
-    public HonestTraffic farm(int machines) {
-        Group together = new Group();
-        for (int i = 0; i < machines; i++) {
-            add("farm." + i, "198.51.100.1", together, 1);
+    public HonestTraffic farm(int minerCount) {
+        Group group = new Group();
+        for (int i = 0; i < minerCount; i++) {
+            add("farm." + i, "198.51.100.1", group, 1);
         }
         return this;
     }
 
     /** Adds a proxy: many accounts behind one address. */
     public HonestTraffic proxy(int customers) {
-        Group together = new Group();
+        Group group = new Group();
         for (int i = 0; i < customers; i++) {
-            add("customer" + i + ".rig", "203.0.113.1", together, 1);
+            add("customer" + i + ".rig", "203.0.113.1", group, 1);
         }
         return this;
     }
@@ -103,19 +103,19 @@ public final class HonestTraffic {
     }
 
     private void step(AttackDetectors detectors) {
-        boolean change = random.nextDouble() < BLOCK_CHANGE;
-        double lateForAll = change && random.nextInt(20) == 0 ? exponential(8) : 0;
+        boolean blockChange = random.nextDouble() < BLOCK_CHANGE;
+        double poolWideDelay = blockChange && random.nextInt(20) == 0 ? exponential(8) : 0;
         boolean restart = random.nextDouble() < POOL_RESTART;
         miners.forEach(miner -> miner.group.decided = false);
         for (Miner miner : miners) {
             miner.group.decide(restart);
-            if (miner.group.returns) {
+            if (miner.group.reconnects) {
                 reconnect(miner, detectors);
             }
             if (miner.group.isOnline()) {
                 mine(miner, detectors);
-                if (change) {
-                    miner.stale += poisson(miner.rate() * (miner.latencySeconds + lateForAll));
+                if (blockChange) {
+                    miner.stale += poisson(miner.rate() * (miner.latencySeconds + poolWideDelay));
                 }
             }
         }
@@ -144,7 +144,7 @@ public final class HonestTraffic {
         double expected = shares * miner.difficulty / networkDifficulty;
         miner.expectedBlocks += expected;
         miner.blocks += poisson(expected);
-        miner.duplicate += poisson(shares * miner.duplicates);
+        miner.duplicate += poisson(shares * miner.duplicateRate);
         retarget(miner);
     }
 
@@ -166,10 +166,10 @@ public final class HonestTraffic {
         if (mean > 60) {
             return Math.max(0, Math.round(mean + Math.sqrt(mean) * random.nextGaussian()));
         }
-        double left = Math.exp(-mean);
+        double threshold = Math.exp(-mean);
         double product = random.nextDouble();
         long count = 0;
-        while (product > left) {
+        while (product > threshold) {
             product *= random.nextDouble();
             count++;
         }
@@ -179,26 +179,26 @@ public final class HonestTraffic {
     /** Miners that connect and disconnect together. */
     private final class Group {
         private boolean decided;
-        private boolean returns;
+        private boolean reconnects;
         private boolean isNew = true;
-        private double awaySeconds;
+        private double offlineSeconds;
 
         void decide(boolean restart) {
             if (decided) {
                 return;
             }
             decided = true;
-            boolean wasAway = awaySeconds > 0;
-            awaySeconds = Math.max(0, awaySeconds - STEP_S);
-            if (!wasAway && random.nextDouble() < TWICE_A_DAY) {
-                awaySeconds = exponential(300);
+            boolean wasOffline = offlineSeconds > 0;
+            offlineSeconds = Math.max(0, offlineSeconds - STEP_S);
+            if (!wasOffline && random.nextDouble() < TWICE_A_DAY) {
+                offlineSeconds = exponential(300);
             }
-            returns = awaySeconds == 0 && (wasAway || restart || isNew);
-            isNew = isNew && !returns;
+            reconnects = offlineSeconds == 0 && (wasOffline || restart || isNew);
+            isNew = isNew && !reconnects;
         }
 
         boolean isOnline() {
-            return awaySeconds == 0;
+            return offlineSeconds == 0;
         }
     }
 
@@ -209,7 +209,7 @@ public final class HonestTraffic {
         private final Group group;
         private final int connections;
         private final double latencySeconds;
-        private final double duplicates;
+        private final double duplicateRate;
         private final boolean failsToLogIn;
         private double hashrate = 1;
         private double difficulty;
@@ -231,7 +231,7 @@ public final class HonestTraffic {
             this.connections = connections;
             this.latencySeconds =
                     random.nextInt(100) < 3 ? 2 + 4 * random.nextDouble() : 0.15 * Math.exp(random.nextGaussian());
-            this.duplicates = random.nextInt(100) < 2 ? 2e-3 : 1e-4;
+            this.duplicateRate = random.nextInt(100) < 2 ? 2e-3 : 1e-4;
             this.failsToLogIn = random.nextInt(100) == 0;
             this.difficulty = 1 / SHARES_PER_SECOND / (1 + 49 * random.nextDouble());
         }

@@ -57,18 +57,18 @@ public final class HouseRules {
         }
         boolean constructor = call.getName().equals("<init>");
         if (UNBOUNDED_WITHOUT_CAPACITY.contains(owner)) {
-            return constructor && !takes(call, int.class);
+            return constructor && !hasParameter(call, int.class);
         }
         if (owner.equals("java.util.concurrent.Executors")) {
             return call.getName().startsWith("new");
         }
         if (owner.equals("java.util.concurrent.CompletableFuture")) {
-            return call.getName().endsWith("Async") && !takes(call, Executor.class);
+            return call.getName().endsWith("Async") && !hasParameter(call, Executor.class);
         }
         return constructor && UNBOUNDED_ALWAYS.contains(owner);
     }
 
-    private static boolean takes(CodeUnitAccessTarget call, Class<?> type) {
+    private static boolean hasParameter(CodeUnitAccessTarget call, Class<?> type) {
         return call.getRawParameterTypes().stream().anyMatch(p -> p.isEquivalentTo(type));
     }
 

@@ -20,25 +20,25 @@ public final class HttpReceiver implements AutoCloseable {
     }
 
     /** The response to a posted request. */
-    public record Answer(int status, Map<String, String> headers, String body) {}
+    public record Response(int status, Map<String, String> headers, String body) {}
 
     private final HttpServer server;
     private final List<Post> posts = new CopyOnWriteArrayList<>();
-    private volatile Function<Post, Answer> answers = post -> new Answer(200, Map.of(), "");
+    private volatile Function<Post, Response> responder = post -> new Response(200, Map.of(), "");
 
     public HttpReceiver() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             Post post = new Post(exchange.getRequestURI().toString(), body, exchange);
-            Answer answer = answers.apply(post);
+            Response response = responder.apply(post);
             posts.add(post);
-            answer.headers().forEach(exchange.getResponseHeaders()::add);
-            byte[] said = answer.body().getBytes(StandardCharsets.UTF_8);
+            response.headers().forEach(exchange.getResponseHeaders()::add);
+            byte[] responseBody = response.body().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Location", url() + "/elsewhere");
-            exchange.sendResponseHeaders(answer.status(), said.length == 0 ? -1 : said.length);
-            if (said.length > 0) {
-                exchange.getResponseBody().write(said);
+            exchange.sendResponseHeaders(response.status(), responseBody.length == 0 ? -1 : responseBody.length);
+            if (responseBody.length > 0) {
+                exchange.getResponseBody().write(responseBody);
             }
             exchange.close();
         });
@@ -49,12 +49,12 @@ public final class HttpReceiver implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    public void answer(int code) {
-        answer(post -> new Answer(code, Map.of(), ""));
+    public void respondWith(int code) {
+        respondWith(post -> new Response(code, Map.of(), ""));
     }
 
-    public void answer(Function<Post, Answer> how) {
-        answers = how;
+    public void respondWith(Function<Post, Response> responder) {
+        this.responder = responder;
     }
 
     public List<Post> posts() {

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /** An in-memory snapshot store that can corrupt snapshots or fail on demand. Thread-safe. */
 public class InMemoryLedgerStore implements LedgerStore {
     /** The snapshots by sequence. To simulate reopening, pass the same map to a new store. */
-    public final Map<Long, LedgerSnapshot> kept;
+    public final Map<Long, LedgerSnapshot> snapshots;
 
     /** Every call fails while this is true. */
     public volatile boolean failing;
@@ -23,16 +23,16 @@ public class InMemoryLedgerStore implements LedgerStore {
         this(new ConcurrentSkipListMap<>());
     }
 
-    public InMemoryLedgerStore(Map<Long, LedgerSnapshot> kept) {
-        this.kept = kept;
+    public InMemoryLedgerStore(Map<Long, LedgerSnapshot> snapshots) {
+        this.snapshots = snapshots;
     }
 
     /** Corrupts one byte of a stored snapshot's state. */
     public void damage(long sequence) {
-        LedgerSnapshot whole = Objects.requireNonNull(kept.get(sequence));
-        byte[] state = whole.state().clone();
+        LedgerSnapshot intact = Objects.requireNonNull(snapshots.get(sequence));
+        byte[] state = intact.state().clone();
         state[state.length / 2] ^= 1;
-        kept.put(sequence, withState(whole, state));
+        snapshots.put(sequence, withState(intact, state));
     }
 
     private static LedgerSnapshot withState(LedgerSnapshot snapshot, byte[] state) {
@@ -52,7 +52,7 @@ public class InMemoryLedgerStore implements LedgerStore {
         return closed;
     }
 
-    private void check() {
+    private void checkUsable() {
         if (closed) {
             throw new LedgerStoreException("the ledger store is closed");
         }
@@ -63,20 +63,20 @@ public class InMemoryLedgerStore implements LedgerStore {
 
     @Override
     public void save(LedgerSnapshot snapshot) {
-        check();
-        kept.put(snapshot.sequence(), withState(snapshot, snapshot.state().clone()));
+        checkUsable();
+        snapshots.put(snapshot.sequence(), withState(snapshot, snapshot.state().clone()));
     }
 
     @Override
     public List<Long> sequences() {
-        check();
-        return List.copyOf(new TreeMap<>(kept).descendingKeySet());
+        checkUsable();
+        return List.copyOf(new TreeMap<>(snapshots).descendingKeySet());
     }
 
     @Override
     public LedgerSnapshot load(long sequence) {
-        check();
-        LedgerSnapshot found = kept.get(sequence);
+        checkUsable();
+        LedgerSnapshot found = snapshots.get(sequence);
         if (found == null) {
             throw new LedgerStoreException("there is no snapshot of record " + sequence);
         }
@@ -88,8 +88,8 @@ public class InMemoryLedgerStore implements LedgerStore {
 
     @Override
     public void delete(long sequence) {
-        check();
-        kept.remove(sequence);
+        checkUsable();
+        snapshots.remove(sequence);
     }
 
     @Override

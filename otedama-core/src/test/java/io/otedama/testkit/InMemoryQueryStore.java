@@ -29,18 +29,18 @@ import java.util.stream.Stream;
 /** An in-memory query store for small pools. Thread-safe. */
 public final class InMemoryQueryStore implements QueryStore, PoolQuery {
     private volatile StoreRows rows = new StoreRows();
-    private final Map<String, InMemoryQueryStore> ofCoins = new ConcurrentHashMap<>();
-    private volatile boolean gone;
+    private final Map<String, InMemoryQueryStore> coinStores = new ConcurrentHashMap<>();
+    private volatile boolean unavailable;
 
     public InMemoryQueryStore() {}
 
     /** Sets whether every call fails. */
-    public void setGone(boolean isGone) {
-        gone = isGone;
+    public void setUnavailable(boolean unavailable) {
+        this.unavailable = unavailable;
     }
 
     private StoreRows rows() {
-        if (gone) {
+        if (unavailable) {
             throw new StoreException("the store is gone");
         }
         return rows;
@@ -74,7 +74,7 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
     /** Returns the same store for the same chain. */
     @Override
     public Optional<QueryStore> ofCoin(String chain) {
-        return Optional.of(ofCoins.computeIfAbsent(chain, name -> new InMemoryQueryStore()));
+        return Optional.of(coinStores.computeIfAbsent(chain, name -> new InMemoryQueryStore()));
     }
 
     @Override
@@ -115,10 +115,10 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
 
     @Override
     public List<StoredBlockCredit> credits(String account, long before, int limit) {
-        StoreRows now = rows();
+        StoreRows current = rows();
         return page(
-                now.blocks.descendingMap().tailMap(before, false).values().stream()
-                        .flatMap(block -> now
+                current.blocks.descendingMap().tailMap(before, false).values().stream()
+                        .flatMap(block -> current
                                 .credits
                                 .getOrDefault(block.hash(), new StoredCredits(block.hash(), List.of()))
                                 .credits()
@@ -192,7 +192,7 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
                 .mapToLong(StatementLine::change)
                 .sum();
         return account(account)
-                .map(known -> new Statement(
+                .map(existing -> new Statement(
                         account, fromMillis, toMillis, true, opening, isEarlier.getOrDefault(false, List.of())));
     }
 

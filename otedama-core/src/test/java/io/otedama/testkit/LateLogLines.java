@@ -17,7 +17,7 @@ import org.slf4j.Marker;
  * original line, when another test is running and would mistake them for its own. The original line is not filtered.
  */
 public final class LateLogLines extends TurboFilter implements BeforeAllCallback {
-    private static final Pattern COUNT =
+    private static final Pattern SUMMARY_LINE =
             Pattern.compile("(\\d+ more occurrences within|no further occurrences for) a minute; ");
 
     /** Installs the filter for each test class, because Spring resets the logging context. */
@@ -34,7 +34,7 @@ public final class LateLogLines extends TurboFilter implements BeforeAllCallback
             Marker marker, Logger logger, Level level, String text, Object[] values, Throwable thrown) {
         return text != null
                         && text.contains(" a minute; ")
-                        && COUNT.matcher(text).lookingAt()
+                        && SUMMARY_LINE.matcher(text).lookingAt()
                 ? FilterReply.DENY
                 : FilterReply.NEUTRAL;
     }

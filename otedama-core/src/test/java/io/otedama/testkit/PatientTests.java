@@ -10,11 +10,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * that long.
  */
 public final class PatientTests implements BeforeAllCallback {
-    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("otedama.patience", 300));
+    private static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("otedama.patience", 300));
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        Awaitility.setDefaultTimeout(PATIENCE);
+        Awaitility.setDefaultTimeout(TIMEOUT);
         // Libraries put keys into in-memory key stores, and the default 10,000 password hash iterations per key would
         // cost a test half a second.
         System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");

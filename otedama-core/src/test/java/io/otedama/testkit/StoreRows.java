@@ -87,7 +87,7 @@ final class StoreRows {
 
     private void addBlock(StoredBlock row) {
         long sequence = blocks.values().stream()
-                .filter(known -> known.hash().equals(row.hash()))
+                .filter(existing -> existing.hash().equals(row.hash()))
                 .mapToLong(StoredBlock::sequence)
                 .findFirst()
                 .orElse(row.sequence());

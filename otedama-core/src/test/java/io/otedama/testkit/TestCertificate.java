@@ -65,7 +65,7 @@ public final class TestCertificate {
     }
 
     private static TestCertificate make(
-            String algorithm, String name, Duration validity, @Nullable TestCertificate by) {
+            String algorithm, String name, Duration validity, @Nullable TestCertificate issuer) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
             generator.initialize(algorithm.equals("EC") ? 256 : 2048);
@@ -75,9 +75,9 @@ public final class TestCertificate {
                     ? now.minus(HOUR)
                     : now.plus(validity).minus(HOUR);
             X500Name subject = new X500Name("CN=" + name);
-            X500Name signer = by == null
+            X500Name signer = issuer == null
                     ? subject
-                    : new X500Name(by.certificate.getSubjectX500Principal().getName());
+                    : new X500Name(issuer.certificate.getSubjectX500Principal().getName());
             JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
                     signer,
                     BigInteger.valueOf(System.nanoTime()),
@@ -90,13 +90,13 @@ public final class TestCertificate {
             builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName[] {
                 new GeneralName(GeneralName.dNSName, "localhost"), new GeneralName(GeneralName.iPAddress, address)
             }));
-            KeyPair signing = by == null ? keys : by.keys;
+            KeyPair signing = issuer == null ? keys : issuer.keys;
             String signature = signing.getPrivate().getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA";
             byte[] encoded = builder.build(new JcaContentSignerBuilder(signature).build(signing.getPrivate()))
                     .getEncoded();
             X509Certificate certificate = (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
-            return new TestCertificate(keys, certificate, by);
+            return new TestCertificate(keys, certificate, issuer);
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
             throw new AssertionError(e);
         }
@@ -139,16 +139,16 @@ public final class TestCertificate {
     }
 
     /** Returns a client context that trusts only this certificate. */
-    public SSLContext trusting() {
-        return trusting(certificate);
+    public SSLContext clientContext() {
+        return clientContext(certificate);
     }
 
     /** Returns a client context that trusts only the given certificate. */
-    public static SSLContext trusting(X509Certificate only) {
+    public static SSLContext clientContext(X509Certificate trusted) {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            store.setCertificateEntry("server", only);
+            store.setCertificateEntry("server", trusted);
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(store);
             SSLContext context = SSLContext.getInstance("TLS");
@@ -166,14 +166,14 @@ public final class TestCertificate {
     }
 
     /** Returns a server context that presents this certificate. */
-    public SSLContext serving() throws GeneralSecurityException, IOException {
+    public SSLContext serverContext() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         store.setKeyEntry("server", keys.getPrivate(), new char[0], new X509Certificate[] {certificate});
-        KeyManagerFactory shown = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        shown.init(store, new char[0]);
+        KeyManagerFactory keyManagers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keyManagers.init(store, new char[0]);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(shown.getKeyManagers(), null, null);
+        context.init(keyManagers.getKeyManagers(), null, null);
         return context;
     }
 }

@@ -13,13 +13,13 @@ public final class VirtualClock implements PoolClock {
         this.startMillis = new AtomicLong(startEpochSeconds * 1000);
     }
 
-    public void advance(Duration by) {
-        nanos.addAndGet(by.toNanos());
+    public void advance(Duration duration) {
+        nanos.addAndGet(duration.toNanos());
     }
 
     /** Shifts the wall clock without advancing the monotonic time. */
-    public void set(Duration forward) {
-        startMillis.addAndGet(forward.toMillis());
+    public void shiftWallClock(Duration offset) {
+        startMillis.addAndGet(offset.toMillis());
     }
 
     @Override

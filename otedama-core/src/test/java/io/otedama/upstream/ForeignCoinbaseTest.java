@@ -38,7 +38,7 @@ class ForeignCoinbaseTest extends SourceFixture {
 
     /** DATUM Gateway puts the extranonce there. */
     @Test
-    void theExtranonceMayLieInTheScriptOfAnOutputWithoutValue() {
+    void extranonceMayBeInScriptOfZeroValueOutput() {
         ForeignCoinbase expected = new ForeignCoinbase(840_001, 1_000, 1_000);
 
         assertThat(read(INPUT + "02" + NO_VALUE + "0a6a08", PAYMENT + LOCK_TIME))
@@ -48,7 +48,7 @@ class ForeignCoinbaseTest extends SourceFixture {
     }
 
     @Test
-    void anExtranonceThatCouldChangeAPaymentLeavesOnlyTheHeightKnown() {
+    void onlyHeightIsKnownIfExtranonceCouldChangeAPayment() {
         ForeignCoinbase heightOnly = new ForeignCoinbase(840_001, 0, 0);
 
         assertThat(read(INPUT + "02" + PAYMENT + "0100000000000000" + "0a6a08", LOCK_TIME))
@@ -69,12 +69,13 @@ class ForeignCoinbaseTest extends SourceFixture {
         "unlisted firmware, 758, true",
         "NiceHash/1.0.0, 501, false"
     })
-    void stockAntminersGetTheLargestCoinbaseThatDatumBuildsForThem(String userAgent, int bytes, boolean accepted) {
+    void stockAntminersAcceptLargestCoinbaseThatDatumBuildsForThem(String userAgent, int bytes, boolean accepted) {
         start(primaryAndBackup());
         a.listener.onJob(job(INPUT, "00".repeat(bytes - INPUT.length() / 2 - 8)));
-        pass(1);
+        advanceSeconds(1);
 
-        assertThat(session(userAgent).refusalOf(newest()) == null).isEqualTo(accepted);
-        assertThat(newest().variants().get(0).clientClass().maxCoinbaseBytes()).isEqualTo(bytes > 758 ? 2_250 : 750);
+        assertThat(session(userAgent).refusalOf(newestJob()) == null).isEqualTo(accepted);
+        assertThat(newestJob().variants().get(0).clientClass().maxCoinbaseBytes())
+                .isEqualTo(bytes > 758 ? 2_250 : 750);
     }
 }

@@ -23,7 +23,7 @@ class HostileJobsTest extends SourceFixture {
     private final SeededRandom random = SeededRandom.forTest(HostileJobsTest.class);
 
     @Test
-    void aDamagedCoinbaseIsStillMined() {
+    void corruptCoinbaseIsStillMined() {
         start(primaryAndBackup());
         for (int i = 0; i < ROUNDS; i++) {
             UpstreamJob job = a.job(random.nextBoolean());
@@ -32,21 +32,21 @@ class HostileJobsTest extends SourceFixture {
                 part[random.nextInt(part.length)] =
                         (byte) (random.nextBoolean() ? random.nextInt() : -random.nextInt(4));
             }
-            play(job);
+            sendAndVerify(job);
         }
-        assertThat(mining()).isEqualTo("a");
+        assertThat(activeSource()).isEqualTo("a");
     }
 
     @Test
-    void anyValueInAnyFieldLeavesTheSwitchWorking() {
+    void sourceSwitchSurvivesRandomFieldValues() {
         start(WorkSources.of(WorkSource.of("a", a)));
         for (int i = 0; i < ROUNDS; i++) {
-            play(withRandomFields(a.job(random.nextBoolean())));
+            sendAndVerify(withRandomFields(a.job(random.nextBoolean())));
         }
 
         a.sendNewWork(true);
-        pass(1);
-        assertThat(table.isCurrent(newest())).isTrue();
+        advanceSeconds(1);
+        assertThat(table.isCurrent(newestJob())).isTrue();
     }
 
     private UpstreamJob withRandomFields(UpstreamJob job) {
@@ -81,16 +81,16 @@ class HostileJobsTest extends SourceFixture {
         return sometimes(Arrays.copyOf(bytes, random.nextInt(1 << random.nextInt(16))), bytes);
     }
 
-    private <T> T sometimes(T odd, T usual) {
-        return random.nextInt(5) == 0 ? odd : usual;
+    private <T> T sometimes(T unusual, T usual) {
+        return random.nextInt(5) == 0 ? unusual : usual;
     }
 
-    private void play(UpstreamJob sent) {
+    private void sendAndVerify(UpstreamJob sent) {
         a.listener.onTarget(sent.target());
         a.listener.onJob(sent);
-        pass(1);
+        advanceSeconds(1);
         jobs.clear();
-        Job job = newest();
+        Job job = newestJob();
         assertThat(job.coinbaseValue()).isNotNegative();
         assertThat(job.height()).isNotNegative();
         assertThat(JobRecord.ofUpstream(0, job, "", null, 0).previousBlock()).isEqualTo(job.previousBlock());

@@ -18,98 +18,98 @@ class LaggingSourceTest extends SourceFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {101, 106, 5_000})
-    void anUpstreamIsDownOnceAnotherHasBeenAheadForThirtySecondsAndReturnsAfterCatchingUp(int height) {
+    void upstreamIsDownAfterLaggingThirtySecondsAndReturnsAfterCatchingUp(int height) {
         b.height = height;
         start(primaryAndBackup());
-        pass(29);
-        assertThat(mining()).isEqualTo("a");
-        pass(1);
-        assertThat(mining()).isEqualTo("b");
+        advanceSeconds(29);
+        assertThat(activeSource()).isEqualTo("a");
+        advanceSeconds(1);
+        assertThat(activeSource()).isEqualTo("b");
         assertThat(sources.health().status()).isEqualTo(Status.DEGRADED);
         assertThat(sources.health().detail()).contains("height 100", "b is at " + height);
 
         moveTo(a, height);
-        pass(61);
-        assertThat(mining()).isEqualTo("a");
+        advanceSeconds(61);
+        assertThat(activeSource()).isEqualTo("a");
     }
 
     @Test
-    void anUpstreamThatWasStuckBeforeThePoolStartedIsComparedWithTheNode() {
+    void upstreamStuckSinceStartupIsComparedWithNode() {
         nodeAt(106);
         start(WorkSources.of(WorkSource.of("a", a)));
         sources.onNodeTip(template.previousBlock());
-        pass(60);
+        advanceSeconds(60);
 
         assertThat(sources.health().status()).isEqualTo(Status.DEGRADED);
-        assertThat(mining()).as("the last resort").isEqualTo("a");
+        assertThat(activeSource()).as("the last resort").isEqualTo("a");
         assertThat(alarms).as("which would blame the node").isEmpty();
     }
 
     @Test
-    void anUpstreamThatAdvancesButStaysSeveralBlocksBehindIsDown() {
+    void upstreamThatStaysSeveralBlocksBehindIsDown() {
         b.height = 110;
         start(primaryAndBackup());
         for (int i = 0; i < 4; i++) {
             moveTo(a, a.height + 1);
             moveTo(b, b.height + 1);
-            pass(10);
+            advanceSeconds(10);
         }
-        assertThat(mining()).isEqualTo("b");
+        assertThat(activeSource()).isEqualTo("b");
     }
 
     @Test
-    void anUpstreamThatIsAlwaysOneBlockLateOnAFastChainStaysInUse() {
+    void upstreamOneBlockLateOnFastChainStaysInUse() {
         b.height = 101;
         start(primaryAndBackup());
         for (int i = 0; i < 20; i++) {
-            pass(10);
+            advanceSeconds(10);
             moveTo(a, a.height + 1);
             moveTo(b, b.height + 1);
         }
-        assertThat(first().problem()).isEmpty();
+        assertThat(firstSourceStatus().problem()).isEmpty();
     }
 
     @Test
     void stuckOwnNodesFailOverToAnUpstream() {
         nodeAt(94);
         start(WorkSources.of(WorkSource.own(), WorkSource.of("b", b).withPriority(2)));
-        pass(30);
+        advanceSeconds(30);
 
         assertThat(ownPaused).isTrue();
         assertThat(sources.health().remedy()).contains("nodes");
     }
 
     @Test
-    void anotherUpstreamsClaimDoesNotOutweighAnUpstreamAndTheNodeThatAgree() {
+    void higherUpstreamDoesNotOutweighUpstreamAndNodeThatAgree() {
         nodeAt(100);
         b.height = 106;
         start(primaryAndBackup());
         sources.onNodeTip(template.previousBlock());
-        pass(120);
+        advanceSeconds(120);
 
-        assertThat(mining()).isEqualTo("a");
+        assertThat(activeSource()).isEqualTo("a");
         assertThat(alarms).contains("UPSTREAM_UNKNOWN_BLOCK b");
     }
 
     @Test
-    void aSourceOnTheSameBlockIsNotAheadWhateverHeightItStates() {
+    void sourceOnSameBlockIsNotAheadWhateverHeightItReports() {
         b.heightError = 1;
         start(primaryAndBackup());
-        pass(120);
+        advanceSeconds(120);
 
-        assertThat(mining()).isEqualTo("a");
-        assertThat(first().problem()).isEmpty();
+        assertThat(activeSource()).isEqualTo("a");
+        assertThat(firstSourceStatus().problem()).isEmpty();
     }
 
     @Test
-    void anUpstreamOnABlockThatTheNodesHaveAbandonedIsNotAhead() {
+    void upstreamOnBlockAbandonedByNodesIsNotAhead() {
         a.height = 101;
         nodeAt(101);
         start(WorkSources.of(WorkSource.of("a", a), WorkSource.own().withPriority(2)));
         sources.onNodeTip(template.previousBlock());
         nodeAt(100);
         sources.onNodeTip(template.previousBlock());
-        pass(31);
+        advanceSeconds(31);
 
         assertThat(ownPaused).isFalse();
         assertThat(sources.statuses().get(1).problem()).isEmpty();
@@ -121,9 +121,9 @@ class LaggingSourceTest extends SourceFixture {
         b.height = height;
         b.bits = bits;
         start(primaryAndBackup());
-        pass(120);
+        advanceSeconds(120);
 
-        assertThat(mining()).isEqualTo("a");
-        assertThat(first().problem()).isEmpty();
+        assertThat(activeSource()).isEqualTo("a");
+        assertThat(firstSourceStatus().problem()).isEmpty();
     }
 }

@@ -83,7 +83,7 @@ class PoolBehindUpstreamsTest {
     }
 
     private void start(WorkSources sources) {
-        node.silent = true; // Withhold the node's template so that the first source gets the first turn.
+        node.noInitialTemplate = true; // Withhold the node's template so that the first source gets the first turn.
         pool = builder.upstreams(sources).build();
         pool.start();
         node.push(node.template(100, ScriptedUpstream.block(100)), false);
@@ -98,13 +98,13 @@ class PoolBehindUpstreamsTest {
     }
 
     @Test
-    void oneMinerIsSplitSeventyToThirtyAndItsLateSharesReachTheRightUpstream() throws InterruptedException {
+    void splitsOneMinerSeventyToThirtyAndRoutesLateSharesToRightUpstream() throws InterruptedException {
         start(WorkSource.of("a", a).withWeight(70), WorkSource.of("b", b).withWeight(30));
         int turnsOfFirst = 0;
         for (int turn = 0; turn < 200; turn++) {
-            Job job = newest();
+            Job job = newestJob();
             extranonce2 = 0; // Like an ASIC does on every job.
-            ShareSubmission late = share(job);
+            ShareSubmission late = solveShare(job);
             turnsOfFirst += sourceOf(job).equals("a") ? 1 : 0;
 
             assertThat(nextTurn().purpose()).isEqualTo(Purpose.REFRESH);
@@ -118,7 +118,7 @@ class PoolBehindUpstreamsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", WorkSource.OWN})
-    void anotherSourcesBlocksNeitherEndAJobNorAllowAReplay(String source) throws InterruptedException {
+    void blocksOfAnotherSourceNeitherExpireJobNorAllowReplay(String source) throws InterruptedException {
         if (source.equals(WorkSource.OWN)) {
             // Refresh less often than turns change, so that the two do not race.
             builder.follower(new FollowerConfig(TURN.plusSeconds(20)));
@@ -126,48 +126,48 @@ class PoolBehindUpstreamsTest {
         } else {
             start(WorkSource.of("a", a), WorkSource.of("b", b));
         }
-        Job job = turnOf(source);
-        ShareSubmission first = share(job);
-        ShareSubmission late = share(job);
+        Job job = advanceToTurnOf(source);
+        ShareSubmission first = solveShare(job);
+        ShareSubmission late = solveShare(job);
         assertThat(miner.submit(first)).isEqualTo(ShareVerdict.ACCEPTED);
 
-        turnOf("b");
+        advanceToTurnOf("b");
         for (int height = 90; height < 100; height++) {
             moveTo(b, height);
         }
         assertThat(miner.submit(late)).isEqualTo(ShareVerdict.ACCEPTED);
         assertThat(miner.submit(first)).isEqualTo(ShareVerdict.DUPLICATE);
 
-        assertThat(turnOf(source).previousBlock()).isEqualTo(job.previousBlock());
+        assertThat(advanceToTurnOf(source).previousBlock()).isEqualTo(job.previousBlock());
         assertThat(miner.submit(first)).isEqualTo(ShareVerdict.DUPLICATE);
         assertThat(miner.submit(late)).isEqualTo(ShareVerdict.DUPLICATE);
         assertThat(a.submitted).hasSize(source.equals("a") ? 2 : 0);
     }
 
     @Test
-    void withMoreTipsThanTheDuplicateFilterHoldsAReplayIsStale() throws InterruptedException {
+    void replayIsStaleWhenTipsExceedDuplicateFilterCapacity() throws InterruptedException {
         List<ScriptedUpstream> upstreams = IntStream.rangeClosed(0, DuplicateFilter.BLOCKS_KEPT)
                 .mapToObj(this::upstream)
                 .toList();
         start(IntStream.range(0, upstreams.size())
                 .mapToObj(i -> WorkSource.of("u" + i, upstreams.get(i)))
                 .toArray(WorkSource[]::new));
-        ShareSubmission first = share(newest());
+        ShareSubmission first = solveShare(newestJob());
         assertThat(miner.submit(first)).isEqualTo(ShareVerdict.ACCEPTED);
         for (int i = 1; i < upstreams.size(); i++) {
-            turnOf("u" + i);
+            advanceToTurnOf("u" + i);
             moveTo(upstreams.get(i), 90 + i);
         }
 
-        Job again = turnOf("u0");
+        Job again = advanceToTurnOf("u0");
 
         assertThat(miner.submit(first)).isEqualTo(ShareVerdict.STALE);
-        assertThat(miner.submit(share(again))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(solveShare(again))).isEqualTo(ShareVerdict.ACCEPTED);
         assertThat(upstreams.get(0).submitted).hasSize(2);
     }
 
     @Test
-    void aStalledNodeTakesNoUpstreamDownAndRaisesAnAlarm() throws InterruptedException {
+    void stalledNodeRaisesAlarmWithoutTakingUpstreamDown() throws InterruptedException {
         start(WorkSource.of("a", a));
         for (int height = 101; height < 110; height++) {
             moveTo(a, height);
@@ -175,17 +175,17 @@ class PoolBehindUpstreamsTest {
             assertThat(sourceOf(nextTurn())).isEqualTo("a");
         }
 
-        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
         assertThat(pool.sources().get(0).problem()).isEmpty();
         awaitAlarm(AlarmKind.UPSTREAM_UNKNOWN_BLOCK);
     }
 
     @Test
-    void aMinerWhoseFloorIsAboveTheUpstreamsDifficultyIsCreditedWithTheUpstreams() throws InterruptedException {
+    void minerWithFloorAboveUpstreamIsCreditedAtUpstreamDifficulty() throws InterruptedException {
         start(WorkSource.of("a", a));
         miner = new FakeMiner(frontEnd, MINER, "md=" + FLOOR);
 
-        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
 
         assertThat(miner.session.currentTarget().difficulty()).isEqualTo(FLOOR);
         assertThat(a.submitted).hasSize(1);
@@ -195,7 +195,7 @@ class PoolBehindUpstreamsTest {
     }
 
     @Test
-    void theUpstreamIsAskedForTheStartingDifficultyBeforeAnyShare() {
+    void requestsStartDifficultyFromUpstreamBeforeFirstShare() {
         start(WorkSource.of("a", a));
 
         assertThat(a.hashrates).isNotEmpty();
@@ -203,10 +203,10 @@ class PoolBehindUpstreamsTest {
     }
 
     @Test
-    void theUpstreamIsAskedForAMinersMinimumOnceThatMinerHasSentAShare() throws InterruptedException {
+    void requestsMinerMinimumFromUpstreamAfterItsFirstShare() throws InterruptedException {
         start(WorkSource.of("a", a));
         miner = new FakeMiner(frontEnd, MINER, "md=" + FLOOR);
-        ShareSubmission first = share(newest());
+        ShareSubmission first = solveShare(newestJob());
         nextTurn();
         assertThat(a.hashrates).as("for a minimum that is only claimed").allMatch(rate -> rate.longValue() < 10);
 
@@ -222,12 +222,12 @@ class PoolBehindUpstreamsTest {
     }
 
     @Test
-    void theAnnouncedHashrateIncludesTheWorkThatWasNotCredited() throws InterruptedException {
+    void announcedHashrateIncludesUncreditedWork() throws InterruptedException {
         start(WorkSource.of("a", a));
         miner = new FakeMiner(frontEnd, MINER, "md=" + FLOOR);
         for (int turn = 0; turn < 4; turn++) {
             for (int i = 0; i < 60; i++) {
-                assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+                assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
             }
             nextTurn();
         }
@@ -239,12 +239,12 @@ class PoolBehindUpstreamsTest {
     @Test
     void healthIsDegradedWhileCreditIsCapped() throws InterruptedException {
         start(WorkSource.of("a", a));
-        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
         nextTurn();
         assertThat(component("upstreams").status()).isEqualTo(Status.UP);
 
         miner = new FakeMiner(frontEnd, MINER, "md=" + FLOOR);
-        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
         nextTurn();
         assertThat(component("upstreams").status()).isEqualTo(Status.DEGRADED);
         assertThat(component("upstreams").cause()).contains("minimum");
@@ -259,11 +259,11 @@ class PoolBehindUpstreamsTest {
     }
 
     @Test
-    void aPayPerShareReserveDoesNotConcernAPoolWithoutOwnJobs() throws InterruptedException {
+    void ppsReserveDoesNotApplyToPoolWithoutOwnJobs() throws InterruptedException {
         builder.payout(PayoutTerms.parse("pps")).payments(new FakeWallet(), PaymentPolicy.defaults());
         start(WorkSources.of(WorkSource.of("a", a).withEarningsAccount(FakeAddresses.of(2))));
 
-        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
         assertThat(pool.health().ready()).isTrue();
         assertThat(pool.health().components())
                 .extracting(ComponentHealth::component)
@@ -271,29 +271,29 @@ class PoolBehindUpstreamsTest {
     }
 
     @Test
-    void aPoolWhoseReserveIsExhaustedMinesAtItsBackup() throws InterruptedException {
+    void poolWithExhaustedReserveFailsOverToBackup() throws InterruptedException {
         builder.payout(PayoutTerms.parse("pps")).payments(new FakeWallet(), PaymentPolicy.defaults());
         pool = builder.upstreams(WorkSources.of(
                         WorkSource.own(),
                         WorkSource.of("a", a).withPriority(2).withEarningsAccount(FakeAddresses.of(2))))
                 .build();
-        node.silent = true;
+        node.noInitialTemplate = true;
         pool.start();
         node.push(node.template(100, ScriptedUpstream.block(100)), false);
         awaitThat(() -> pool.sources().get(0).problem().contains("reserve"));
-        awaitThat(() -> sourceOf(newest()).equals("a"));
+        awaitThat(() -> sourceOf(newestJob()).equals("a"));
         miner = new FakeMiner(frontEnd, MINER, "x");
 
-        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
         assertThat(component("reserve").status()).isEqualTo(Status.DEGRADED);
         assertThat(pool.health().ready()).isTrue();
     }
 
     @Test
-    void aMinerWhoWithholdsForwardableSharesRaisesAnAlarm() throws InterruptedException {
+    void withholdingForwardableSharesRaisesAlarm() throws InterruptedException {
         a.difficulty = Difficulty.powerOfTwoFor(Target.ofCompact(0x2003ffff), 1);
         start(WorkSource.of("a", a));
-        Job job = newest();
+        Job job = newestJob();
         miner.session.assign(job);
         for (int i = 0; i < 200; i++) {
             ShareSubmission tooEasy = miner.solve(job, i, SHARE.toTarget(1), a.difficulty.toTarget(1));
@@ -305,7 +305,7 @@ class PoolBehindUpstreamsTest {
     }
 
     @Test
-    void tenThousandReconnectsShareOneByteOfExtranonceWithAMinerThatStays() throws InterruptedException {
+    void oneByteExtranonceSurvivesTenThousandReconnectsWithoutCollision() throws InterruptedException {
         a.extranonceBytes = 4;
         start(WorkSources.of(WorkSource.of("a", a)).withExtranonceBytes(4));
         for (int reconnect = 1; reconnect <= 10_000; reconnect++) {
@@ -317,7 +317,7 @@ class PoolBehindUpstreamsTest {
             }
         }
 
-        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
         assertThat(a.submitted.get(0)).hasSize(4);
     }
 
@@ -332,11 +332,11 @@ class PoolBehindUpstreamsTest {
     }
 
     @Test
-    void workThatADailyUpstreamHasNotPaidForThreeDaysRaisesAnAlarm() throws InterruptedException {
+    void dailyPayingUpstreamRaisesAlarmAfterThreeUnpaidDays() throws InterruptedException {
         builder.payout(PayoutTerms.parse("pplns")).payments(new FakeWallet(), PaymentPolicy.defaults());
         start(WorkSources.of(WorkSource.of("a", a).withEarningsAccount(FakeAddresses.of(2))));
         moveTo(a, a.height); // This job's record carries the node's template.
-        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
 
         clock.advance(Duration.ofDays(4));
 
@@ -344,7 +344,7 @@ class PoolBehindUpstreamsTest {
     }
 
     @Test
-    void theForecastRewardIsThatOfThePoolsOwnBlockDuringAnUpstreamsTurn() {
+    void forecastUsesOwnBlockRewardDuringUpstreamTurn() {
         builder.payout(PayoutTerms.parse("pplns")).payments(new FakeWallet(), PaymentPolicy.defaults());
         start(WorkSources.of(WorkSource.of("a", a).withEarningsAccount(FakeAddresses.of(2))));
         moveTo(a, a.height);
@@ -377,7 +377,7 @@ class PoolBehindUpstreamsTest {
         });
     }
 
-    private Job newest() {
+    private Job newestJob() {
         return (Job) frontEnd.ingress().currentJob();
     }
 
@@ -394,31 +394,31 @@ class PoolBehindUpstreamsTest {
 
     /** Returns the first job of the next turn, whose source must not be at a lower height than the miners. */
     private Job nextTurn() {
-        long before = newest().number();
+        long before = newestJob().number();
         clock.advance(TURN);
         idle.sendNewWork(true);
-        awaitThat(() -> newest().number() > before);
-        return newest();
+        awaitThat(() -> newestJob().number() > before);
+        return newestJob();
     }
 
-    private Job turnOf(String source) {
-        while (!sourceOf(newest()).equals(source)) {
+    private Job advanceToTurnOf(String source) {
+        while (!sourceOf(newestJob()).equals(source)) {
             nextTurn();
         }
-        return newest();
+        return newestJob();
     }
 
-    private ShareSubmission share(Job job) {
+    private ShareSubmission solveShare(Job job) {
         miner.session.assign(job);
         return miner.solve(job, ++extranonce2, miner.session.currentTarget().target(), job.networkTarget());
     }
 
     /** Makes the active upstream send a clean job at this height, and waits for the pool to forward it. */
     private void moveTo(ScriptedUpstream upstream, int height) {
-        long before = newest().number();
+        long before = newestJob().number();
         clock.advance(Duration.ofMillis(100));
         upstream.height = height;
         upstream.sendNewWork(true);
-        awaitThat(() -> newest().number() > before);
+        awaitThat(() -> newestJob().number() > before);
     }
 }

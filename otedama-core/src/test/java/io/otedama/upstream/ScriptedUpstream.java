@@ -49,7 +49,7 @@ public final class ScriptedUpstream implements UpstreamPool {
     }
 
     /** Sets the share difficulty and the network target of its jobs. */
-    public ScriptedUpstream at(Difficulty shareDifficulty, int networkBits) {
+    public ScriptedUpstream withDifficulty(Difficulty shareDifficulty, int networkBits) {
         bits = networkBits;
         difficulty = shareDifficulty;
         return this;
@@ -88,9 +88,9 @@ public final class ScriptedUpstream implements UpstreamPool {
                 versionMask,
                 difficulty.toTarget(1),
                 clean,
-                (extranonce2, version, time, nonce, answer) -> {
+                (extranonce2, version, time, nonce, callback) -> {
                     submitted.add(extranonce2);
-                    answer.accept(verdict);
+                    callback.accept(verdict);
                 });
     }
 
@@ -100,8 +100,8 @@ public final class ScriptedUpstream implements UpstreamPool {
     }
 
     @Override
-    public void start(Request request, Listener started) {
-        listener = started;
+    public void start(Request request, Listener listener) {
+        this.listener = listener;
         sendNewWork(true);
     }
 

@@ -16,49 +16,49 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SourceFailoverTest extends SourceFixture {
 
     @Test
-    void failbackWaitsAMinuteAndDoublesWithEachRelapseUpToHalfAnHour() {
+    void failbackDelayDoublesPerFailureFromOneMinuteToHalfAnHour() {
         start(primaryAndBackup());
         for (int wait : new int[] {60, 120, 240, 480, 960, 1_800, 1_800}) {
             dropAndReconnectFirst();
-            assertThat(mining()).isEqualTo("b");
-            assertThat(newest().purpose()).isEqualTo(Purpose.NEW_BLOCK);
-            assertThat(first().state()).isEqualTo(SourceStatus.State.RECOVERING);
-            pass(wait - 1);
-            assertThat(mining()).as("before %d s", wait).isEqualTo("b");
-            pass(1);
-            assertThat(mining()).as("after %d s", wait).isEqualTo("a");
-            assertThat(newest().purpose()).isEqualTo(Purpose.REFRESH);
+            assertThat(activeSource()).isEqualTo("b");
+            assertThat(newestJob().purpose()).isEqualTo(Purpose.NEW_BLOCK);
+            assertThat(firstSourceStatus().state()).isEqualTo(SourceStatus.State.RECOVERING);
+            advanceSeconds(wait - 1);
+            assertThat(activeSource()).as("before %d s", wait).isEqualTo("b");
+            advanceSeconds(1);
+            assertThat(activeSource()).as("after %d s", wait).isEqualTo("a");
+            assertThat(newestJob().purpose()).isEqualTo(Purpose.REFRESH);
         }
-        pass(1_800);
+        advanceSeconds(1_800);
         dropAndReconnectFirst();
-        pass(60);
-        assertThat(mining()).isEqualTo("a");
+        advanceSeconds(60);
+        assertThat(activeSource()).isEqualTo("a");
     }
 
     @Test
-    void rejectionsThatArriveAfterFailoverAreNoRelapse() {
+    void rejectionsArrivingAfterFailoverDoNotExtendFailbackDelay() {
         start(primaryAndBackup());
-        Job rejected = newest();
+        Job rejected = newestJob();
         a.verdict = UpstreamVerdict.REJECTED;
         for (int burst = 0; burst < 10; burst++) {
             forward(rejected, 10);
             sources.step();
         }
-        assertThat(mining()).isEqualTo("b");
+        assertThat(activeSource()).isEqualTo("b");
 
-        pass(59);
-        assertThat(mining()).isEqualTo("b");
-        pass(1);
-        assertThat(mining()).isEqualTo("a");
+        advanceSeconds(59);
+        assertThat(activeSource()).isEqualTo("b");
+        advanceSeconds(1);
+        assertThat(activeSource()).isEqualTo("a");
     }
 
     @Test
-    void anIdleDisconnectCausesNoWaitAndNoHealthProblemUnlessItLasts() {
+    void briefIdleDisconnectCausesNoDelayOrHealthProblem() {
         start(primaryAndBackup());
         b.listener.onDisconnected("idle");
-        pass(119);
+        advanceSeconds(119);
         assertThat(sources.health().status()).isEqualTo(ComponentHealth.Status.UP);
-        pass(2);
+        advanceSeconds(2);
         assertThat(sources.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
 
         b.sendNewWork(true);
@@ -68,102 +68,102 @@ class SourceFailoverTest extends SourceFixture {
     }
 
     @Test
-    void idleDisconnectsDoNotRestartTheWaitForFailback() {
+    void idleDisconnectsDoNotRestartFailbackDelay() {
         start(primaryAndBackup());
         dropAndReconnectFirst();
-        pass(30);
+        advanceSeconds(30);
         dropAndReconnectFirst();
-        pass(30);
-        assertThat(mining()).isEqualTo("a");
+        advanceSeconds(30);
+        assertThat(activeSource()).isEqualTo("a");
     }
 
     @Test
-    void threeUnansweredSharesInARowCauseFailoverButBatchedAcknowledgementsDoNot() {
+    void threeConsecutiveShareTimeoutsCauseFailoverButBatchedAcknowledgementsDoNot() {
         start(primaryAndBackup());
         a.verdict = UpstreamVerdict.UNCONFIRMED;
-        forward(newest(), 100);
+        forward(newestJob(), 100);
         a.verdict = UpstreamVerdict.TIMED_OUT;
-        forward(newest(), 2);
+        forward(newestJob(), 2);
         a.verdict = UpstreamVerdict.ACCEPTED;
-        forward(newest(), 1);
+        forward(newestJob(), 1);
         a.verdict = UpstreamVerdict.TIMED_OUT;
-        forward(newest(), 2);
-        assertThat(mining()).isEqualTo("a");
+        forward(newestJob(), 2);
+        assertThat(activeSource()).isEqualTo("a");
 
-        forward(newest(), 1);
-        assertThat(mining()).isEqualTo("b");
-        assertThat(first().problem()).isEqualTo(Fault.UNRESPONSIVE.cause());
+        forward(newestJob(), 1);
+        assertThat(activeSource()).isEqualTo("b");
+        assertThat(firstSourceStatus().problem()).isEqualTo(Fault.UNRESPONSIVE.cause());
         assertThat(a.reconnects).isOne();
     }
 
     @Test
-    void tenRejectionsAmongFiftySharesCauseFailoverUnlessTheSharesWereOvertaken() {
+    void tenRejectionsInFiftySharesCauseFailoverUnlessJobWasSuperseded() {
         start(primaryAndBackup());
-        Job overtaken = newest();
+        Job superseded = newestJob();
         a.sendNewWork(true);
-        pass(1);
+        advanceSeconds(1);
         a.verdict = UpstreamVerdict.STALE;
-        forward(overtaken, 20);
+        forward(superseded, 20);
         a.listener.onTarget(Difficulty.of(4_096).toTarget(1));
         a.verdict = UpstreamVerdict.LOW_DIFFICULTY;
-        forward(newest(), 20);
+        forward(newestJob(), 20);
         a.listener.onTarget(a.difficulty.toTarget(1));
         a.verdict = UpstreamVerdict.REJECTED;
-        forward(newest(), 9);
+        forward(newestJob(), 9);
         a.verdict = UpstreamVerdict.ACCEPTED;
-        forward(newest(), 50);
+        forward(newestJob(), 50);
         a.verdict = UpstreamVerdict.REJECTED;
-        forward(newest(), 9);
-        assertThat(mining()).isEqualTo("a");
+        forward(newestJob(), 9);
+        assertThat(activeSource()).isEqualTo("a");
 
-        forward(newest(), 1);
-        assertThat(mining()).isEqualTo("b");
-        assertThat(first().problem()).isEqualTo(Fault.REJECTING.cause());
-        assertThat(first().rejected()).isEqualTo(59);
+        forward(newestJob(), 1);
+        assertThat(activeSource()).isEqualTo("b");
+        assertThat(firstSourceStatus().problem()).isEqualTo(Fault.REJECTING.cause());
+        assertThat(firstSourceStatus().rejected()).isEqualTo(59);
     }
 
     @Test
-    void withoutAHealthySourceAnyLiveJobIsUsedAndThenNone() {
+    void withoutHealthySourceAnyLiveJobIsUsedUntilNoneRemains() {
         start(primaryAndBackup());
         b.listener.onDisconnected("closed");
         a.verdict = UpstreamVerdict.REJECTED;
-        forward(newest(), 10);
-        assertThat(first().state()).isEqualTo(SourceStatus.State.ACTIVE);
+        forward(newestJob(), 10);
+        assertThat(firstSourceStatus().state()).isEqualTo(SourceStatus.State.ACTIVE);
 
         a.listener.onDisconnected("closed");
-        pass(10);
+        advanceSeconds(10);
         assertThat(sources.health().status()).isEqualTo(ComponentHealth.Status.DOWN);
         assertThat(sources.hasWork(11)).isTrue();
         assertThat(sources.hasWork(10)).isFalse();
 
         a.sendNewWork(true);
         sources.step();
-        assertThat(table.isCurrent(newest())).isTrue();
+        assertThat(table.isCurrent(newestJob())).isTrue();
     }
 
     @Test
-    void anUpstreamIsDownThirtySecondsAfterTheNodeHasASuccessorToItsBlock() {
+    void upstreamIsDownThirtySecondsAfterNodeSeesNextBlock() {
         start(primaryAndBackup());
         sources.onNodeTip(ScriptedUpstream.block(100));
         sources.onNodeTip(ScriptedUpstream.block(101));
         b.height = 101;
         b.sendNewWork(true);
-        pass(29);
-        assertThat(mining()).isEqualTo("a");
-        pass(1);
-        assertThat(mining()).isEqualTo("b");
-        assertThat(first().problem()).isEqualTo(Fault.STALE_TIP.cause());
+        advanceSeconds(29);
+        assertThat(activeSource()).isEqualTo("a");
+        advanceSeconds(1);
+        assertThat(activeSource()).isEqualTo("b");
+        assertThat(firstSourceStatus().problem()).isEqualTo(Fault.STALE_TIP.cause());
     }
 
     @Test
     void aStalledNodeOnlyRaisesAnAlarm() {
         start(primaryAndBackup());
         sources.onNodeTip(ScriptedUpstream.block(99));
-        pass(29);
+        advanceSeconds(29);
         assertThat(alarms).isEmpty();
-        pass(300);
-        assertThat(mining()).isEqualTo("a");
-        assertThat(first().problem()).isEmpty();
+        advanceSeconds(300);
+        assertThat(activeSource()).isEqualTo("a");
+        assertThat(firstSourceStatus().problem()).isEmpty();
         assertThat(alarms).contains("UPSTREAM_UNKNOWN_BLOCK a");
     }
 
@@ -174,7 +174,7 @@ class SourceFailoverTest extends SourceFixture {
         a.paid = 98;
         start(WorkSources.of(
                 WorkSource.of("a", a).withExpect(expect), WorkSource.of("b", b).withPriority(2)));
-        assertThat(mining()).isEqualTo("a");
+        assertThat(activeSource()).isEqualTo("a");
         switch (fault) {
             case SMALL_EXTRANONCE -> a.extranonceBytes = 6;
             case NO_VERSION_ROLLING -> a.versionMask = 0x00ffe000;
@@ -183,10 +183,10 @@ class SourceFailoverTest extends SourceFixture {
         }
         a.sendNewWork(false);
         b.listener.onDisconnected("closed");
-        pass(1);
+        advanceSeconds(1);
 
-        assertThat(first().state()).isEqualTo(SourceStatus.State.DOWN);
-        assertThat(first().problem()).isEqualTo(fault.cause());
+        assertThat(firstSourceStatus().state()).isEqualTo(SourceStatus.State.DOWN);
+        assertThat(firstSourceStatus().problem()).isEqualTo(fault.cause());
         assertThat(sources.hasWork(0)).isFalse();
     }
 
@@ -194,40 +194,40 @@ class SourceFailoverTest extends SourceFixture {
     void theHashrateIsAnnouncedOnConnectingWhileIdleAndAtFailover() {
         start(primaryAndBackup());
         assertThat(b.hashrates).containsExactly(TEN_PETAHASH);
-        pass(60);
+        advanceSeconds(60);
         assertThat(b.hashrates).hasSize(2);
         dropAndReconnectFirst();
         assertThat(b.hashrates).hasSize(3);
     }
 
     @Test
-    void onlyALargeLastingChangeOfHashrateIsAnnouncedToTheActiveUpstream() {
+    void onlyLargeSustainedHashrateChangeIsAnnouncedToActiveUpstream() {
         start(WorkSources.of(WorkSource.of("a", a)));
         a.hashrates.clear();
         hashrate = TEN_PETAHASH.add(TEN_PETAHASH.shiftRight(1));
-        pass(300);
+        advanceSeconds(300);
         hashrate = TEN_PETAHASH.shiftRight(4);
-        pass(50);
+        advanceSeconds(50);
         assertThat(a.hashrates).isEmpty();
 
-        pass(20);
+        advanceSeconds(20);
         hashrate = TEN_PETAHASH;
-        pass(5);
+        advanceSeconds(5);
         assertThat(a.hashrates).containsExactly(TEN_PETAHASH.shiftRight(4), TEN_PETAHASH);
     }
 
     /** Otedama and ckpool ignore a request that equals the previous one, while their vardiff keeps lowering. */
     @Test
-    void theRequestToAnIdleUpstreamWhoseDifficultyHasDecayedDiffersEachTime() {
+    void requestsToIdleUpstreamAlternateWhileItsDifficultyHasDecayed() {
         start(primaryAndBackup());
-        pass(180);
+        advanceSeconds(180);
         BigInteger doubled = TEN_PETAHASH.shiftLeft(1);
         assertThat(b.hashrates).containsExactly(TEN_PETAHASH, doubled, TEN_PETAHASH, doubled);
 
         b.hashrates.clear();
         b.difficulty = Difficulty.of(8_388_608);
         b.sendNewWork(false);
-        pass(120);
+        advanceSeconds(120);
         assertThat(b.hashrates).containsExactly(TEN_PETAHASH, TEN_PETAHASH);
     }
 }

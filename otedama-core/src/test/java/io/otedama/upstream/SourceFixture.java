@@ -38,7 +38,7 @@ abstract class SourceFixture {
     final List<String> alarms = new ArrayList<>();
     final List<Solution> blocks = new ArrayList<>();
     BigInteger hashrate = TEN_PETAHASH;
-    boolean redifficulty;
+    boolean difficultyUpdateRequested;
     BlockTemplate template;
     boolean ownPaused = true;
     WorkSources config;
@@ -76,22 +76,22 @@ abstract class SourceFixture {
                 WorkSource.of("a", a).withWeight(first), WorkSource.of("b", b).withWeight(second));
     }
 
-    void pass(int seconds) {
+    void advanceSeconds(int seconds) {
         for (int i = 0; i < seconds; i++) {
             clock.advance(Duration.ofSeconds(1));
             sources.step();
         }
     }
 
-    Job newest() {
+    Job newestJob() {
         return table.newest();
     }
 
-    String mining() {
-        return newest().upstream().source();
+    String activeSource() {
+        return newestJob().upstream().source();
     }
 
-    SourceStatus first() {
+    SourceStatus firstSourceStatus() {
         return sources.statuses().get(0);
     }
 
@@ -143,7 +143,7 @@ abstract class SourceFixture {
                 .on("sha256d");
         MinerSession session = new MinerSession(null, 0, terms);
         session.identify(userAgent);
-        session.assign(newest());
+        session.assign(newestJob());
         return session;
     }
 
@@ -175,9 +175,9 @@ abstract class SourceFixture {
 
         @Override
         public boolean takeRedifficultyRequest() {
-            boolean asked = redifficulty;
-            redifficulty = false;
-            return asked;
+            boolean requested = difficultyUpdateRequested;
+            difficultyUpdateRequested = false;
+            return requested;
         }
 
         @Override

@@ -17,62 +17,62 @@ class SourceRotationTest extends SourceFixture {
         start(weighted(70, 30));
         int turnsOfFirst = 0;
         for (int turn = 0; turn < 200; turn++) {
-            turnsOfFirst += mining().equals("a") ? 1 : 0;
-            pass(30);
+            turnsOfFirst += activeSource().equals("a") ? 1 : 0;
+            advanceSeconds(30);
         }
 
         assertThat(turnsOfFirst).isEqualTo(140);
-        assertThat(first().hashrateShare()).isCloseTo(0.7, within(0.02));
+        assertThat(firstSourceStatus().hashrateShare()).isCloseTo(0.7, within(0.02));
         assertThat(jobs.subList(1, jobs.size())).extracting(Job::purpose).containsOnly(Purpose.REFRESH);
         assertThat(jobs).extracting(SourceFixture::prefix).doesNotHaveDuplicates();
     }
 
     @Test
-    void aShareAfterItsTurnReachesItsOwnUpstreamUntilTheJobExpires() {
+    void lateShareReachesItsOwnUpstreamUntilJobExpires() {
         start(weighted(1, 1));
-        Job ofFirst = newest();
-        pass(30);
-        assertThat(mining()).isEqualTo("b");
-        forward(ofFirst, 1);
+        Job firstSourceJob = newestJob();
+        advanceSeconds(30);
+        assertThat(activeSource()).isEqualTo("b");
+        forward(firstSourceJob, 1);
         assertThat(a.submitted).hasSize(1);
         assertThat(b.submitted).isEmpty();
 
         a.sendNewWork(false);
-        pass(59);
-        assertThat(table.isCurrent(ofFirst)).isTrue();
-        pass(1);
-        assertThat(table.isCurrent(ofFirst)).isFalse();
+        advanceSeconds(59);
+        assertThat(table.isCurrent(firstSourceJob)).isTrue();
+        advanceSeconds(1);
+        assertThat(table.isCurrent(firstSourceJob)).isFalse();
     }
 
     @Test
     void aTurnWaitsUpToFiveSecondsForItsSourceToReachTheCurrentBlock() {
         start(weighted(1, 1));
-        pass(20);
+        advanceSeconds(20);
         a.height++;
         a.sendNewWork(true);
-        pass(14);
-        assertThat(mining()).isEqualTo("a");
-        pass(1);
-        assertThat(mining()).isEqualTo("b");
+        advanceSeconds(14);
+        assertThat(activeSource()).isEqualTo("a");
+        advanceSeconds(1);
+        assertThat(activeSource()).isEqualTo("b");
     }
 
     @Test
-    void theOwnNodesTakeTurnsAndTheirJobsExpireAMinuteAfterTheyFail() {
+    void ownNodesTakeTurnsAndTheirJobsExpireOneMinuteAfterFailure() {
         nodeAt(100);
         start(WorkSources.of(WorkSource.of("a", a), WorkSource.of("b", b).withPriority(2), WorkSource.own()));
-        pass(30);
-        Job own = newest();
+        advanceSeconds(30);
+        Job own = newestJob();
         assertThat(own.upstream()).isNull();
         assertThat(own.purpose()).isEqualTo(Purpose.REFRESH);
 
         template = null;
-        pass(1);
-        assertThat(mining()).isEqualTo("a");
+        advanceSeconds(1);
+        assertThat(activeSource()).isEqualTo("a");
         assertThat(ownPaused).isTrue();
-        assertThat(newest().purpose()).isEqualTo(Purpose.REFRESH);
-        pass(59);
+        assertThat(newestJob().purpose()).isEqualTo(Purpose.REFRESH);
+        advanceSeconds(59);
         assertThat(table.isCurrent(own)).isTrue();
-        pass(1);
+        advanceSeconds(1);
         assertThat(table.isCurrent(own)).isFalse();
     }
 
@@ -80,12 +80,12 @@ class SourceRotationTest extends SourceFixture {
     void missedTurnsAreNotMadeUp() {
         start(weighted(1, 1));
         b.listener.onDisconnected("idle");
-        pass(600);
+        advanceSeconds(600);
         b.sendNewWork(true);
         List<String> turns = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            pass(30);
-            turns.add(mining());
+            advanceSeconds(30);
+            turns.add(activeSource());
         }
         assertThat(turns).containsExactlyInAnyOrder("a", "b", "a", "b");
     }

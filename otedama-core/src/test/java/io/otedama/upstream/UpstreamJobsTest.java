@@ -18,33 +18,33 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UpstreamJobsTest extends SourceFixture {
 
     @Test
-    void aCleanJobOrANewBlockKillsOnlyThatUpstreamsJobs() {
+    void cleanJobOrNewBlockInvalidatesOnlyThatUpstreamsJobs() {
         start(weighted(1, 1));
-        Job ofFirst = newest();
-        pass(30);
-        Job ofSecond = newest();
+        Job firstSourceJob = newestJob();
+        advanceSeconds(30);
+        Job secondSourceJob = newestJob();
 
         a.sendNewWork(true);
-        assertThat(table.isCurrent(ofFirst)).isFalse();
-        assertThat(table.isCurrent(ofSecond)).isTrue();
+        assertThat(table.isCurrent(firstSourceJob)).isFalse();
+        assertThat(table.isCurrent(secondSourceJob)).isTrue();
 
         b.height++;
         b.sendNewWork(false);
-        assertThat(table.isCurrent(ofSecond)).isFalse();
+        assertThat(table.isCurrent(secondSourceJob)).isFalse();
         sources.step();
-        assertThat(newest().purpose()).isEqualTo(Purpose.NEW_BLOCK);
-        assertThat(newest().height()).isEqualTo(101);
+        assertThat(newestJob().purpose()).isEqualTo(Purpose.NEW_BLOCK);
+        assertThat(newestJob().height()).isEqualTo(101);
     }
 
     @Test
-    void theTimeMayRunAheadOfTheJobsByItsAgePlusTenMinutes() {
+    void ntimeMayExceedJobTimeByJobAgePlusTenMinutes() {
         start(primaryAndBackup());
         long sent = clock.epochMillis() / 1000;
-        pass(45);
+        advanceSeconds(45);
 
-        assertThat(newest()).isNotSameAs(jobs.get(0));
-        assertThat(newest().minTime()).isEqualTo(sent);
-        assertThat(newest().maxTime(sent + 45)).isEqualTo(sent + 45 + 600);
+        assertThat(newestJob()).isNotSameAs(jobs.get(0));
+        assertThat(newestJob().minTime()).isEqualTo(sent);
+        assertThat(newestJob().maxTime(sent + 45)).isEqualTo(sent + 45 + 600);
     }
 
     @ParameterizedTest
@@ -55,12 +55,12 @@ class UpstreamJobsTest extends SourceFixture {
         assertThat(config.layout()).isEqualTo(new ExtranonceLayout(first, second, 0, 0));
         for (int i = 0; i < 1_100; i++) {
             a.sendNewWork(false);
-            pass(1);
+            advanceSeconds(1);
         }
-        forward(newest(), 1);
+        forward(newestJob(), 1);
 
         assertThat(jobs).hasSize(1_101);
-        assertThat(table.find(newest().number())).isSameAs(newest());
+        assertThat(table.find(newestJob().number())).isSameAs(newestJob());
         assertThat(table.find(jobs.get(0).number())).isNull();
         assertThat(a.submitted.get(0)).hasSize(granted);
     }
@@ -69,22 +69,22 @@ class UpstreamJobsTest extends SourceFixture {
     void identicalWorkNeverRepeatsItsCounter() {
         a.extranonceBytes = 7;
         start(primaryAndBackup());
-        while (mining().equals("a")) {
+        while (activeSource().equals("a")) {
             a.difficulty = Difficulty.of(1 + jobs.size());
             a.listener.onJob(a.job(jobs.size() % 2 == 0));
-            redifficulty = true;
-            pass(1);
+            difficultyUpdateRequested = true;
+            advanceSeconds(1);
         }
 
         assertThat(jobs.subList(0, jobs.size() - 1))
                 .hasSize(256)
                 .extracting(SourceFixture::prefix)
                 .doesNotHaveDuplicates();
-        assertThat(first().problem()).isEqualTo(Fault.NO_NEW_WORK.cause());
+        assertThat(firstSourceStatus().problem()).isEqualTo(Fault.NO_NEW_WORK.cause());
     }
 
     @Test
-    void aReleasedExtranonceIsFreeFromTheNextJobForEverybody() {
+    void releasedExtranonceIsReusableAfterNextBroadcastJob() {
         a.extranonceBytes = 4;
         start(primaryAndBackup().withExtranonceBytes(4));
         ExtranonceAllocator extranonces = new ExtranonceAllocator(config.layout());
@@ -94,14 +94,14 @@ class UpstreamJobsTest extends SourceFixture {
             extranonces.release(value, table.extranonceEpoch());
             if (reconnect % 200 == 0) {
                 a.sendNewWork(false);
-                pass(1);
+                advanceSeconds(1);
             }
         }
 
         long epoch = table.extranonceEpoch();
-        redifficulty = true;
-        pass(1);
-        assertThat(newest().purpose()).isEqualTo(Purpose.REDIFFICULTY);
+        difficultyUpdateRequested = true;
+        advanceSeconds(1);
+        assertThat(newestJob().purpose()).isEqualTo(Purpose.REDIFFICULTY);
         assertThat(table.extranonceEpoch()).isEqualTo(epoch);
     }
 
@@ -137,14 +137,14 @@ class UpstreamJobsTest extends SourceFixture {
         }
         assertThat(jobs.size()).isLessThan(5);
 
-        pass(1);
-        assertThat(table.isCurrent(newest())).isTrue();
+        advanceSeconds(1);
+        assertThat(table.isCurrent(newestJob())).isTrue();
     }
 
     @Test
-    void aFloodFromAnIdleUpstreamTakesNoJobFromTheActiveOne() {
+    void floodFromIdleUpstreamEvictsNoJobOfActiveUpstream() {
         start(primaryAndBackup());
-        Job job = newest();
+        Job job = newestJob();
         for (int i = 0; i < 2 * JobTable.MAX_JOBS; i++) {
             b.height++;
             b.sendNewWork(true);
@@ -159,16 +159,16 @@ class UpstreamJobsTest extends SourceFixture {
     @Test
     void aJobOutlastsAWholeTurnOfTheFastestPossibleFlood() {
         start(weighted(1, 1));
-        Job ofFirst = newest();
-        pass(30);
-        while (mining().equals("b")) {
+        Job firstSourceJob = newestJob();
+        advanceSeconds(30);
+        while (activeSource().equals("b")) {
             b.sendNewWork(true);
             clock.advance(Duration.ofMillis(100));
             sources.step();
         }
 
         assertThat(jobs).hasSizeGreaterThan(300);
-        assertThat(table.find(ofFirst.number())).isSameAs(ofFirst);
-        assertThat(table.isCurrent(ofFirst)).isTrue();
+        assertThat(table.find(firstSourceJob.number())).isSameAs(firstSourceJob);
+        assertThat(table.isCurrent(firstSourceJob)).isTrue();
     }
 }

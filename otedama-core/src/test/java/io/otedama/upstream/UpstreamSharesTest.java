@@ -25,22 +25,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UpstreamSharesTest extends SourceFixture {
 
     @Test
-    void creditIsCappedAtTheUpstreamsDifficultyAndAMinersFloorHolds() {
+    void creditIsCappedAtUpstreamDifficultyAndMinerFloorStillApplies() {
         start(primaryAndBackup());
         MinerSession asic = session("cgminer/4");
         MinerSession marketplace = session("NiceHash/1.0.0");
 
         assertThat(asic.currentTarget().difficulty()).isEqualTo(Difficulty.of(1_024));
         assertThat(marketplace.currentTarget().difficulty()).isEqualTo(Difficulty.of(524_288));
-        assertThat(newest().credit(marketplace.currentTarget())).isEqualTo(asic.currentTarget());
+        assertThat(newestJob().credit(marketplace.currentTarget())).isEqualTo(asic.currentTarget());
         ShareTarget easy = ShareTarget.of(Difficulty.of(16), 1);
-        assertThat(newest().credit(easy)).isEqualTo(easy);
+        assertThat(newestJob().credit(easy)).isEqualTo(easy);
     }
 
     @Test
-    void aShareIsForwardedOnANewerEasierTargetUntilTheUpstreamRejectsOne() {
+    void forwardsSharesAtNewEasierTargetUntilUpstreamRejectsOne() {
         start(primaryAndBackup());
-        UpstreamWork work = newest().upstream();
+        UpstreamWork work = newestJob().upstream();
         ShareTarget miner = ShareTarget.of(Difficulty.ONE, 1);
         long proof = Threshold.of(Difficulty.of(600).toTarget(1)).high();
         assertThat(work.onShare("w", miner, proof, 0)).isFalse();
@@ -54,27 +54,26 @@ class UpstreamSharesTest extends SourceFixture {
     }
 
     @Test
-    void anOvertakenShareDoesNotEndForwardingOnANewerTarget() {
+    void staleShareOfSupersededJobDoesNotStopForwardingAtNewTarget() {
         start(primaryAndBackup());
-        UpstreamWork overtaken = newest().upstream();
+        UpstreamWork superseded = newestJob().upstream();
         a.sendNewWork(true);
-        pass(1);
+        advanceSeconds(1);
         a.listener.onTarget(Difficulty.of(512).toTarget(1));
         long proof = Threshold.of(Difficulty.of(600).toTarget(1)).high();
 
         a.verdict = UpstreamVerdict.STALE;
-        overtaken.forward(new byte[6], 0, 0, 0, proof, 0);
+        superseded.forward(new byte[6], 0, 0, 0, proof, 0);
 
-        assertThat(newest().upstream().onShare("w", ShareTarget.of(Difficulty.ONE, 1), proof, 0))
+        assertThat(newestJob().upstream().onShare("w", ShareTarget.of(Difficulty.ONE, 1), proof, 0))
                 .isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"LOW_DIFFICULTY, true", "REJECTED, true", "ACCEPTED, false", "STALE, false"})
-    void aRaisedDifficultyAppliesToEarlierJobsOnceTheUpstreamHasRejectedAShareBelowIt(
-            UpstreamVerdict verdict, boolean applies) {
+    void raisedDifficultyAppliesToEarlierJobsAfterLowDifficultyRejection(UpstreamVerdict verdict, boolean applies) {
         start(primaryAndBackup());
-        UpstreamWork work = newest().upstream();
+        UpstreamWork work = newestJob().upstream();
         ShareTarget miner = ShareTarget.of(Difficulty.of(1_024), 1);
         long easy = Threshold.of(Difficulty.of(2_000).toTarget(1)).high();
         a.listener.onTarget(Difficulty.of(65_536).toTarget(1));
@@ -82,19 +81,19 @@ class UpstreamSharesTest extends SourceFixture {
 
         a.verdict = verdict;
         work.forward(new byte[6], 0, 0, 0, easy, 0);
-        pass(1);
+        advanceSeconds(1);
 
         assertThat(work.onShare("w", miner, easy, 0)).isEqualTo(!applies);
         assertThat(work.onShare("w", miner, 0, 0)).isTrue();
-        assertThat(newest().difficultyCap()).isEqualTo(Difficulty.of(applies ? 65_536 : 1_024));
+        assertThat(newestJob().difficultyCap()).isEqualTo(Difficulty.of(applies ? 65_536 : 1_024));
         assertThat(table.isCurrent(jobs.get(0))).isTrue();
         assertThat(jobs).extracting(SourceFixture::prefix).doesNotHaveDuplicates();
     }
 
     @Test
-    void sharesBelowARaisedDifficultyAreNotTakenForWithholding() {
+    void sharesBelowRaisedDifficultyAreNotMistakenForWithholding() {
         start(primaryAndBackup());
-        UpstreamWork work = newest().upstream();
+        UpstreamWork work = newestJob().upstream();
         ShareTarget miner = ShareTarget.of(Difficulty.of(1_024), 1);
         long limit = Threshold.of(miner.target()).high();
         a.listener.onTarget(Difficulty.of(65_536).toTarget(1));
@@ -117,7 +116,7 @@ class UpstreamSharesTest extends SourceFixture {
     @Test
     void withholdingForwardableSharesRaisesAlarmsAndHonestMiningDoesNot() {
         start(primaryAndBackup());
-        UpstreamWork work = newest().upstream();
+        UpstreamWork work = newestJob().upstream();
         ShareTarget miner = ShareTarget.of(Difficulty.of(64), 1);
         long limit = Threshold.of(miner.target()).high();
         Random random = new Random(57);
@@ -141,7 +140,7 @@ class UpstreamSharesTest extends SourceFixture {
     @Test
     void aShareThatIsNotForwardedAllocatesNothing() {
         start(primaryAndBackup());
-        Job job = newest();
+        Job job = newestJob();
         ShareTarget miner = ShareTarget.of(Difficulty.of("0.000001"), 1);
         com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         job.upstream().onShare("w", miner, -1, 0);
@@ -155,7 +154,7 @@ class UpstreamSharesTest extends SourceFixture {
     @Test
     void aBlockIsForwardedOnceEvenIfStale() {
         start(primaryAndBackup());
-        Job job = newest();
+        Job job = newestJob();
         a.sendNewWork(true);
         Solution solution = solution(job, 0, 0);
 
@@ -168,18 +167,18 @@ class UpstreamSharesTest extends SourceFixture {
 
     /** This happens on a test network, whose difficulty falls to the minimum after a long gap. */
     @Test
-    void blocksBelowTheUpstreamsShareDifficultyCannotTakeItDown() {
+    void rejectedBlocksBelowShareDifficultyDoNotCauseFailover() {
         a.bits = 0x1d00ffff;
         a.verdict = UpstreamVerdict.LOW_DIFFICULTY;
         start(primaryAndBackup());
-        Job job = newest();
+        Job job = newestJob();
         for (int nonce = 0; nonce < 20; nonce++) {
             job.solutions().onSolution(solution(job, (int) job.curTime(), nonce));
         }
         sources.step();
 
-        assertThat(first().rejected()).isEqualTo(20);
-        assertThat(mining()).isEqualTo("a");
+        assertThat(firstSourceStatus().rejected()).isEqualTo(20);
+        assertThat(activeSource()).isEqualTo("a");
     }
 
     private static Solution solution(Job job, int time, int nonce) {

@@ -212,14 +212,14 @@ class GatewayLifeTest {
     void aStoreThatIsAwayIsAMatterOfTime() {
         RigPool shared = RigPool.shared();
         try (GatewayRig rig = GatewayRig.over(shared)) {
-            shared.store.setGone(true);
+            shared.store.setUnavailable(true);
             assertThat(rig.get("/api/v1/payments").statusCode()).isEqualTo(503);
             assertThat(rig.get("/api/v1/payments").headers().firstValue("Retry-After"))
                     .isPresent();
             assertThat(ok(rig, "/api/v1/pool").get("blocks").intValue()).isEqualTo(1);
             assertThat(ok(rig, "/api/v1/blocks").get("items")).hasSize(2);
         } finally {
-            shared.store.setGone(false);
+            shared.store.setUnavailable(false);
         }
     }
 

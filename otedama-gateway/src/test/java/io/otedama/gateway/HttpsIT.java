@@ -47,7 +47,7 @@ class HttpsIT {
     }
 
     private static HttpClient trusting(TestCertificate certificate) {
-        return HttpClient.newBuilder().sslContext(certificate.trusting()).build();
+        return HttpClient.newBuilder().sslContext(certificate.clientContext()).build();
     }
 
     private static HttpResponse<String> get(GatewayRig rig, HttpClient client) throws Exception {

@@ -248,7 +248,7 @@ class OpenApiTest {
             String orders = "/api/v1/admin/payout/";
             List<TxOutPoint> coins = own.wallet.transactions().get(0).inputs();
             check(at, "POST " + orders + "raise", orders + "raise", "{\"payment\":1}", 200);
-            own.wallet.dropBelow(Long.MAX_VALUE);
+            own.wallet.raiseMempoolMinFee(Long.MAX_VALUE);
             own.wallet.spendElsewhere(coins);
             own.wallet.mine(PaymentPolicy.defaults().confirmations());
             check(at, "POST " + orders + "cancel", orders + "cancel", "{\"payment\":1}", 200);

@@ -103,7 +103,7 @@ final class RigPool {
         await().atMost(60, TimeUnit.SECONDS)
                 .until(() -> frontEnd.ingress().currentJob().previousBlock().equals(next));
         found = mine(connect(HOSTILE_RIG), 2);
-        node.place(mature, BlockPosition.inChain(2));
+        node.setPosition(mature, BlockPosition.inChain(2));
         await().atMost(60, TimeUnit.SECONDS).until(() -> isMature() && isPayable());
         var unused = pool.payouts()
                 .orElseThrow()
@@ -118,13 +118,13 @@ final class RigPool {
     void mineMature(String worker) {
         mature = mine(connect(worker), 1);
         node.pushBlock(2, 1);
-        node.place(mature, BlockPosition.inChain(2));
+        node.setPosition(mature, BlockPosition.inChain(2));
         await().until(this::isMature);
     }
 
     /** A reorganisation takes the mature block out of the chain. */
     void loseMature() {
-        node.place(mature, BlockPosition.STALE);
+        node.setPosition(mature, BlockPosition.STALE);
         node.push(node.template(2, Hash256.ofDisplay("77".repeat(Hash256.BYTES))), true);
         await().until(() -> pool.snapshot().blocks().stream().anyMatch(b -> b.status() == BlockRecord.Status.LOST));
     }

@@ -26,8 +26,8 @@ import io.otedama.node.rpc.RpcRights;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JobVariant;
-import io.otedama.testkit.CoinbaseText;
 import io.otedama.testkit.FakeFrontEnd;
+import io.otedama.testkit.ParsedCoinbase;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -121,7 +121,7 @@ class MainTemplatesTest {
 
     private static List<ClientClass> served(Job job) {
         return ClientClass.all().stream()
-                .filter(kind -> CoinbaseText.bytes(job.variant(kind), EXTRANONCE).length <= kind.maxCoinbaseBytes())
+                .filter(kind -> ParsedCoinbase.bytes(job.variant(kind), EXTRANONCE).length <= kind.maxCoinbaseBytes())
                 .toList();
     }
 
@@ -175,7 +175,7 @@ class MainTemplatesTest {
 
         JobVariant variant = firstJob().variant(ClientClass.STANDARD);
 
-        assertThat(new CoinbaseText(CoinbaseText.bytes(variant, EXTRANONCE)).values)
+        assertThat(new ParsedCoinbase(ParsedCoinbase.bytes(variant, EXTRANONCE)).values)
                 .containsExactly(250_000_000L, 62_500_000L);
     }
 
@@ -226,7 +226,7 @@ class MainTemplatesTest {
         });
         Job job = firstJob();
         JobVariant variant = job.variant(ClientClass.UNKNOWN);
-        byte[] coinbase = CoinbaseText.bytes(variant, EXTRANONCE);
+        byte[] coinbase = ParsedCoinbase.bytes(variant, EXTRANONCE);
         byte[] header = new BlockHeader(job.version(), job.previousBlock(), Hash256.ZERO, 0, job.bits(), 0).toBytes();
 
         job.solutions().onSolution(new Solution(job, variant, Hash256.ZERO, header, coinbase, 0));

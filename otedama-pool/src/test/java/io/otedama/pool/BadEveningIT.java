@@ -97,7 +97,7 @@ class BadEveningIT {
             eventually(() -> assertAllIsWell(page));
             eventually(() -> signIn(page, a));
 
-            refuses.answer(400);
+            refuses.respondWith(400);
             miner.start();
             await().until(() -> !refuses.posts().isEmpty()); // Wait until a block notification has been attempted.
             disk.fill(a, fact("disk", "freeBytes"));

@@ -47,7 +47,7 @@ class NotifyIT {
                     .singleElement()
                     .satisfies(post -> assertThat(post.body()).contains("\"kind\":\"test\""));
 
-            receiver.answer(503);
+            receiver.respondWith(503);
             try (PoolProcess run = PoolProcess.start(PoolMain.class, "run", "--config", config);
                     TestMiner miner = new TestMiner(run.awaitPort(), new Sha256dProofOfWork())) {
                 miner.start();
@@ -57,7 +57,7 @@ class NotifyIT {
             // Rejected messages are resent together with later blocks, so the last message counts them all.
             int found = blocksTold(receiver).max().orElseThrow();
             receiver.posts().clear();
-            receiver.answer(204);
+            receiver.respondWith(204);
             try (CommandThread run = CommandThread.start("run", "--config", config)) {
                 run.awaitPort();
                 awaitBlocks(receiver, found);

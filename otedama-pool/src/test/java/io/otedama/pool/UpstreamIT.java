@@ -227,7 +227,7 @@ class UpstreamIT {
         assertThat(trial(login).problem().toString()).contains("certificate is not trusted", "trustStore");
         StratumUpstream plain = StratumUpstream.of(login.url().replace("ssl", "tcp"), "farm");
         assertThat(trial(plain).problem().remedy()).contains("stratum+ssl://");
-        UpstreamTrial trusted = trial(login.withTls(certificate.trusting()));
+        UpstreamTrial trusted = trial(login.withTls(certificate.clientContext()));
         assertThat(trusted.problem()).isNull();
         assertThat(trusted.extranonceBytes()).isEqualTo(8);
     }

@@ -28,7 +28,7 @@ class TlsClientTest extends TlsServerTest {
         int port = Objects.requireNonNull(server).localAddress().getPort();
         return StratumClient.builder()
                 .server(new InetSocketAddress(host, port))
-                .tls(TestCertificate.trusting(believed))
+                .tls(TestCertificate.clientContext(believed))
                 .user("addr.w")
                 .reconnect(ReconnectPolicy.OFF);
     }

@@ -45,7 +45,7 @@ public abstract class TlsServerTest extends V2ServerTest {
     /** Connects and completes a TLS handshake, trusting only the expected certificate. */
     protected SSLSocket handshake(X509Certificate expected, String... protocols) throws IOException {
         InetSocketAddress address = java.util.Objects.requireNonNull(server).localAddress();
-        SSLSocket socket = (SSLSocket) TestCertificate.trusting(expected)
+        SSLSocket socket = (SSLSocket) TestCertificate.clientContext(expected)
                 .getSocketFactory()
                 .createSocket(address.getAddress(), address.getPort());
         closing(socket);

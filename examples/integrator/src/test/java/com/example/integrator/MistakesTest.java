@@ -46,24 +46,24 @@ class MistakesTest {
     void detectsLoginThatBlocksAcceptsEmptyPasswordAndOmitsScript() {
         assertThat(failures(CarelessLogin.class))
                 .contains(
-                        "aLoginWaitsForNothing",
-                        "aPasswordThatCountsIsTheOnlyOne",
-                        "anAccountThatIsAnAddressHasItsOneSpellingAndItsScript")
-                .doesNotContain("everySpellingOfAnAccountHasTheSameOwner", "itCanBeOpenedAgainAndLeavesNoThread");
+                        "loginNeverBlocks",
+                        "rejectsWrongPasswordIfPasswordsAreChecked",
+                        "addressAccountHasCanonicalSpellingAndScript")
+                .doesNotContain("everySpellingOfAnAccountHasTheSameOwner", "canBeReopenedAndLeaksNoThreads");
     }
 
     @Test
     void detectsListenerThatDropsLastEventAndUsesNamesAsFormatStrings() {
         assertThat(failures(CarelessListener.class))
                 .containsExactlyInAnyOrder(
-                        "theLastBlockBeforeThePoolEndsIsNotLost", "itTakesEveryKindOfEventWithAnyText");
+                        "blockFoundJustBeforeShutdownIsDelivered", "acceptsEveryEventTypeWithArbitraryText");
     }
 
     @Test
     void detectsMetricsWith32BitCountersThatThrowOnMissingParameter() {
         assertThat(failures(CarelessMetrics.class))
                 .containsExactlyInAnyOrder(
-                        "rule29_countersHave64Bits", "parametersThatAreMissingOrWrongAreNotedAndNotThrown");
+                        "rule29_countersHave64Bits", "missingOrInvalidParametersAreReportedWithoutThrowing");
     }
 
     static class CarelessLogin extends CustomersPluginTest {

@@ -9,7 +9,7 @@ class AlarmLogTest {
     private final AlarmLog log = new AlarmLog(3_600_000);
 
     @Test
-    void theSameIsNotSaidAgainWithinTheInterval() {
+    void suppressesDuplicateAlarmWithinInterval() {
         assertThat(log.offer(alarm(1_000, "STALE_STORM", "a"))).isTrue();
         assertThat(log.offer(alarm(3_600_999, "STALE_STORM", "a"))).isFalse();
         assertThat(log.offer(alarm(3_600_999, "STALE_STORM", "b"))).isTrue();
@@ -19,7 +19,7 @@ class AlarmLogTest {
     }
 
     @Test
-    void oneMoreThanItsLimitPushesOutTheOldest() {
+    void evictsOldestAlarmWhenFull() {
         for (int i = 0; i < AlarmLog.MAX_ALARMS; i++) {
             log.offer(alarm(i, "STALE_STORM", "worker" + i));
         }
@@ -32,7 +32,7 @@ class AlarmLogTest {
     }
 
     @Test
-    void whatIsRememberedToAvoidRepetitionIsBounded() {
+    void deduplicationStateIsBounded() {
         for (int i = 0; i < AlarmLog.MAX_TRACKED_TOPICS; i++) {
             log.offer(alarm(0, "STALE_STORM", "worker" + i));
         }

@@ -21,66 +21,66 @@ class AttackDetectorsTest {
     private long nowMillis = 1_000_000;
 
     @Test
-    void honestTrafficWithFarmProxyAndBlockChangesRaisesNothing() {
+    void honestTrafficWithFarmProxyAndBlockChangesRaisesNoAlarm() {
         new HonestTraffic(SEED, 1e6).homes(60).farm(40).proxy(40).shared(200).run(detectors, 3_600, alarms::add);
         assertThat(alarms).as("seed %d, ten hours", SEED).isEmpty();
     }
 
     @Test
-    void aChangeOfBlockThatReachesEverybodyLateIsNoStorm() {
+    void staleSharesFromAllWorkersAtBlockChangeAreNotAStorm() {
         for (int minute = 0; minute < 60; minute++) {
-            crowd(100, minute == 30 ? 0 : 12, minute == 30 ? 12 : 0);
-            round();
+            addBackgroundWorkers(100, minute == 30 ? 0 : 12, minute == 30 ? 12 : 0);
+            sampleNextMinute();
         }
         assertThat(alarms).isEmpty();
     }
 
     @Test
-    void oneWithStaleSharesAmongOthersWithoutIsAStorm() {
+    void staleSharesFromSingleWorkerRaiseStormAlarm() {
         for (int minute = 0; minute < 30; minute++) {
-            crowd(100, 12, 0);
-            add("slow", 2, 10, 0, 0, 0, 0, 0);
-            round();
+            addBackgroundWorkers(100, 12, 0);
+            addActivity("slow", 2, 10, 0, 0, 0, 0, 0);
+            sampleNextMinute();
         }
-        assertThat(kinds("slow")).containsExactly("STALE_STORM");
+        assertThat(alarmKinds("slow")).containsExactly("STALE_STORM");
         assertThat(alarms).allMatch(alarm -> alarm.subject().equals("slow"));
     }
 
     @Test
-    void eachKindOfRefusalHasItsStorm() {
+    void eachRejectionReasonRaisesItsOwnAlarm() {
         for (int minute = 0; minute < 30; minute++) {
-            crowd(100, 12, 0);
-            add("again", 10, 0, 10, 0, 0, 0, 0);
-            add("easy", 10, 0, 0, 10, 0, 0, 0);
-            add("prober", 10, 0, 0, 0, 10, 0, 0);
-            round();
+            addBackgroundWorkers(100, 12, 0);
+            addActivity("again", 10, 0, 10, 0, 0, 0, 0);
+            addActivity("easy", 10, 0, 0, 10, 0, 0, 0);
+            addActivity("prober", 10, 0, 0, 0, 10, 0, 0);
+            sampleNextMinute();
         }
-        assertThat(kinds("again")).containsExactly("DUPLICATE_STORM");
-        assertThat(kinds("easy")).containsExactly("LOW_DIFFICULTY_STORM");
-        assertThat(kinds("prober")).containsExactly("EXTRANONCE_PROBING");
+        assertThat(alarmKinds("again")).containsExactly("DUPLICATE_STORM");
+        assertThat(alarmKinds("easy")).containsExactly("LOW_DIFFICULTY_STORM");
+        assertThat(alarmKinds("prober")).containsExactly("EXTRANONCE_PROBING");
         assertThat(alarms).extracting(Alarm::detail).anyMatch(text -> text.contains("all other workers"));
     }
 
     @Test
-    void aFloodAndAJumpAreNoticed() {
+    void detectsShareFloodAndHashrateJump() {
         for (int minute = 0; minute < 120; minute++) {
-            add("flood", 1_200, 0, 0, 0, 0, 0, 0);
-            add("steady", 12, 0, 0, 0, 0, 0, 0);
-            add("rented", minute < 100 ? 12 : 240, 0, 0, 0, 0, 0, 0);
-            round();
+            addActivity("flood", 1_200, 0, 0, 0, 0, 0, 0);
+            addActivity("steady", 12, 0, 0, 0, 0, 0, 0);
+            addActivity("rented", minute < 100 ? 12 : 240, 0, 0, 0, 0, 0, 0);
+            sampleNextMinute();
         }
-        assertThat(kinds("flood")).containsExactly("SHARE_FLOOD");
-        assertThat(kinds("rented")).containsExactly("HASHRATE_JUMP");
-        assertThat(kinds("steady")).isEmpty();
+        assertThat(alarmKinds("flood")).containsExactly("SHARE_FLOOD");
+        assertThat(alarmKinds("rented")).containsExactly("HASHRATE_JUMP");
+        assertThat(alarmKinds("steady")).isEmpty();
     }
 
     @Test
-    void whoWithholdsIsNamedAndSoIsTheAccount() {
+    void withholdingAlarmNamesWorkerAndAccount() {
         for (int i = 0; i < 105; i++) {
-            add("thief.1", 12, 0, 0, 0, 0, 0.05, 0);
-            add("thief.2", 12, 0, 0, 0, 0, 0.05, 0);
-            add("honest.1", 12, 0, 0, 0, 0, 0.05, i % 20 == 19 ? 1 : 0);
-            round();
+            addActivity("thief.1", 12, 0, 0, 0, 0, 0.05, 0);
+            addActivity("thief.2", 12, 0, 0, 0, 0, 0.05, 0);
+            addActivity("honest.1", 12, 0, 0, 0, 0, 0.05, i % 20 == 19 ? 1 : 0);
+            sampleNextMinute();
         }
         assertThat(alarms).as("10.5 expected blocks in two halves").hasSize(1);
         assertThat(alarms.get(0).kind()).isEqualTo("BLOCK_WITHHOLDING");
@@ -89,92 +89,92 @@ class AttackDetectorsTest {
                 .startsWith("0 blocks found where 10.")
                 .contains("100 %");
         for (int i = 0; i < 102; i++) {
-            add("thief.1", 12, 0, 0, 0, 0, 0.05, 0);
-            round();
+            addActivity("thief.1", 12, 0, 0, 0, 0, 0.05, 0);
+            sampleNextMinute();
         }
-        assertThat(kinds("thief.1")).containsExactly("BLOCK_WITHHOLDING");
+        assertThat(alarmKinds("thief.1")).containsExactly("BLOCK_WITHHOLDING");
     }
 
     @Test
-    void whatTheJournalKnewCountsForWithholdingAndForNothingElse() {
-        add("back", 1_000, 500, 500, 500, 500, 10.31, 0);
-        round();
-        assertThat(kinds("back")).containsExactly("BLOCK_WITHHOLDING");
+    void countersRestoredFromJournalCountOnlyForWithholding() {
+        addActivity("back", 1_000, 500, 500, 500, 500, 10.31, 0);
+        sampleNextMinute();
+        assertThat(alarmKinds("back")).containsExactly("BLOCK_WITHHOLDING");
     }
 
     @Test
-    void aWorkerThatBeginsAnewIsNotCreditedLessThanNothing() {
-        add("x", 100, 100, 0, 0, 0, 5, 1);
-        round();
+    void workerCounterResetCausesNoAlarm() {
+        addActivity("x", 100, 100, 0, 0, 0, 5, 1);
+        sampleNextMinute();
         workers.clear();
-        add("x", 1, 0, 0, 0, 0, 0.01, 0);
-        round();
-        add("x", 12, 0, 0, 0, 0, 0.01, 0);
-        round();
+        addActivity("x", 1, 0, 0, 0, 0, 0.01, 0);
+        sampleNextMinute();
+        addActivity("x", 12, 0, 0, 0, 0, 0.01, 0);
+        sampleNextMinute();
         assertThat(alarms).isEmpty();
     }
 
     @Test
-    void whatAWorkerDidBeforeItWasGoneCountsOnceForItsAccount() {
-        add("farm.idle", 100, 0, 0, 0, 0, 3, 0);
+    void returningWorkerHistoryCountsOnceForItsAccount() {
+        addActivity("farm.idle", 100, 0, 0, 0, 0, 3, 0);
         WorkerSample idle = workers.get("farm.idle");
         for (int i = 0; i < 10; i++) {
-            add("farm.busy", 12, 0, 0, 0, 0, 0, 0);
-            round();
+            addActivity("farm.busy", 12, 0, 0, 0, 0, 0, 0);
+            sampleNextMinute();
             workers.remove("farm.idle");
-            round();
-            workers.put("farm.idle", seenBefore(idle));
+            sampleNextMinute();
+            workers.put("farm.idle", asReturningWorker(idle));
         }
         assertThat(alarms).isEmpty();
     }
 
-    private static WorkerSample seenBefore(WorkerSample s) {
+    private static WorkerSample asReturningWorker(WorkerSample s) {
         return new WorkerSample(
                 s.name(), s.account(), 1, s.accepted(), s.work(), s.expectedBlocks(), 0, 0, 0, 0, 0, 0, true);
     }
 
     @Test
-    void noMoreWorkersAreWatchedThanAllowed() {
+    void numberOfWatchedWorkersIsLimited() {
         AttackDetectors small = new AttackDetectors(DetectionConfig.DEFAULT.withMaxWorkers(10));
-        crowd(11, 1, 0);
+        addBackgroundWorkers(11, 1, 0);
         small.sample(nowMillis, workers.values().iterator(), alarms::add);
         assertThat(small.watchedWorkers()).isEqualTo(10);
         assertThat(small.watchedAccounts()).isLessThanOrEqualTo(10);
         workers.clear();
-        crowd(3, 1, 0);
+        addBackgroundWorkers(3, 1, 0);
         small.sample(nowMillis, workers.values().iterator(), alarms::add);
         assertThat(small.watchedWorkers()).as("who has left is forgotten").isEqualTo(3);
         assertThat(small.watchedAccounts()).isEqualTo(3);
     }
 
     @Test
-    void triedAccountsAreAlarmsToo() {
+    void loginEnumerationRaisesAlarm() {
         for (int i = 0; i < 31; i++) {
             detectors.logins().onLogin("192.0.2.7", "victim" + i, false, nowMillis);
         }
-        round();
-        assertThat(kinds("192.0.2.7")).containsExactly("LOGIN_ENUMERATION");
+        sampleNextMinute();
+        assertThat(alarmKinds("192.0.2.7")).containsExactly("LOGIN_ENUMERATION");
     }
 
-    private void crowd(int count, long accepted, long stale) {
+    private void addBackgroundWorkers(int count, long accepted, long stale) {
         for (int i = 0; i < count; i++) {
-            add("crowd" + i + ".x", accepted, stale, 0, 0, 0, 0, 0);
+            addActivity("crowd" + i + ".x", accepted, stale, 0, 0, 0, 0, 0);
         }
     }
 
-    private void round() {
+    private void sampleNextMinute() {
         nowMillis += 60_000;
         detectors.sample(nowMillis, workers.values().iterator(), alarms::add);
     }
 
-    private Set<String> kinds(String subject) {
+    private Set<String> alarmKinds(String subject) {
         TreeSet<String> found = new TreeSet<>();
         alarms.stream().filter(alarm -> alarm.subject().equals(subject)).forEach(alarm -> found.add(alarm.kind()));
         return found;
     }
 
     /** Adds one minute of activity to the worker's counters. */
-    private void add(
+    private void addActivity(
             String name,
             long accepted,
             long stale,

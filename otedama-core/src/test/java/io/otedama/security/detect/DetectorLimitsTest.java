@@ -11,7 +11,7 @@ class DetectorLimitsTest {
     private static final JumpConfig JUMPS = new JumpConfig(4, 3_600_000, 20);
 
     @Test
-    void evidenceIsChernoffsExponent() {
+    void evidenceIsChernoffExponent() {
         assertThat(PoissonTail.evidenceAbove(20, 10)).isCloseTo(3.862944, within(1e-6)); // 20 ln 2 - 10
         assertThat(PoissonTail.evidenceAbove(10, 10)).isZero();
         assertThat(PoissonTail.evidenceAbove(3, 10)).isZero();
@@ -21,7 +21,7 @@ class DetectorLimitsTest {
 
     /** P(X >= 20 | 10) = 0.00345 is below exp(-3.86) = 0.021, as a bound must be. */
     @Test
-    void evidenceIsABoundOfThePoissonTail() {
+    void evidenceBoundsPoissonTail() {
         double term = Math.exp(-10);
         double below = term;
         for (int i = 1; i < 20; i++) {
@@ -32,7 +32,7 @@ class DetectorLimitsTest {
     }
 
     @Test
-    void aStormNeedsItsLeastCountAndItsEvidence() {
+    void stormRequiresMinimumCountAndEvidence() {
         StormTest test = new StormTest(20, 0, 0.01, 5, 20);
         assertThat(test.tolerated(100, 1, 0, 0)).isCloseTo(5, within(1e-12));
         assertThat(test.isStorm(25, 100, 1, 0, 0)).as("25 ln 5 - 20 = 20.2").isTrue();
@@ -42,7 +42,7 @@ class DetectorLimitsTest {
     }
 
     @Test
-    void eachConnectionMayHaveAFew() {
+    void stormToleranceGrowsWithConnectionCount() {
         StormTest test = new StormTest(20, 3, 0.01, 5, 20);
         assertThat(test.tolerated(100, 0, 0, 0)).as("those that left").isCloseTo(8, within(1e-12));
         assertThat(test.isStorm(31, 100, 1, 0, 0)).as("31 ln 3.9 - 23 = 19.0").isFalse();
@@ -51,7 +51,7 @@ class DetectorLimitsTest {
     }
 
     @Test
-    void whatHappensToEverybodyIsNoStorm() {
+    void poolWideRejectionsAreNotAStorm() {
         StormTest test = new StormTest(20, 0, 0.01, 5, 20);
         assertThat(test.isStorm(80, 100, 1, 8_000, 10_000)).isFalse();
         assertThat(test.isStorm(80, 100, 1, 300, 10_000)).isTrue();
@@ -62,7 +62,7 @@ class DetectorLimitsTest {
     }
 
     @Test
-    void aFloodIsCountedByConnection() {
+    void floodThresholdIsPerConnection() {
         ShareFlood flood = new ShareFlood(5, 20);
         assertThat(flood.isFlood(1_500, 1)).isFalse();
         assertThat(flood.isFlood(1_746, 1)).as("evidence 19.4").isFalse();
@@ -73,7 +73,7 @@ class DetectorLimitsTest {
     }
 
     @Test
-    void aJumpIsSeveralTimesTheUsualWork() {
+    void jumpRequiresSeveralTimesBaselineWork() {
         assertThat(jumpAfter(3 * 3_600_000L, 4, 1)).as("four times is forgiven").isZero();
         assertThat(jumpAfter(3 * 3_600_000L, 12, 1)).isBetween(5.0, 12.0);
         assertThat(jumpAfter(3 * 3_600_000L, 1, 16))
@@ -83,7 +83,7 @@ class DetectorLimitsTest {
     }
 
     @Test
-    void aPauseIsNoJump() {
+    void resumingAfterPauseIsNotAJump() {
         HashrateJump jump = new HashrateJump();
         double times = 0;
         for (int i = 0; i < 720; i++) {
@@ -99,7 +99,7 @@ class DetectorLimitsTest {
     }
 
     @Test
-    void whatIsNewBecomesUsual() {
+    void sustainedHashrateBecomesNewBaseline() {
         HashrateJump jump = new HashrateJump();
         for (int i = 0; i < 720; i++) {
             assertThat(jump.observe(JUMPS, 10_000, 2, 2)).isZero();
@@ -123,10 +123,10 @@ class DetectorLimitsTest {
         for (long i = 0; i < learnMs / 10_000; i++) {
             assertThat(jump.observe(JUMPS, 10_000, 2, 2)).isZero();
         }
-        double most = 0;
+        double maxJump = 0;
         for (int i = 0; i < 60; i++) {
-            most = Math.max(most, jump.observe(JUMPS, 10_000, 2.0 * times, 2.0 * times * work));
+            maxJump = Math.max(maxJump, jump.observe(JUMPS, 10_000, 2.0 * times, 2.0 * times * work));
         }
-        return most;
+        return maxJump;
     }
 }

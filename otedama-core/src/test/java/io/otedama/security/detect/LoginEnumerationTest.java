@@ -13,7 +13,7 @@ class LoginEnumerationTest {
     private final LoginEnumeration logins = new LoginEnumeration(CONFIG);
 
     @Test
-    void manyAccountsThatFailAreNoticedOnePastTheLimit() {
+    void detectsFailedLoginsToMoreAccountsThanLimit() {
         tryAccounts(30, false);
         assertThat(logins.suspects(NOW)).isEmpty();
         logins.onLogin(ADDRESS, "one-more", false, NOW);
@@ -21,7 +21,7 @@ class LoginEnumerationTest {
     }
 
     @Test
-    void oneAccountThatFailsAMillionTimesIsATypingError() {
+    void repeatedFailuresForOneAccountAreNotEnumeration() {
         for (int i = 0; i < 1_000_000; i++) {
             logins.onLogin(ADDRESS, "wrong", false, NOW);
         }
@@ -29,14 +29,14 @@ class LoginEnumerationTest {
     }
 
     @Test
-    void accountsThatAreAdmittedHaveTimeToMine() {
+    void admittedAccountsGetGracePeriodToStartMining() {
         tryAccounts(31, true);
         assertThat(logins.suspects(NOW + CONFIG.graceMs())).isEmpty();
         assertThat(logins.suspects(NOW + CONFIG.graceMs() + 1)).hasSize(1);
     }
 
     @Test
-    void aProxyWhoseCustomersMineIsLeftAlone() {
+    void proxyWithMiningCustomersIsNotSuspected() {
         for (int i = 0; i < 5_000; i++) {
             logins.onLogin(ADDRESS, "account" + i, true, NOW);
         }
@@ -50,7 +50,7 @@ class LoginEnumerationTest {
     }
 
     @Test
-    void attemptsAreForgotten() {
+    void attemptsExpireAfterWindow() {
         tryAccounts(200, false);
         assertThat(logins.suspects(NOW + CONFIG.windowMs())).hasSize(1);
         assertThat(logins.suspects(NOW + CONFIG.windowMs() + 1)).isEmpty();

@@ -12,7 +12,7 @@ class WithholdingTestTest {
     private static final long SEED = 20_11;
 
     @Test
-    void waldsBounds() {
+    void waldBoundsMatchFormula() {
         SprtBounds one = SprtBounds.wald(0.05, 0.10);
         assertThat(one.upper()).isCloseTo(2.890372, within(1e-6)); // ln(0.90 / 0.05) = ln 18
         assertThat(one.lower()).isCloseTo(-2.251292, within(1e-6)); // ln(0.10 / 0.95)
@@ -24,7 +24,7 @@ class WithholdingTestTest {
     }
 
     @Test
-    void pagesBounds() {
+    void pageBoundsMatchFormula() {
         assertThat(SprtBounds.page(10_000, 1).upper()).isCloseTo(9.210440, within(1e-6)); // ln 10,001
         assertThat(SprtBounds.page(10_000, 3).upper()).isCloseTo(10.308986, within(1e-6)); // ln 30,001
         assertThat(SprtBounds.page(10_000, 3).lower()).isZero();
@@ -33,7 +33,7 @@ class WithholdingTestTest {
     }
 
     @Test
-    void theRatioIsThatOfPoissonCounts() {
+    void likelihoodRatioMatchesPoissonFormula() {
         WithholdingTest test = new WithholdingTest(new SprtBounds(100, -100), 0.5, 0.25);
         test.observe(3.5, 2);
         assertThat(test.ratio(0)).isCloseTo(3.5 * 0.5 - 2 * 0.693147, within(1e-5)); // ln 0.5
@@ -43,7 +43,7 @@ class WithholdingTestTest {
     }
 
     @Test
-    void ratiosStartAgainAtTheLowerBound() {
+    void ratioResetsAtLowerBound() {
         WithholdingTest page = new WithholdingTest(new SprtBounds(10, 0), 0.5);
         page.observe(1, 1); // 0.5 - 0.69 is below 0
         assertThat(page.ratio(0)).isZero();
@@ -55,7 +55,7 @@ class WithholdingTestTest {
     }
 
     @Test
-    void allWithheldIsALongGapAndNothingElse() {
+    void fullWithholdingIsDetectedOnlyByLongGapWithoutBlock() {
         WithholdingTest test = new WithholdingTest(SprtBounds.page(10_000, 1), 1);
         assertThat(test.observe(9.2104, 0)).as("just below ln 10,001").isEqualTo(WithholdingTest.NONE);
         assertThat(test.observe(0, 1)).isEqualTo(WithholdingTest.NONE);
@@ -66,7 +66,7 @@ class WithholdingTestTest {
     }
 
     @Test
-    void partsAreCheckedAndTheStrongestEvidenceIsNamed() {
+    void validatesFractionsAndReportsStrongestHypothesis() {
         assertThatThrownBy(() -> new WithholdingTest(SprtBounds.page(10, 1), 0))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new WithholdingTest(SprtBounds.page(10, 1), 1.01))
@@ -80,16 +80,16 @@ class WithholdingTestTest {
      * measure.
      */
     @Test
-    void falseAlarmsComeAsOftenAsTheFormulaSaysAndNotMoreOften() {
+    void falseAlarmRateMatchesFormula() {
         double expected = 200_000;
-        double mean = expected / alarms(new WithholdingTest(SprtBounds.page(19, 1), 1), 0, expected);
+        double mean = expected / countAlarms(new WithholdingTest(SprtBounds.page(19, 1), 1), 0, expected);
         assertThat(mean).as("seed %d: one alternative, an equation", SEED).isBetween(19.0, 21.0);
-        double all = expected / alarms(new WithholdingTest(SprtBounds.page(100, 3), 0.25, 0.5, 1), 0, expected);
+        double all = expected / countAlarms(new WithholdingTest(SprtBounds.page(100, 3), 0.25, 0.5, 1), 0, expected);
         assertThat(all).as("seed %d: three alternatives, a lower bound", SEED).isBetween(100.0, 400.0);
     }
 
     @Test
-    void honestSharesThatAreNearlyBlocksDoNotRaiseMoreAlarms() {
+    void sharesNearNetworkDifficultyCauseNoExtraFalseAlarms() {
         Random random = new Random(SEED);
         WithholdingTest test = new WithholdingTest(SprtBounds.page(100, 3), 0.25, 0.5, 1);
         int alarms = 0;
@@ -106,7 +106,7 @@ class WithholdingTestTest {
     }
 
     @Test
-    void whoWithholdsIsFoundAfterAboutTheExpectedNumberOfBlocks() {
+    void withholdingIsDetectedAfterPredictedNumberOfBlocks() {
         double upper = SprtBounds.page(10_000, 3).upper();
         assertThat(meanDelay(1)).as("exactly the upper bound").isBetween(upper, upper + 0.2);
         // About 67 blocks; the real delay is shorter because the ratio is clamped at the lower bound.
@@ -121,16 +121,16 @@ class WithholdingTestTest {
         for (int run = 0; run < runs; run++) {
             Random random = new Random(SEED + run);
             WithholdingTest test = DetectionConfig.DEFAULT.newWithholdingTest();
-            int guilty = WithholdingTest.NONE;
-            while (guilty == WithholdingTest.NONE) {
-                guilty = test.observe(0.05, poisson(random, 0.05 * (1 - withheld)));
+            int detected = WithholdingTest.NONE;
+            while (detected == WithholdingTest.NONE) {
+                detected = test.observe(0.05, poisson(random, 0.05 * (1 - withheld)));
             }
             sum += test.expectedBlocks();
         }
         return sum / runs;
     }
 
-    private static int alarms(WithholdingTest test, double withheld, double expectedBlocks) {
+    private static int countAlarms(WithholdingTest test, double withheld, double expectedBlocks) {
         Random random = new Random(SEED);
         double step = 0.1;
         int alarms = 0;
@@ -141,10 +141,10 @@ class WithholdingTestTest {
     }
 
     private static int poisson(Random random, double mean) {
-        double left = Math.exp(-mean);
+        double threshold = Math.exp(-mean);
         double product = random.nextDouble();
         int count = 0;
-        while (product > left) {
+        while (product > threshold) {
             product *= random.nextDouble();
             count++;
         }

@@ -13,8 +13,8 @@ import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.spi.PoolClock;
 import io.otedama.testkit.HttpReceiver;
-import io.otedama.testkit.HttpReceiver.Answer;
 import io.otedama.testkit.HttpReceiver.Post;
+import io.otedama.testkit.HttpReceiver.Response;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -202,7 +202,7 @@ class DeliveryTest {
     void aMailServerMayKnowThePoolByAnotherNameThanTheSender() throws Exception {
         SSLContext before = SSLContext.getDefault();
         try (ScriptedMailServer mail = new ScriptedMailServer(true)) {
-            SSLContext.setDefault(mail.certificate.trusting());
+            SSLContext.setDefault(mail.certificate.clientContext());
 
             new MailDelivery(new NotifyTarget(
                             Form.EMAIL,
@@ -244,8 +244,8 @@ class DeliveryTest {
     @Test
     void aGroupOfTelegramIsFollowedToItsNewNumber() throws Exception {
         String moved = "{\"ok\":false,\"error_code\":400,\"parameters\":{\"migrate_to_chat_id\":-1001234567890}}";
-        receiver.answer(post ->
-                post.body().contains("\"-5\"") ? new Answer(400, Map.of(), moved) : new Answer(200, Map.of(), ""));
+        receiver.respondWith(post ->
+                post.body().contains("\"-5\"") ? new Response(400, Map.of(), moved) : new Response(200, Map.of(), ""));
 
         sent(Form.TELEGRAM, "-5", "12:token");
 
@@ -265,7 +265,7 @@ class DeliveryTest {
 
     @Test
     void onlyTheOperatorSaysWhereNewsGo() {
-        receiver.answer(307);
+        receiver.respondWith(307);
 
         assertThatThrownBy(() -> sent(Form.WEBHOOK, receiver.url() + "/hook", ""))
                 .isInstanceOf(IOException.class)

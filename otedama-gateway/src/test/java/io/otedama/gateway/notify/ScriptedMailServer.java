@@ -55,8 +55,8 @@ final class ScriptedMailServer implements AutoCloseable {
             heard.add(line);
             if (line.equals("STARTTLS")) {
                 say(socket, "220 go on");
-                SSLSocket secured =
-                        (SSLSocket) certificate.serving().getSocketFactory().createSocket(socket, null, true);
+                SSLSocket secured = (SSLSocket)
+                        certificate.serverContext().getSocketFactory().createSocket(socket, null, true);
                 talk(secured);
                 return;
             } else if (line.equals("DATA") || line.equals(".")) {

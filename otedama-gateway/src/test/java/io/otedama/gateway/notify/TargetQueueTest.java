@@ -6,7 +6,7 @@ import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.testkit.HttpReceiver;
-import io.otedama.testkit.HttpReceiver.Answer;
+import io.otedama.testkit.HttpReceiver.Response;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests what happens to notifications that a receiver does not accept. The servers are real; only the clock is virtual.
  */
 class TargetQueueTest {
-    private static final Answer YES = new Answer(200, Map.of(), "");
+    private static final Response YES = new Response(200, Map.of(), "");
 
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final HttpReceiver receiver;
@@ -74,7 +74,7 @@ class TargetQueueTest {
     @ParameterizedTest
     @CsvSource({"400,true", "413,true", "422,true", "401,false", "403,false", "404,false", "500,false"})
     void aRefusedMessageHoldsUpNoOther(int status, boolean isPutAside) {
-        receiver.answer(post -> post.body().contains("poison") ? new Answer(status, Map.of(), "no") : YES);
+        receiver.respondWith(post -> post.body().contains("poison") ? new Response(status, Map.of(), "no") : YES);
         open(Form.WEBHOOK, receiver.url() + "/secret", "");
 
         pass(2);
@@ -88,13 +88,13 @@ class TargetQueueTest {
 
     @Test
     void aMessageThatWasPutAsideIsATroubleUntilOthersHaveArrivedForAWhile() {
-        receiver.answer(400);
+        receiver.respondWith(400);
         open(Form.WEBHOOK, receiver.url(), "");
         pass(3_600);
         assertThat(posts("poison")).isEqualTo(TargetQueue.MAX_REJECTIONS);
         assertThat(queue.health().detail()).contains("was dropped");
 
-        receiver.answer(200);
+        receiver.respondWith(200);
         outbox.add(List.of(new Notification(Kind.PAYMENT_SENT, 3, "paid", Map.of())));
         pass(1);
 
@@ -104,13 +104,13 @@ class TargetQueueTest {
     @ParameterizedTest
     @ValueSource(ints = {408, 429, 503})
     void aReceiverThatIsAwayGetsEverythingLaterAndInOrder(int status) {
-        receiver.answer(status);
+        receiver.respondWith(status);
         open(Form.WEBHOOK, receiver.url(), "");
         pass(3_600);
         assertThat(posts("fire")).isZero();
         assertThat(queue.health().status()).isEqualTo(Status.DEGRADED);
 
-        receiver.answer(200);
+        receiver.respondWith(200);
         pass(1_000);
 
         assertThat(isEmpty()).isTrue();
@@ -126,7 +126,7 @@ class TargetQueueTest {
             """)
     void theWaitThatAReceiverAsksForIsKept(Form form, String header, String body) {
         Map<String, String> headers = header == null ? Map.of() : Map.of("Retry-After", header);
-        receiver.answer(post -> new Answer(429, headers, body == null ? "" : body));
+        receiver.respondWith(post -> new Response(429, headers, body == null ? "" : body));
         open(form, form == Form.TELEGRAM ? "5" : receiver.url(), receiver.url());
 
         pass(70);
@@ -137,7 +137,7 @@ class TargetQueueTest {
 
     @Test
     void aDeletedHookOfDiscordIsNotCalledAgain() {
-        receiver.answer(404);
+        receiver.respondWith(404);
         open(Form.DISCORD, receiver.url(), "");
 
         pass(10_000);

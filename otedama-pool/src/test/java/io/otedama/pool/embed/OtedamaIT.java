@@ -176,7 +176,7 @@ class OtedamaIT {
     private void replaceByRivalAndCancel(Otedama pool, FakeWallet wallet, PoolEvent.PaymentConfirmed payment) {
         List<TxOutPoint> inputs = wallet.find(payment.txid()).orElseThrow().inputs();
         synchronized (wallet) {
-            wallet.takeBack(payment.txid(), false);
+            wallet.reorgOut(payment.txid(), false);
             wallet.spendElsewhere(inputs);
             wallet.mine(6);
         }

@@ -91,7 +91,7 @@ class PortsIT {
 
     private static int health(int port, TestCertificate certificate) throws Exception {
         HttpClient client =
-                HttpClient.newBuilder().sslContext(certificate.trusting()).build();
+                HttpClient.newBuilder().sslContext(certificate.clientContext()).build();
         URI live = URI.create("https://localhost:" + port + "/health/live");
         return client.send(HttpRequest.newBuilder(live).build(), BodyHandlers.discarding())
                 .statusCode();
@@ -104,7 +104,7 @@ class PortsIT {
     private static void mine(int port, TestCertificate certificate) throws Exception {
         try (StratumClient client = StratumClient.builder()
                         .server("localhost", port)
-                        .tls(certificate.trusting())
+                        .tls(certificate.clientContext())
                         .user("anybody.at-all")
                         .build();
                 CpuMiner miner =

@@ -98,7 +98,7 @@ class ShortMergedJournalIT {
         its.value = 10_000_000;
         its.chain = block -> BlockPosition.inChain(1_000);
         for (int i = 0; i < height; i++) {
-            its.grow();
+            its.advanceTip();
         }
         PoolBuilder builder = PlainPool.builder(node, frontEnd)
                 .payoutAddress("mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn")
@@ -131,7 +131,7 @@ class ShortMergedJournalIT {
         }
         clock.advance(Duration.ofMinutes(20));
         await().atMost(WAIT).until(() -> newest() > before);
-        its.grow(); // This also creates a job, possibly before the new parent-chain block does.
+        its.advanceTip(); // This also creates a job, possibly before the new parent-chain block does.
         height++;
         Hash256 tip = node.pushBlock(height, height).previousBlock();
         await().atMost(WAIT)

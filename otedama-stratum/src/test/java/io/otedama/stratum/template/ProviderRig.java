@@ -45,7 +45,7 @@ abstract class ProviderRig {
     }
 
     protected void start(TemplateProviderConfig config) {
-        inner.silent = true;
+        inner.noInitialTemplate = true;
         node = new TemplateProviderNode(
                 inner, config, PoolClock.system(), (where, error, fatal) -> errors.add(error.getMessage()));
         node.templates().subscribe(updates::add);

@@ -10,7 +10,7 @@ class TemplateProviderSourceTest extends TemplateSourceContract {
     @Override
     protected Fixture open() {
         FakeNode inner = new FakeNode(FakeNode.EASY_BITS);
-        inner.silent = true;
+        inner.noInitialTemplate = true;
         FakeTemplateProvider provider = FakeTemplateProvider.plain();
         TemplateProviderNode node =
                 new TemplateProviderNode(inner, TemplateProviderConfig.plain("127.0.0.1", provider.port()));

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** A worker that disconnects before its first share is journaled keeps its identity. */
-class NewcomerTest {
+class NewWorkerTest {
     private static final Difficulty EASY = Difficulty.of("0.000001");
     private static final ShareTarget SHARE = ShareTarget.of(EASY, 1);
 
@@ -29,7 +29,7 @@ class NewcomerTest {
     private final GatedJournal journal = new GatedJournal();
 
     @Test
-    void aWorkerThatLeavesWithItsFirstShareUnderWayKeepsItsNumberAndStatistics() throws Exception {
+    void workerDisconnectingWithFirstShareInFlightKeepsIdAndStatistics() throws Exception {
         try (Pool pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), frontEnd)
                 .journal(journal)
                 .fixedDifficulty(EASY)
@@ -38,10 +38,10 @@ class NewcomerTest {
             FakeMiner gone = miner();
             assertThat(frontEnd.lane().submit(gone.session, solve(gone, 1))).isEqualTo(ShareVerdict.PENDING);
             frontEnd.lane().disconnect(gone.session);
-            FakeMiner back = miner();
-            journal.shares.countDown();
-            assertThat(back.submit(solve(back, 2))).isEqualTo(ShareVerdict.ACCEPTED);
-            frontEnd.lane().disconnect(back.session);
+            FakeMiner reconnected = miner();
+            journal.gate.countDown();
+            assertThat(reconnected.submit(solve(reconnected, 2))).isEqualTo(ShareVerdict.ACCEPTED);
+            frontEnd.lane().disconnect(reconnected.session);
 
             await().untilAsserted(() -> assertThat(pool.snapshot().workers())
                     .singleElement()
@@ -49,18 +49,18 @@ class NewcomerTest {
                         assertThat(worker.name()).isEqualTo("new.comer");
                         assertThat(worker.acceptedShares()).isEqualTo(2);
                     }));
-            assertThat(introductions()).isEqualTo(1);
+            assertThat(countWorkerRecords()).isEqualTo(1);
         }
     }
 
     @Test
-    void aWorkerThatWasNeverCreditedIsForgotten() throws Exception {
+    void neverCreditedWorkerIsEvicted() throws Exception {
         try (Pool pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), frontEnd)
                 .journal(journal)
                 .fixedDifficulty(EASY)
                 .build()) {
             pool.start();
-            journal.shares.countDown();
+            journal.gate.countDown();
             FakeMiner first = miner();
             ShareSubmission share = solve(first, 1);
             assertThat(first.submit(share)).isEqualTo(ShareVerdict.ACCEPTED);
@@ -84,7 +84,7 @@ class NewcomerTest {
         return miner.solve(frontEnd.ingress().currentJob(), extranonce2, SHARE.target(), null);
     }
 
-    private int introductions() {
+    private int countWorkerRecords() {
         int count = 0;
         try (JournalCursor cursor = journal.readFrom(1)) {
             while (cursor.next()) {
@@ -96,14 +96,14 @@ class NewcomerTest {
 
     /** A journal that blocks on worker records, and so on shares, until the test releases it. */
     private static final class GatedJournal implements ShareJournal {
-        private final CountDownLatch shares = new CountDownLatch(1);
+        private final CountDownLatch gate = new CountDownLatch(1);
         private final ShareJournal memory = new InMemoryJournal(2);
 
         @Override
         public long append(RecordView record) {
             if (record.type() == RecordType.WORKER) {
                 try {
-                    assertThat(shares.await(60, TimeUnit.SECONDS)).isTrue();
+                    assertThat(gate.await(60, TimeUnit.SECONDS)).isTrue();
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the snapshots that must be rejected at startup. */
-class SnapshotRefusalTest {
+class SnapshotRejectionTest {
     private static final Network CHAIN = Network.BITCOIN_REGTEST;
 
     private final InMemoryJournal journal = new InMemoryJournal();
@@ -28,11 +28,12 @@ class SnapshotRefusalTest {
     private LedgerSnapshot snapshot;
 
     @BeforeEach
-    void take() {
+    void takeSnapshot() {
         journal.retain(1);
-        RandomCourse course = new RandomCourse(SeededRandom.forTest(getClass()), CHAIN.genesis(), this::append);
-        course.begin("prop");
-        course.run(500);
+        RandomJournalWriter writer =
+                new RandomJournalWriter(SeededRandom.forTest(getClass()), CHAIN.genesis(), this::append);
+        writer.start("prop");
+        writer.run(500);
         snapshot = new SnapshotProof(journal).verify(Claim.of(live), Optional.empty());
         store.save(snapshot);
     }
@@ -43,35 +44,35 @@ class SnapshotRefusalTest {
     }
 
     private Accounting start(ShortenedJournal from, String name, Network chain) {
-        Accounting books = new Accounting(from);
-        new BooksStart(from, store).restore(books, name, chain);
-        return books;
+        Accounting accounting = new Accounting(from);
+        new BooksStart(from, store).restore(accounting, name, chain);
+        return accounting;
     }
 
     @Test
-    void ofAnotherPool() {
+    void rejectsSnapshotOfAnotherPool() {
         assertThatThrownBy(() -> start(new ShortenedJournal(journal, 1), "second", CHAIN))
                 .isInstanceOf(JournalException.class)
-                .hasMessageContaining("\"" + RandomCourse.POOL + "\"")
+                .hasMessageContaining("\"" + RandomJournalWriter.POOL + "\"")
                 .hasMessageContaining("\"second\"");
     }
 
     @Test
-    void ofAnotherChain() {
-        assertThatThrownBy(() -> start(new ShortenedJournal(journal, 1), RandomCourse.POOL, Network.LITECOIN))
+    void rejectsSnapshotOfAnotherChain() {
+        assertThatThrownBy(() -> start(new ShortenedJournal(journal, 1), RandomJournalWriter.POOL, Network.LITECOIN))
                 .isInstanceOf(JournalException.class)
                 .hasMessageContaining(CHAIN.name())
                 .hasMessageContaining(Network.LITECOIN.name());
     }
 
     @Test
-    void newerThanTheEndOfTheJournal() {
+    void rejectsSnapshotNewerThanJournal() {
         InMemoryJournal shorter = new InMemoryJournal();
         shorter.retain(1);
-        RandomCourse course =
-                new RandomCourse(SeededRandom.forTest(getClass()), CHAIN.genesis(), record -> shorter.append(record));
-        course.begin("prop");
-        assertThatThrownBy(() -> start(new ShortenedJournal(shorter, 1), RandomCourse.POOL, CHAIN))
+        RandomJournalWriter writer = new RandomJournalWriter(
+                SeededRandom.forTest(getClass()), CHAIN.genesis(), record -> shorter.append(record));
+        writer.start("prop");
+        assertThatThrownBy(() -> start(new ShortenedJournal(shorter, 1), RandomJournalWriter.POOL, CHAIN))
                 .isInstanceOf(JournalException.class)
                 .hasMessageContaining("the journal has lost records")
                 .hasMessageContaining("snapshot of record " + snapshot.sequence())
@@ -79,7 +80,7 @@ class SnapshotRefusalTest {
     }
 
     @Test
-    void ofAJournalThatWasInMemory() {
+    void rejectsSnapshotOfLostInMemoryJournal() {
         assertThatThrownBy(() -> new BooksStart(new InMemoryJournal(), store).checkEnd())
                 .isInstanceOf(JournalException.class)
                 .hasMessageContaining("the journal is in memory and started empty")
@@ -87,34 +88,35 @@ class SnapshotRefusalTest {
     }
 
     @Test
-    void aDamagedOneCostsAFullReplayAndNoMore() {
+    void damagedSnapshotFallsBackToFullReplay() {
         store.damage(snapshot.sequence());
-        assertThat(start(new ShortenedJournal(journal, 1), RandomCourse.POOL, CHAIN)
+        assertThat(start(new ShortenedJournal(journal, 1), RandomJournalWriter.POOL, CHAIN)
                         .lastSequence())
                 .isZero();
     }
 
     @Test
-    void aStoreThatFailsCostsAFullReplayAndNoMore() {
+    void failingStoreFallsBackToFullReplay() {
         store.failing = true;
-        assertThat(start(new ShortenedJournal(journal, 1), RandomCourse.POOL, CHAIN)
+        assertThat(start(new ShortenedJournal(journal, 1), RandomJournalWriter.POOL, CHAIN)
                         .lastSequence())
                 .isZero();
     }
 
     @Test
-    void aJournalWithoutItsBeginningNeedsAGoodOne() {
+    void truncatedJournalRequiresUsableSnapshot() {
         ShortenedJournal shortened = new ShortenedJournal(journal, snapshot.retainFrom());
-        assertThat(start(shortened, RandomCourse.POOL, CHAIN).lastSequence()).isEqualTo(snapshot.sequence());
+        assertThat(start(shortened, RandomJournalWriter.POOL, CHAIN).lastSequence())
+                .isEqualTo(snapshot.sequence());
         shortened.shorten(snapshot.retainFrom() + 1);
-        assertThatThrownBy(() -> start(shortened, RandomCourse.POOL, CHAIN))
+        assertThatThrownBy(() -> start(shortened, RandomJournalWriter.POOL, CHAIN))
                 .isInstanceOf(JournalException.class)
                 .hasMessageContaining("begins at record " + (snapshot.retainFrom() + 1))
                 .hasMessageContaining("put the snapshots or the older segments back");
     }
 
     @Test
-    void everySettingOutOfRangeIsListed() {
+    void reportsEverySettingOutOfRange() {
         assertThatThrownBy(() -> new SnapshotPolicy(1, Duration.ZERO))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("snapshots.records")

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  *   maturity   a block so deep in the chain that no reorganisation reaches it
  * </pre>
  */
-final class CarryCourse {
+final class CarrySimulation {
     static final int MINERS = 15;
     private static final int MATURITY = 6;
     private static final int OUTPUT_BYTES = 31;
@@ -39,7 +39,7 @@ final class CarryCourse {
     long poolReceived;
     long carried;
     long orphans;
-    long greatestAdvance;
+    long maxAdvance;
 
     private final AccountingRig rig;
     private final Random random;
@@ -52,7 +52,7 @@ final class CarryCourse {
     private long hashes;
     private long splits;
 
-    CarryCourse(AccountingRig rig, Random random, int feeBasisPoints) {
+    CarrySimulation(AccountingRig rig, Random random, int feeBasisPoints) {
         this.rig = rig;
         this.random = random;
         this.feeBasisPoints = feeBasisPoints;
@@ -63,9 +63,9 @@ final class CarryCourse {
         if (dice < 60) {
             rig.share(miner(), 1 + random.nextInt(40));
         } else if (dice < 80) {
-            issue(plan(), tip);
+            issueJob(plan(), tip);
         } else if (dice < 92 && !jobs.isEmpty()) {
-            find(jobs.get(Math.max(0, jobs.size() - 1 - random.nextInt(6))));
+            findBlock(jobs.get(Math.max(0, jobs.size() - 1 - random.nextInt(6))));
         } else if (dice < 97) {
             foreignBlock();
         } else {
@@ -74,7 +74,7 @@ final class CarryCourse {
     }
 
     /** Stops finding blocks, and lets the existing ones mature. */
-    void end() {
+    void finish() {
         for (int i = 0; i < MATURITY; i++) {
             foreignBlock();
         }
@@ -87,12 +87,12 @@ final class CarryCourse {
     /** Plans a coinbase from the current ledger. */
     private Plan plan() {
         long value = 60_000L + random.nextInt(300_000);
-        CoinbaseClaims claims = CoinbaseClaims.byWeight(rig.books, value - value * feeBasisPoints / 10_000, true);
+        CoinbaseClaims claims = CoinbaseClaims.byWeight(rig.accounting, value - value * feeBasisPoints / 10_000, true);
         int count = claims.countFitting(new CoinbaseRoom(OUTPUT_BYTES * random.nextInt(4)), address -> SCRIPT);
         return new Plan(value, claims.pay(count, value));
     }
 
-    private void issue(Plan plan, Hash256 previous) {
+    private void issueJob(Plan plan, Hash256 previous) {
         TreeMap<String, Long> shares = new TreeMap<>();
         TreeMap<String, Long> debts = new TreeMap<>();
         for (Payment payment : plan.payments) {
@@ -103,7 +103,7 @@ final class CarryCourse {
         jobs.add(new Job(splits, previous, plan));
     }
 
-    private void find(Job job) {
+    private void findBlock(Job job) {
         Block block = new Block(AccountingRig.hash(++hashes), job.previous, miner(), job.split, job.plan);
         blocks.put(block.hash, block);
         Plan early = plan();
@@ -112,15 +112,15 @@ final class CarryCourse {
         } else {
             rig.worker(block.finder);
         }
-        tell(block, Status.FOUND);
+        recordStatus(block, Status.FOUND);
         if (job.previous.equals(tip)) {
             moveTo(block.hash);
             if (random.nextBoolean()) {
-                issue(early, block.hash); // This job was planned before its own previous block was known.
+                issueJob(early, block.hash); // This job was planned before its own previous block was known.
             }
         } else {
             orphans++;
-            tell(block, Status.ORPHANED);
+            recordStatus(block, Status.ORPHANED);
         }
     }
 
@@ -156,54 +156,58 @@ final class CarryCourse {
     }
 
     private void moveTo(Hash256 newTip) {
-        List<Hash256> now = chain(newTip);
-        for (Hash256 gone : chain(tip)) {
-            if (!now.contains(gone)) {
+        List<Hash256> newChain = chain(newTip);
+        for (Hash256 disconnected : chain(tip)) {
+            if (!newChain.contains(disconnected)) {
                 orphans++;
-                tell(known(gone), Status.ORPHANED);
-                inChain.remove(gone);
+                recordStatus(blockOf(disconnected), Status.ORPHANED);
+                inChain.remove(disconnected);
             }
         }
-        for (Hash256 there : now) {
-            if (inChain.put(there, true) == null) {
-                tell(known(there), Status.IN_CHAIN);
+        for (Hash256 connected : newChain) {
+            if (inChain.put(connected, true) == null) {
+                recordStatus(blockOf(connected), Status.IN_CHAIN);
             }
         }
         tip = newTip;
-        for (int i = 0; i < now.size() - MATURITY; i++) {
-            bury(known(now.get(i)));
+        for (int i = 0; i < newChain.size() - MATURITY; i++) {
+            markMature(blockOf(newChain.get(i)));
         }
     }
 
-    private Block known(Hash256 hash) {
+    private Block blockOf(Hash256 hash) {
         return java.util.Objects.requireNonNull(blocks.get(hash));
     }
 
-    private void bury(Block block) {
-        tell(block, Status.MATURE);
+    private void markMature(Block block) {
+        recordStatus(block, Status.MATURE);
         mature.add(block);
         if (block.finder.isEmpty()) {
             return;
         }
-        BlockExplanation why = rig.books.explain(block.hash).orElseThrow();
-        why.shares()
+        BlockExplanation explanation = rig.accounting.explain(block.hash).orElseThrow();
+        explanation
+                .shares()
                 .owed()
-                .forEach((account, amount) -> earned.merge(rig.books.accounts().name(account), amount, Long::sum));
-        why.shares()
+                .forEach((account, amount) ->
+                        earned.merge(rig.accounting.accounts().name(account), amount, Long::sum));
+        explanation
+                .shares()
                 .direct()
-                .forEach((account, amount) -> earned.merge(rig.books.accounts().name(account), amount, Long::sum));
+                .forEach((account, amount) ->
+                        earned.merge(rig.accounting.accounts().name(account), amount, Long::sum));
         poolReceived += block.plan.value;
         for (Payment payment : block.plan.payments) {
             received.merge(payment.address(), payment.amount(), Long::sum);
             poolReceived -= payment.amount();
             carried += payment.carried();
         }
-        for (int account = 0; account < rig.books.accounts().size(); account++) {
-            greatestAdvance = Math.max(greatestAdvance, rig.books.carries().advance(account));
+        for (int account = 0; account < rig.accounting.accounts().size(); account++) {
+            maxAdvance = Math.max(maxAdvance, rig.accounting.carries().advance(account));
         }
     }
 
-    private void tell(Block block, Status status) {
+    private void recordStatus(Block block, Status status) {
         if (!block.finder.isEmpty()) {
             rig.block(status, block.hash, block.finder, block.plan.value, block.split);
         }

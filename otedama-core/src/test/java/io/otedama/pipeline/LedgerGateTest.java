@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests the results and errors of blocking calls to the ledger. */
-class BooksGateTest {
+class LedgerGateTest {
     private static final RecordView RECORD =
             new ConfigRecord().encode(ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN), 1, "solo", "", 0, 0, "");
 
-    private final CompletableFuture<Object> answer = new CompletableFuture<>();
+    private final CompletableFuture<Object> response = new CompletableFuture<>();
 
     /** A gate whose response the test completes. */
     private final BooksGate gate = new BooksGate() {
         @Override
         public CompletableFuture<Long> publish(RecordView record) {
-            return answer.thenApply(Long.class::cast);
+            return response.thenApply(Long.class::cast);
         }
 
         @Override
         @SuppressWarnings("unchecked")
-        public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> question) {
-            return (CompletableFuture<T>) answer;
+        public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> query) {
+            return (CompletableFuture<T>) response;
         }
 
         @Override
@@ -44,43 +44,43 @@ class BooksGateTest {
     };
 
     @Test
-    void theAnswer() {
-        answer.complete(7L);
+    void returnsResponse() {
+        response.complete(7L);
         assertThat(gate.<Long>ask(Accounting::lastSequence)).isEqualTo(7);
         assertThat(gate.write(RECORD)).isEqualTo(7);
     }
 
     @Test
-    void aJournalThatRefusesIsTheCause() {
-        answer.completeExceptionally(new JournalException("full"));
+    void journalFailureIsReportedAsCause() {
+        response.completeExceptionally(new JournalException("full"));
         assertThatThrownBy(() -> gate.write(RECORD))
                 .hasMessageContaining("config record")
                 .hasCauseInstanceOf(JournalException.class);
     }
 
     @Test
-    void theQuestionsOwnRefusalIsHeardAsItIs() {
-        answer.completeExceptionally(new PoolException("no such account"));
+    void exceptionOfQueryIsPropagatedUnchanged() {
+        response.completeExceptionally(new PoolException("no such account"));
         assertThatThrownBy(() -> gate.ask(Accounting::lastSequence)).hasMessage("no such account");
     }
 
     @Test
-    void aPipelineThatHasStoppedLeavesItOpenWhetherARecordIsKept() {
-        answer.completeExceptionally(new IllegalStateException("closed"));
+    void stoppedPipelineLeavesWriteOutcomeUnknown() {
+        response.completeExceptionally(new IllegalStateException("closed"));
         assertThatThrownBy(() -> gate.write(RECORD))
                 .isExactlyInstanceOf(PoolException.class)
                 .hasMessageContaining("config record");
     }
 
     @Test
-    void silence() {
-        assertThatThrownBy(() -> FutureResults.await(answer, 1, "nobody is there"))
+    void timeoutThrowsWithGivenMessage() {
+        assertThatThrownBy(() -> FutureResults.await(response, 1, "nobody is there"))
                 .isExactlyInstanceOf(PoolException.class)
                 .hasMessage("nobody is there");
     }
 
     @Test
-    void whoeverIsInterruptedStaysSo() {
+    void interruptFlagIsPreserved() {
         Thread.currentThread().interrupt();
         assertThatThrownBy(() -> gate.ask(Accounting::lastSequence)).isExactlyInstanceOf(PoolException.class);
         assertThat(Thread.interrupted()).isTrue();

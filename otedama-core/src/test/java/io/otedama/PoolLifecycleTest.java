@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests pool failure, draining, restarts, and running beside another pool. */
-class PoolLifeTest {
+class PoolLifecycleTest {
 
     private final List<String> errors = new CopyOnWriteArrayList<>();
 
@@ -63,7 +63,7 @@ class PoolLifeTest {
     }
 
     @Test
-    void aStageThatThrowsStopsThePoolLoudlyAndWhole() {
+    void throwingStageStopsWholePoolAndReportsFatalError() {
         OwnThreads threads = new OwnThreads();
         FakeNode node = node();
         FakeFrontEnd frontEnd = new FakeFrontEnd();
@@ -95,7 +95,7 @@ class PoolLifeTest {
     }
 
     @Test
-    void rule16_everythingSubmittedBeforeCloseGetsItsVerdict() {
+    void rule16_everyShareSubmittedBeforeCloseGetsVerdict() {
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         InMemoryJournal journal = new InMemoryJournal();
         Pool pool = builder(node(), frontEnd, journal).build();
@@ -110,13 +110,13 @@ class PoolLifeTest {
         frontEnd.drainNow();
         assertThat(miner.verdicts).hasSize(2_000);
         assertThat(miner.verdicts.values()).containsOnly(ShareVerdict.ACCEPTED);
-        assertThat(journal.durableSequence() - BestSharesTest.records(journal))
+        assertThat(journal.durableSequence() - BestSharesTest.countBestShareRecords(journal))
                 .isEqualTo(
                         2_000 + 4); // The four extra records are the boot, the job, the worker and the snapshot record.
     }
 
     @Test
-    void rule13_aBlockGoesOutWhileTheJournalFails() throws Exception {
+    void rule13_blockIsSubmittedWhileJournalFails() throws Exception {
         FakeNode node = new FakeNode(FakeNode.EASY_BITS);
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         FaultyJournal journal = new FaultyJournal();
@@ -130,7 +130,7 @@ class PoolLifeTest {
             assertThat(miner.submit(block)).isEqualTo(ShareVerdict.JOURNAL_UNAVAILABLE);
             await().until(() -> node.submittedHashes().contains(hash));
             assertThat(pool.snapshot().blocks()).as("not in the books yet").isEmpty();
-            await().until(() -> journal.refused() >= 2); // Appends fail for the share and for the block's record.
+            await().until(() -> journal.failedAppends() >= 2); // Appends fail for the share and for the block's record.
             journal.failAppend = n -> false;
             assertThat(miner.submit(block)).as("sent once more").isEqualTo(ShareVerdict.ACCEPTED);
             assertThat(pool.snapshot().blocks()).extracting(b -> b.hash()).containsExactly(hash);
@@ -158,9 +158,9 @@ class PoolLifeTest {
         pool.close();
 
         FakeFrontEnd second = new FakeFrontEnd();
-        try (Pool again = builder(node(), second, journal).build()) {
-            again.start();
-            PoolSnapshot after = again.snapshot();
+        try (Pool restarted = builder(node(), second, journal).build()) {
+            restarted.start();
+            PoolSnapshot after = restarted.snapshot();
             assertThat(after.creditedShares()).isEqualTo(3);
             assertThat(after.creditedWork()).isEqualTo(before.creditedWork());
             assertThat(after.workers()).singleElement().satisfies(w -> {
@@ -170,15 +170,15 @@ class PoolLifeTest {
             });
             HashrateSnapshot rate = after.hashrate();
             assertThat(rate.oneDay()).isPositive();
-            FakeMiner back = new FakeMiner(second, "alice.1", "x");
-            back.session.assign(second.ingress().currentJob());
-            assertThat(back.session.currentTarget().difficulty()).isEqualTo(hard.toPowerOfTwo());
+            FakeMiner reconnected = new FakeMiner(second, "alice.1", "x");
+            reconnected.session.assign(second.ingress().currentJob());
+            assertThat(reconnected.session.currentTarget().difficulty()).isEqualTo(hard.toPowerOfTwo());
         }
     }
 
     /** Some readers of the journal may be hosts that have not been upgraded yet. */
     @Test
-    void aStartWritesWhatEverybodyReadsWhoHasTheJournal() {
+    void bootRecordUsesFormatThatAllJournalReadersSupport() {
         FaultyJournal journal = new FaultyJournal();
         journal.bootFormat = BootRecord.newestFormat() - 1;
         try (Pool pool = builder(node(), new FakeFrontEnd(), journal).build()) {
@@ -190,7 +190,7 @@ class PoolLifeTest {
     }
 
     @Test
-    void aBlockThatAnotherMachineHasFoundIsInTheBooksOnce() {
+    void blockFoundByAnotherHostIsRecordedOnce() {
         Hash256 hash = Hash256.ofDisplay("ab".repeat(32));
         BlockClaim claim = new BlockClaim(new TrackedBlock(hash, 7, 3, 99, 5_000, 0), "bob.1", "bob");
         try (Pool pool =
@@ -204,7 +204,7 @@ class PoolLifeTest {
     }
 
     @Test
-    void rule14_theBootNumberGrowsWithEveryStart() {
+    void rule14_bootNumberIncreasesWithEveryStart() {
         InMemoryJournal journal = new InMemoryJournal();
         byte[] last = new byte[0];
         for (int start = 0; start < 4; start++) {
@@ -220,7 +220,7 @@ class PoolLifeTest {
     }
 
     @Test
-    void twoPoolsInOneJvmKnowNothingOfEachOther() throws Exception {
+    void twoPoolsInOneJvmAreIsolated() throws Exception {
         FakeFrontEnd one = new FakeFrontEnd();
         FakeFrontEnd two = new FakeFrontEnd();
         Pool first = builder(node(), one, new InMemoryJournal()).build();
@@ -241,11 +241,11 @@ class PoolLifeTest {
     }
 
     @Test
-    void aListenerThatThrowsOrBlocksDelaysNoShare() throws Exception {
+    void throwingOrBlockingListenerDoesNotDelayShares() throws Exception {
         CountDownLatch gate = new CountDownLatch(1);
         FakeNode node = node();
         FakeFrontEnd frontEnd = new FakeFrontEnd();
-        List<PoolEvent> heard = new CopyOnWriteArrayList<>();
+        List<PoolEvent> received = new CopyOnWriteArrayList<>();
         try (Pool pool = builder(node, frontEnd, new InMemoryJournal())
                 .listener(event -> {
                     throw new IllegalStateException("listener");
@@ -256,7 +256,7 @@ class PoolLifeTest {
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }
-                    heard.add(event);
+                    received.add(event);
                 })
                 .build()) {
             pool.start();
@@ -264,9 +264,9 @@ class PoolLifeTest {
             assertThat(miner.submit(share(frontEnd, miner, 1))).isEqualTo(ShareVerdict.ACCEPTED);
             Hash256 next = node.pushBlock(2, 1).previousBlock();
             await().until(() -> frontEnd.ingress().currentJob().previousBlock().equals(next));
-            assertThat(heard).isEmpty();
+            assertThat(received).isEmpty();
             gate.countDown();
-            await().until(() -> heard.stream().anyMatch(e -> e instanceof PoolEvent.JobIssued j && j.height() == 2));
+            await().until(() -> received.stream().anyMatch(e -> e instanceof PoolEvent.JobIssued j && j.height() == 2));
             assertThat(errors).isNotEmpty().allMatch(e -> e.startsWith("listener"));
         }
     }

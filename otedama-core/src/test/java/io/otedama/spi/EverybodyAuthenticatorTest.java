@@ -2,7 +2,7 @@ package io.otedama.spi;
 
 import java.util.List;
 
-class EverybodyTest extends MinerAuthenticatorContract {
+class EverybodyAuthenticatorTest extends MinerAuthenticatorContract {
     @Override
     protected MinerAuthenticator authenticator() {
         return MinerAuthenticator.everybody();

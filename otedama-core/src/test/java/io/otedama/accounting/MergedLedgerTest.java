@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class MergedBooksTest {
+class MergedLedgerTest {
     private static final String CHAIN = "dogecoin";
     private static final Hash256 CHILD = AccountingRig.hash(50);
     private static final String FIRST = "A.DOGE=D1";
@@ -32,7 +32,7 @@ class MergedBooksTest {
     private final MergedBooks doge = new MergedBooks(rig.journal, CHAIN, "DOGE");
 
     @BeforeEach
-    void begin() {
+    void setUp() {
         rig.job(NetworkBits.ofWork(1000), 1000);
         rig.terms("prop");
         terms(CHAIN, "prop");
@@ -59,14 +59,14 @@ class MergedBooksTest {
         write(chain, new BlockRecord().encode(bytes(), 1, status, 5, CHILD, 1, rig.worker(FIRST), 1, value, 0));
     }
 
-    private static Map<String, Long> balances(Accounting books) {
+    private static Map<String, Long> balances(Accounting accounting) {
         TreeMap<String, Long> all = new TreeMap<>();
-        for (int account = 0; account < books.accounts().size(); account++) {
+        for (int account = 0; account < accounting.accounts().size(); account++) {
             for (Bucket bucket : Bucket.values()) {
-                if (account != AccountTable.CHAIN && books.ledger().balance(account, bucket) != 0) {
+                if (account != AccountTable.CHAIN && accounting.ledger().balance(account, bucket) != 0) {
                     all.put(
-                            books.accounts().name(account) + " " + bucket,
-                            books.ledger().balance(account, bucket));
+                            accounting.accounts().name(account) + " " + bucket,
+                            accounting.ledger().balance(account, bucket));
                 }
             }
         }
@@ -74,7 +74,7 @@ class MergedBooksTest {
     }
 
     @Test
-    void aBlockIsSharedByWhoHasNamedAnAddress() {
+    void rewardIsDividedAmongMinersWithAnAddress() {
         rig.share(FIRST, 300);
         rig.share("C", 100);
         rig.share(SECOND, 100);
@@ -84,12 +84,12 @@ class MergedBooksTest {
         block(CHAIN, Status.MATURE, 800);
         doge.replay(rig.journal);
         assertThat(balances(doge.books())).isEqualTo(Map.of("D1 PAYABLE", 600L, "D2 PAYABLE", 200L));
-        assertThat(rig.books.blocks().list()).as("the pool's own blocks").isEmpty();
-        assertThat(balances(rig.books)).isEmpty();
+        assertThat(rig.accounting.blocks().list()).as("the pool's own blocks").isEmpty();
+        assertThat(balances(rig.accounting)).isEmpty();
     }
 
     @Test
-    void aBlockIsSharedByWhoWorkedUntilItWasFound() {
+    void rewardIsDividedByWorkDoneUntilBlockWasFound() {
         rig.share(FIRST, 300);
         block(CHAIN, Status.FOUND, 800);
         rig.share(SECOND, 100);
@@ -100,7 +100,7 @@ class MergedBooksTest {
 
     /** Half of the window is still empty, regardless of which miners have supplied an address. */
     @Test
-    void theReserveKeepsNoMoreThanThePartOfTheWindowThatIsMissing() {
+    void reserveKeepsOnlyUnfilledPartOfWindow() {
         PayoutTerms own = PayoutTerms.parse("pplns:window=1");
         terms(CHAIN, "pplns:" + PplnsScheme.amongNamed(own).parameterText());
         rig.share(FIRST, 50);
@@ -111,7 +111,7 @@ class MergedBooksTest {
     }
 
     @Test
-    void soItIsWhenTheWindowChangesWhileItFills() {
+    void reserveKeepsOnlyUnfilledPartWhenWindowIsResized() {
         terms(CHAIN, "pplns:window=1,underfull=named");
         rig.share("C", 100);
         terms(CHAIN, "pplns:window=2,underfull=named");
@@ -123,7 +123,7 @@ class MergedBooksTest {
     }
 
     @Test
-    void soItIsWhenAnotherSchemeComesWhileItFills() {
+    void reserveKeepsOnlyUnfilledPartWhenSchemeChanges() {
         terms(CHAIN, "pplns:window=1,underfull=named");
         rig.share(FIRST, 50);
         rig.share("C", 450);
@@ -135,7 +135,7 @@ class MergedBooksTest {
     }
 
     @Test
-    void withoutAnyAddressTheBlockIsThePools() {
+    void poolKeepsRewardWhenNoMinerHasAnAddress() {
         rig.share("C", 100);
         block(CHAIN, Status.MATURE, 800);
         doge.replay(rig.journal);
@@ -143,14 +143,14 @@ class MergedBooksTest {
     }
 
     @Test
-    void aBlockOfThePoolIsNoneOfTheOtherChain() {
+    void primaryChainBlockDoesNotAffectMergedLedger() {
         rig.blockShare(FIRST, BigInteger.valueOf(300), AccountingRig.hash(1));
         rig.block(Status.MATURE, AccountingRig.hash(1), FIRST, 1000);
         rig.share(SECOND, 100);
         block(CHAIN, Status.MATURE, 800);
         doge.replay(rig.journal);
         assertThat(balances(doge.books())).isEqualTo(Map.of("D1 PAYABLE", 600L, "D2 PAYABLE", 200L));
-        assertThat(balances(rig.books)).isEqualTo(Map.of(FIRST + " PAYABLE", 1000L));
+        assertThat(balances(rig.accounting)).isEqualTo(Map.of(FIRST + " PAYABLE", 1000L));
     }
 
     @Test
@@ -164,18 +164,18 @@ class MergedBooksTest {
 
     /** Anyone with the journal can recompute the same state with the ordinary ledger reader. */
     @Test
-    void theTranslatedJournalIsOneOfItsOwn() {
+    void translatedJournalReplaysAsOrdinaryJournal() {
         rig.share(FIRST, 300);
         rig.share("C", 100);
         block(CHAIN, Status.IN_CHAIN, 800);
         doge.replay(rig.journal);
         MergedJournal journal = new MergedJournal(rig.journal, CHAIN, "DOGE");
-        try (Accounting again = new Accounting(journal);
+        try (Accounting replayed = new Accounting(journal);
                 JournalCursor cursor = journal.readFrom(1)) {
             while (cursor.next()) {
-                again.apply(cursor.record());
+                replayed.apply(cursor.record());
             }
-            assertThat(again.state()).isEqualTo(doge.books().state());
+            assertThat(replayed.state()).isEqualTo(doge.books().state());
         }
     }
 }

@@ -18,9 +18,9 @@ import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates a month with a thousand miners and a changing difficulty, and compares the ledger with {@link PlainBooks}.
+ * Simulates a month with a thousand miners and a changing difficulty, and compares the ledger with {@link ReferenceLedger}.
  */
-class MonthTest {
+class MonthSimulationTest {
     private static final int MINERS = 1_000;
     private static final int FEE = 137;
     private static final int SHARES = SeededRandom.rounds(20_000, 60_000);
@@ -35,9 +35,9 @@ class MonthTest {
 
     private final SeededRandom random = SeededRandom.forTest(getClass());
     private final AccountingRig rig = new AccountingRig();
-    private final PlainBooks plain = new PlainBooks(FEE);
+    private final ReferenceLedger reference = new ReferenceLedger(FEE);
     private final Map<String, Long> expected = new TreeMap<>();
-    private final ArrayDeque<Mined> immature = new ArrayDeque<>();
+    private final ArrayDeque<MinedBlock> immature = new ArrayDeque<>();
     private BigInteger firstNetworkWork = BigInteger.ONE;
     private BigInteger networkWork = BigInteger.ONE;
     private int bits;
@@ -46,7 +46,7 @@ class MonthTest {
     private long orphans;
 
     /** Mines for a month; {@code distribution} returns the expected division of a block's value at that moment. */
-    private void mine(String terms, BiFunction<Long, BigInteger, Map<String, Long>> sharing) {
+    private void mine(String terms, BiFunction<Long, BigInteger, Map<String, Long>> distribution) {
         bits = 0x1a01aa3d;
         firstNetworkWork = NetworkBits.workOf(bits);
         retarget(DIFFICULTY[0]);
@@ -56,10 +56,10 @@ class MonthTest {
                 subsidy = i > SHARES / 2 ? 312_500_000 : subsidy;
                 retarget(DIFFICULTY[i / SHARES_PER_RETARGET % DIFFICULTY.length]);
             }
-            share(sharing);
+            share(distribution);
         }
         while (!immature.isEmpty()) {
-            end(immature.remove());
+            matureOrOrphan(immature.remove());
         }
         rig.job(bits, subsidy);
     }
@@ -75,7 +75,7 @@ class MonthTest {
         rig.job(bits, subsidy);
     }
 
-    private void share(BiFunction<Long, BigInteger, Map<String, Long>> sharing) {
+    private void share(BiFunction<Long, BigInteger, Map<String, Long>> distribution) {
         // A few large miners and many small ones.
         String miner = "miner" + (int) (MINERS * Math.pow(random.nextDouble(), 3));
         BigInteger work = firstNetworkWork
@@ -83,10 +83,10 @@ class MonthTest {
                 .divide(BigInteger.valueOf(3_000_000));
         if (random.nextInt(SHARES_PER_LATE) == 0) {
             AccountingRig.LateShare late = rig.lateShare(miner, work);
-            plain.share(miner, work, NetworkBits.workOf(late.bits()), late.subsidy());
+            reference.share(miner, work, NetworkBits.workOf(late.bits()), late.subsidy());
             return;
         }
-        plain.share(miner, work, networkWork, subsidy);
+        reference.share(miner, work, networkWork, subsidy);
         if (random.nextInt(SHARES_PER_BLOCK) > 0) {
             rig.share(miner, work);
             return;
@@ -98,13 +98,13 @@ class MonthTest {
         rig.block(Status.FOUND, hash, miner, value);
         rig.block(Status.IN_CHAIN, hash, miner, value);
         rig.job(bits, subsidy);
-        immature.add(new Mined(hash, miner, value, sharing.apply(value, networkWork)));
+        immature.add(new MinedBlock(hash, miner, value, distribution.apply(value, networkWork)));
         if (immature.size() > MATURITY) {
-            end(immature.remove());
+            matureOrOrphan(immature.remove());
         }
     }
 
-    private void end(Mined block) {
+    private void matureOrOrphan(MinedBlock block) {
         if (random.nextInt(10) == 0) {
             orphans++;
             rig.block(Status.ORPHANED, block.hash, block.finder, block.value);
@@ -114,9 +114,9 @@ class MonthTest {
         }
     }
 
-    private void compare() {
+    private void assertMatchesReference() {
         Map<String, Long> found = new TreeMap<>();
-        for (String name : rig.books.accounts().names()) {
+        for (String name : rig.accounting.accounts().names()) {
             assertThat(rig.balance(name, Bucket.IMMATURE)).as(name).isZero();
             if (rig.balance(name, Bucket.PAYABLE) != 0 && !name.equals("chain")) {
                 found.put(name, rig.balance(name, Bucket.PAYABLE));
@@ -128,9 +128,9 @@ class MonthTest {
     }
 
     @Test
-    void pplnsAgreesToTheBaseUnit() {
-        mine("pplns:window=2.5,fee=" + FEE, (value, network) -> plain.pplns(value, 5, 2));
-        compare();
+    void pplnsMatchesReferenceExactly() {
+        mine("pplns:window=2.5,fee=" + FEE, (value, network) -> reference.pplns(value, 5, 2));
+        assertMatchesReference();
     }
 
     /**
@@ -138,21 +138,21 @@ class MonthTest {
      * left it.
      */
     @Test
-    void tidesAgreesToTheBaseUnit() {
-        mine("tides:direct=no,fee=" + FEE, (value, network) -> plain.tides(value, 8, network));
-        compare();
+    void tidesMatchesReferenceExactly() {
+        mine("tides:direct=no,fee=" + FEE, (value, network) -> reference.tides(value, 8, network));
+        assertMatchesReference();
     }
 
     @Test
-    void ppsAgreesToTheBaseUnit() {
+    void ppsMatchesReferenceExactly() {
         long deposit = 1_000_000_000_000L;
-        mine("pps:reserve=" + deposit + ",fee=" + FEE, (value, network) -> Map.of(PlainBooks.RETAINED, value));
-        Map<String, Long> earned = plain.pps();
+        mine("pps:reserve=" + deposit + ",fee=" + FEE, (value, network) -> Map.of(ReferenceLedger.RETAINED, value));
+        Map<String, Long> earned = reference.pps();
         long spent = earned.values().stream().mapToLong(Long::longValue).sum();
-        expected.merge(PlainBooks.RETAINED, deposit - spent, Long::sum);
+        expected.merge(ReferenceLedger.RETAINED, deposit - spent, Long::sum);
         expected.putAll(earned);
-        compare();
+        assertMatchesReference();
     }
 
-    private record Mined(Hash256 hash, String finder, long value, Map<String, Long> parts) {}
+    private record MinedBlock(Hash256 hash, String finder, long value, Map<String, Long> parts) {}
 }

@@ -16,18 +16,18 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class PaymentsInTheBooksTest {
+class LedgerPaymentsTest {
     private static final Hash256 FIRST = AccountingRig.hash(100);
     private static final Hash256 SECOND = AccountingRig.hash(101);
     private static final Hash256 FOREIGN = AccountingRig.hash(102);
-    private static final List<Input> COINS =
+    private static final List<Input> UTXOS =
             List.of(new Input(AccountingRig.hash(7), 0), new Input(AccountingRig.hash(8), 3));
 
     private final AccountingRig rig = new AccountingRig();
 
     /** A and B are owed 600 and 400. */
     @BeforeEach
-    void owe() {
+    void creditMiners() {
         rig.job(NetworkBits.ofWork(1000), 1000);
         rig.terms("prop");
         rig.share("A", 600);
@@ -40,12 +40,12 @@ class PaymentsInTheBooksTest {
         return List.of(new Output(rig.account("A"), 600, 590), new Output(rig.account("B"), 300, 300));
     }
 
-    private void intend() {
-        rig.intent(1, FIRST, 25, COINS, outputs());
+    private void recordIntent() {
+        rig.intent(1, FIRST, 25, UTXOS, outputs());
     }
 
     private void replace() {
-        rig.intent(1, SECOND, 40, COINS.subList(1, 2), outputs());
+        rig.intent(1, SECOND, 40, UTXOS.subList(1, 2), outputs());
     }
 
     private static Map<String, Long> confirmed(long fee) {
@@ -63,38 +63,38 @@ class PaymentsInTheBooksTest {
     }
 
     @Test
-    void anIntentTakesFromWhatIsOwed() {
-        intend();
+    void intentMovesPayableBalanceToPaying() {
+        recordIntent();
         assertThat(rig.balances())
                 .isEqualTo(Map.of("A PAYING", 600L, "B PAYING", 300L, "B PAYABLE", 100L, "chain PAYABLE", -1000L));
         rig.payment(1, Status.BROADCAST, FIRST);
         assertThat(rig.balance("A", Bucket.PAYING)).isEqualTo(600);
-        assertThat(rig.books.payments().open()).hasSize(1);
+        assertThat(rig.accounting.payments().open()).hasSize(1);
     }
 
     @Test
-    void whatIsConfirmedIsPaidAndTheNetworksFeeGoesToTheChain() {
-        intend();
+    void confirmationMarksPaidAndCreditsNetworkFeeToChain() {
+        recordIntent();
         rig.payment(1, Status.BROADCAST, FIRST);
         rig.payment(1, Status.CONFIRMED, FIRST);
         assertThat(rig.balances()).isEqualTo(confirmed(25));
-        assertThat(rig.books.payments().open()).isEmpty();
+        assertThat(rig.accounting.payments().open()).isEmpty();
     }
 
     @Test
-    void whatIsSaidAfterTheEndChangesNothing() {
-        intend();
+    void statusRecordsAfterConfirmationChangeNothing() {
+        recordIntent();
         rig.payment(1, Status.CONFIRMED, FIRST);
         rig.payment(1, Status.CONFIRMED, FIRST);
         rig.payment(1, Status.CANCELLED, FIRST);
         rig.payment(1, Status.BROADCAST, FIRST);
         assertThat(rig.balances()).isEqualTo(confirmed(25));
-        assertThat(rig.books.payments().confirmed()).isEqualTo(1);
+        assertThat(rig.accounting.payments().confirmed()).isEqualTo(1);
     }
 
     @Test
-    void anyOfItsTransactionsConfirmsAPayment() {
-        intend();
+    void anyOfItsTransactionsConfirmsPayment() {
+        recordIntent();
         replace();
         assertThat(rig.balance("A", Bucket.PAYING)).as("taken once").isEqualTo(600);
         rig.payment(1, Status.CONFIRMED, SECOND);
@@ -104,17 +104,17 @@ class PaymentsInTheBooksTest {
     }
 
     @Test
-    void theFirstTransactionMayConfirmInSpiteOfItsReplacement() {
-        intend();
+    void originalTransactionMayConfirmDespiteReplacement() {
+        recordIntent();
         replace();
         rig.payment(1, Status.CONFIRMED, FIRST);
         assertThat(rig.balances()).isEqualTo(confirmed(25));
     }
 
     @Test
-    void aCancelledPaymentIsOwedAgain() {
+    void cancelledPaymentIsPayableAgain() {
         Map<String, Long> before = rig.balances();
-        intend();
+        recordIntent();
         rig.payment(1, Status.CONFLICTED, FIRST);
         assertThat(rig.balance("B", Bucket.PAYING)).isEqualTo(300);
         rig.payment(1, Status.CANCELLED, FIRST);
@@ -124,54 +124,54 @@ class PaymentsInTheBooksTest {
     }
 
     /** Asserts that no balance changes, now or on replay, and that the rejection is reported. */
-    private void assertRefused(Runnable payment, String why) {
+    private void assertRejected(Runnable payment, String reason) {
         Map<String, Long> before = rig.balances();
         payment.run();
         assertThat(rig.balances()).isEqualTo(before);
-        assertThat(rig.books.refusals()).singleElement().asString().contains("payment 1 of record", why);
-        assertThat(rig.books.isRefused(rig.books.lastSequence())).isTrue();
+        assertThat(rig.accounting.refusals()).singleElement().asString().contains("payment 1 of record", reason);
+        assertThat(rig.accounting.isRefused(rig.accounting.lastSequence())).isTrue();
         Accounting replayed = rig.replayed();
-        assertThat(replayed.state()).isEqualTo(rig.books.state());
-        assertThat(replayed.refusals()).isEqualTo(rig.books.refusals());
+        assertThat(replayed.state()).isEqualTo(rig.accounting.state());
+        assertThat(replayed.refusals()).isEqualTo(rig.accounting.refusals());
     }
 
     @Test
-    void aForeignTransactionConfirmsNothing() {
-        intend();
+    void unrelatedTransactionCannotConfirmPayment() {
+        recordIntent();
         assertThatThrownBy(() -> rig.payment(1, Status.CONFIRMED, FOREIGN))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("foreign");
     }
 
     @Test
-    void aReplacementSpendsACoinOfTheFirstAndPaysTheSame() {
-        intend();
+    void rejectsReplacementThatSharesNoInputWithOriginal() {
+        recordIntent();
         List<Input> others = List.of(new Input(AccountingRig.hash(9), 0));
-        assertRefused(() -> rig.intent(1, SECOND, 40, others, outputs()), "does not replace");
+        assertRejected(() -> rig.intent(1, SECOND, 40, others, outputs()), "does not replace");
     }
 
     @Test
-    void aReplacementThatPaysOtherwiseIsRefused() {
-        intend();
+    void rejectsReplacementWithDifferentOutputs() {
+        recordIntent();
         List<Output> more = List.of(new Output(rig.account("A"), 600, 600));
-        assertRefused(() -> rig.intent(1, SECOND, 40, COINS, more), "does not replace");
+        assertRejected(() -> rig.intent(1, SECOND, 40, UTXOS, more), "does not replace");
     }
 
     @Test
-    void nobodyIsPaidMoreThanHeIsOwed() {
+    void rejectsPaymentAboveBalance() {
         List<Output> tooMuch = List.of(new Output(rig.account("B"), 401, 401));
-        assertRefused(() -> rig.intent(1, FIRST, 25, COINS, tooMuch), "B is owed 400, not 401");
+        assertRejected(() -> rig.intent(1, FIRST, 25, UTXOS, tooMuch), "B is owed 400, not 401");
     }
 
     @Test
-    void aPaymentThatIsOverDoesNotBeginAgain() {
-        intend();
+    void rejectsNewIntentForFinishedPayment() {
+        recordIntent();
         rig.payment(1, Status.CANCELLED, FIRST);
-        assertRefused(this::intend, "already finished");
+        assertRejected(this::recordIntent, "already finished");
     }
 
     @Test
-    void aCorrectionMovesWhatIsOwed() {
+    void correctionMovesPayableBalance() {
         rig.correct(50, "A", "pool:fee");
         assertThat(rig.balance("A", Bucket.PAYABLE)).isEqualTo(550);
         assertThat(rig.balance("pool:fee", Bucket.PAYABLE)).isEqualTo(50);

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  * per tip, restarts, shares with unique hashes on jobs that are still valid, and blocks that mature or are orphaned.
  * Not thread-safe.
  */
-final class RandomCourse {
+final class RandomJournalWriter {
     static final String POOL = "random";
     private static final int BITS = 0x207fffff;
     private static final int MINERS = 12;
@@ -41,16 +41,16 @@ final class RandomCourse {
     private final Hash256 genesis;
     private final Consumer<RecordView> sink;
     private final List<Hash256> tips = new ArrayList<>();
-    private final ArrayDeque<Issued> alive = new ArrayDeque<>();
-    private final List<Found> open = new ArrayList<>();
-    private int introduced;
+    private final ArrayDeque<IssuedJob> liveJobs = new ArrayDeque<>();
+    private final List<FoundBlock> pendingBlocks = new ArrayList<>();
+    private int registeredMiners;
     private long boots;
     private long jobs;
     private long generation;
     private long millis = 1_700_000_000_000L;
 
     /** @param sink receives each record and owns its bytes */
-    RandomCourse(Random random, Hash256 genesis, Consumer<RecordView> sink) {
+    RandomJournalWriter(Random random, Hash256 genesis, Consumer<RecordView> sink) {
         this.random = random;
         this.genesis = genesis;
         this.sink = sink;
@@ -70,7 +70,7 @@ final class RandomCourse {
     }
 
     /** Writes the first records of a journal. */
-    void begin(String terms) {
+    void start(String terms) {
         boot();
         PayoutTerms parsed = PayoutTerms.parse(terms);
         sink.accept(new ConfigRecord()
@@ -100,27 +100,27 @@ final class RandomCourse {
 
     void step() {
         millis += random.nextInt(20_000);
-        int dice = random.nextInt(1_000);
-        if (dice < 3) {
+        int roll = random.nextInt(1_000);
+        if (roll < 3) {
             boot();
             job(tips.get(random.nextInt(TIPS)));
-        } else if (dice < 40) {
+        } else if (roll < 40) {
             job(tips.get(random.nextInt(TIPS)));
-        } else if (dice < 90) {
-            job(alive.getLast().job.previousBlock());
-        } else if (dice < 960) {
+        } else if (roll < 90) {
+            job(liveJobs.getLast().job.previousBlock());
+        } else if (roll < 960) {
             share(0);
-        } else if (dice < 975) {
-            find();
+        } else if (roll < 975) {
+            findBlock();
         } else {
-            moveBlock();
+            changeBlockStatus();
         }
     }
 
     private void boot() {
         boots++;
         jobs = 0;
-        alive.clear();
+        liveJobs.clear();
         sink.accept(new BootRecord().encode(bytes(), millis, boots, genesis, POOL));
     }
 
@@ -129,29 +129,29 @@ final class RandomCourse {
      * returns.
      */
     private void job(Hash256 previous) {
-        if (alive.isEmpty() || !alive.getLast().job.previousBlock().equals(previous)) {
+        if (liveJobs.isEmpty() || !liveJobs.getLast().job.previousBlock().equals(previous)) {
             generation++;
-            alive.removeIf(issued -> generation - issued.generation > JobTable.FORMER_BLOCKS);
+            liveJobs.removeIf(issued -> generation - issued.generation > JobTable.FORMER_BLOCKS);
         }
         jobs++;
         PlainJob job = new PlainJob(jobs, previous, BITS);
-        alive.addLast(new Issued(job, generation));
+        liveJobs.addLast(new IssuedJob(job, generation));
         sink.accept(new JobRecord().encode(bytes(), millis, job, 50_000, 50_000, 0));
     }
 
-    private List<Issued> creditable() {
-        Hash256 tip = alive.getLast().job.previousBlock();
-        return alive.stream().filter(i -> i.job.previousBlock().equals(tip)).toList();
+    private List<IssuedJob> creditable() {
+        Hash256 tip = liveJobs.getLast().job.previousBlock();
+        return liveJobs.stream().filter(i -> i.job.previousBlock().equals(tip)).toList();
     }
 
     private Hash256 share(int flags) {
         int miner = random.nextInt(MINERS);
-        if (miner >= introduced) {
-            miner = introduced++;
+        if (miner >= registeredMiners) {
+            miner = registeredMiners++;
             sink.accept(new WorkerRecord().encode(bytes(), millis, 1 + miner, "m" + miner + ".rig", "m" + miner));
         }
         Hash256 hash = hash(random);
-        List<Issued> creditable = creditable();
+        List<IssuedJob> creditable = creditable();
         MiningJob job = creditable.get(random.nextInt(creditable.size())).job;
         ShareTarget target =
                 new ShareTarget(Difficulty.ONE, Target.MAX, Work.of(BigInteger.valueOf(1 + random.nextInt(3))));
@@ -160,27 +160,29 @@ final class RandomCourse {
         return hash;
     }
 
-    private void find() {
+    private void findBlock() {
         Hash256 hash = share(ShareRecord.FLAG_BLOCK);
-        Found found = new Found(hash, 1 + random.nextInt(introduced), 50_000L + random.nextInt(900));
-        open.add(found);
-        become(found, Status.FOUND);
+        FoundBlock found = new FoundBlock(hash, 1 + random.nextInt(registeredMiners), 50_000L + random.nextInt(900));
+        pendingBlocks.add(found);
+        writeBlockStatus(found, Status.FOUND);
     }
 
-    private void moveBlock() {
-        if (open.size() > 4) {
-            become(open.remove(0), random.nextBoolean() ? Status.MATURE : Status.ORPHANED);
-        } else if (!open.isEmpty()) {
-            become(open.get(random.nextInt(open.size())), random.nextBoolean() ? Status.IN_CHAIN : Status.ORPHANED);
+    private void changeBlockStatus() {
+        if (pendingBlocks.size() > 4) {
+            writeBlockStatus(pendingBlocks.remove(0), random.nextBoolean() ? Status.MATURE : Status.ORPHANED);
+        } else if (!pendingBlocks.isEmpty()) {
+            writeBlockStatus(
+                    pendingBlocks.get(random.nextInt(pendingBlocks.size())),
+                    random.nextBoolean() ? Status.IN_CHAIN : Status.ORPHANED);
         }
     }
 
-    private void become(Found block, Status status) {
+    private void writeBlockStatus(FoundBlock block, Status status) {
         sink.accept(new BlockRecord()
                 .encode(bytes(), millis, status, 7, block.hash, jobs, block.worker, 0, block.value, 0));
     }
 
-    private record Issued(PlainJob job, long generation) {}
+    private record IssuedJob(PlainJob job, long generation) {}
 
-    private record Found(Hash256 hash, int worker, long value) {}
+    private record FoundBlock(Hash256 hash, int worker, long value) {}
 }

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Timeout;
  * count as paid.
  */
 @Timeout(300)
-class PayoutSplitTest {
+class PayoutChainSplitTest {
     private static final Hash256 BLOCK = Sha256d.of(new byte[] {1});
-    private static final ChainView HAS_IT = block -> BlockPosition.inChain(3);
-    private static final ChainView LACKS_IT = block -> BlockPosition.UNKNOWN;
-    private static final ChainView SILENT = block -> {
+    private static final ChainView HAS_BLOCK = block -> BlockPosition.inChain(3);
+    private static final ChainView LACKS_BLOCK = block -> BlockPosition.UNKNOWN;
+    private static final ChainView UNREACHABLE = block -> {
         throw new NodeException("no node can say");
     };
 
@@ -40,7 +40,7 @@ class PayoutSplitTest {
 
     /** Makes a payment that is deeply confirmed in the wallet's chain. */
     private void pay() throws Exception {
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.wallet.block = BLOCK;
         rig.wallet.mine(3);
@@ -54,37 +54,37 @@ class PayoutSplitTest {
     @Test
     void aPaymentIsFinalOnlyOnThePoolsBranch() throws Exception {
         pay();
-        rig.chain = LACKS_IT;
+        rig.chain = LACKS_BLOCK;
         assertOpen(rig.round());
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
         assertThat(rig.run.health().detail())
                 .contains("payment 1 is not final: block " + BLOCK)
                 .contains("another branch");
 
-        rig.chain = HAS_IT;
+        rig.chain = HAS_BLOCK;
         rig.round();
         rig.assertSettled(1);
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
     }
 
     @Test
-    void whileNoNodeCanTellAPaymentWaits() throws Exception {
+    void paymentStaysOpenWhileNoNodeCanLocateItsBlock() throws Exception {
         pay();
-        rig.chain = SILENT;
+        rig.chain = UNREACHABLE;
         assertOpen(rig.round());
         assertThat(rig.errors).isEmpty();
 
-        rig.chain = HAS_IT;
+        rig.chain = HAS_BLOCK;
         rig.round();
         rig.assertSettled(1);
     }
 
     @Test
-    void aWalletThatDoesNotTellItsBlocksIsBelieved() throws Exception {
+    void walletThatReportsNoBlockHashesIsTrusted() throws Exception {
         pay();
         rig.wallet.block = Hash256.ZERO;
-        rig.chain = LACKS_IT;
-        rig.owe(2, 60_000);
+        rig.chain = LACKS_BLOCK;
+        rig.credit(2, 60_000);
         assertThat(rig.dueRound().completedRuns()).isEqualTo(2);
         rig.wallet.mine(3);
         rig.round();
@@ -92,18 +92,18 @@ class PayoutSplitTest {
     }
 
     @Test
-    void nobodyIsPaidFromAnotherBranch() throws Exception {
+    void payoutsAreHeldWhileWalletIsOnAnotherBranch() throws Exception {
         rig.wallet.block = BLOCK;
-        rig.chain = LACKS_IT;
-        rig.owe(1, 50_000);
+        rig.chain = LACKS_BLOCK;
+        rig.credit(1, 50_000);
         PayoutStatus held = rig.dueRound();
         assertThat(held.state()).isEqualTo(State.HELD);
         assertThat(held.reason()).startsWith("payouts are on hold").contains("another branch");
-        rig.chain = SILENT;
+        rig.chain = UNREACHABLE;
         assertThat(rig.round().state()).isEqualTo(State.RETRYING);
         assertThat(rig.wallet.transactions()).isEmpty();
 
-        rig.chain = HAS_IT;
+        rig.chain = HAS_BLOCK;
         assertThat(rig.round().completedRuns()).as("it stayed due").isEqualTo(1);
         rig.wallet.mine(3);
         rig.round();
@@ -112,19 +112,19 @@ class PayoutSplitTest {
 
     /** The payment may still confirm on the pool's branch, so owing its amount again would pay twice. */
     @Test
-    void whatSpentItsCoinsOnAnotherBranchDoesNotCancelAPayment() throws Exception {
-        rig.owe(1, 50_000);
+    void conflictOnAnotherBranchDoesNotCancelPayment() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
-        rig.wallet.dropBelow(Long.MAX_VALUE);
-        List<Payment> open = rig.ask(books -> books.payments().open());
+        rig.wallet.raiseMempoolMinFee(Long.MAX_VALUE);
+        List<Payment> open = rig.query(accounting -> accounting.payments().open());
         rig.wallet.spendElsewhere(List.copyOf(PaymentTransactions.inputs(open)));
         rig.wallet.block = BLOCK;
         rig.wallet.mine(3);
-        rig.chain = LACKS_IT;
+        rig.chain = LACKS_BLOCK;
         rig.run.start();
         assertThatThrownBy(() -> rig.run.cancel(1).get(60, TimeUnit.SECONDS)).hasMessageContaining("may still confirm");
 
-        rig.chain = HAS_IT;
+        rig.chain = HAS_BLOCK;
         rig.run.cancel(1).get(60, TimeUnit.SECONDS);
         rig.run.close();
         assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(50_000);

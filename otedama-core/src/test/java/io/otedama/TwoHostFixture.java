@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A two-host fixture. Host a finds a block that never reaches the journal. Host b takes over the same journal, and
  * learns of the block later.
  */
-abstract class TwoMachines {
+abstract class TwoHostFixture {
     static final long BLOCK = 5_000_000_000L;
     static final int BITS = 0x2000ffff;
     static final int OLDER_RULES = 3;
@@ -63,7 +63,7 @@ abstract class TwoMachines {
     static final String ALICE = FakeAddresses.of(1);
     static final String BOB = FakeAddresses.of(2);
     static final String CAROL = FakeAddresses.of(3);
-    static final String UNSHARED = "pool:rounding";
+    static final String UNDISTRIBUTED = "pool:rounding";
     static final Network NAMECOIN = Network.named("namecoin-regtest").orElseThrow();
 
     final FaultyJournal journal = new FaultyJournal();
@@ -78,26 +78,26 @@ abstract class TwoMachines {
     long extranonce;
 
     @TempDir
-    Path machines;
+    Path hostDirectories;
 
     @AfterEach
     void close() {
         pool.close();
     }
 
-    void start(String machine, String terms, Hash256... inChain) {
+    void start(String host, String terms, Hash256... inChain) {
         if (pool != null) {
             pool.close();
         }
         journal.failAppend = n -> false;
         frontEnd = new FakeFrontEnd();
         node = new FakeNode(isMerged ? FakeNode.HARD_BITS : BITS);
-        Stream.of(inChain).forEach(block -> node.place(block, BlockPosition.inChain(1)));
+        Stream.of(inChain).forEach(block -> node.setPosition(block, BlockPosition.inChain(1)));
         PoolBuilder builder = PlainPool.builder(node, frontEnd)
                 .fixedDifficulty(Difficulty.of("0.000000002"))
                 .pipeline(PipelineConfig.forCores(1).withRingSize(64).withDuplicates(64, 64))
                 .payout(PayoutTerms.parse(terms))
-                .dataDirectory(machines.resolve(machine))
+                .dataDirectory(hostDirectories.resolve(host))
                 .ledgerStore(new InMemoryLedgerStore(snapshots))
                 .errorHandler((where, error, fatal) -> {})
                 .listener(events::add)
@@ -109,13 +109,13 @@ abstract class TwoMachines {
         }
         pool = builder.build();
         pool.start();
-        until(() -> pool.merged().stream().allMatch(chain -> chain.height() > 0));
+        waitUntil(() -> pool.merged().stream().allMatch(chain -> chain.height() > 0));
         nextJob();
     }
 
     MiningJob nextJob() {
         Hash256 previous = node.pushBlock(++height, 1).previousBlock();
-        until(() -> frontEnd.ingress().currentJob().previousBlock().equals(previous));
+        waitUntil(() -> frontEnd.ingress().currentJob().previousBlock().equals(previous));
         return frontEnd.ingress().currentJob();
     }
 
@@ -144,29 +144,29 @@ abstract class TwoMachines {
     }
 
     /** Finds a block after making all journal appends fail, and returns the claim saved for it. */
-    BlockClaim lastMoment(String finder) throws Exception {
+    BlockClaim findUnjournaledBlock(String finder) throws Exception {
         assertThat(pool.snapshot().blocks()).as("the ring has passed the job").isNotNull();
         journal.failAppend = n -> true;
         Hash256 hash = block(finder);
-        until(() -> !left("blocks", hash + ".block.claim").isEmpty());
+        waitUntil(() -> !listFiles("blocks", hash + ".block.claim").isEmpty());
         return BlockClaim.parse(
-                Files.readString(left("blocks", hash + ".block.claim").get(0)));
+                Files.readString(listFiles("blocks", hash + ".block.claim").get(0)));
     }
 
     /**
      * Lists host a's files with this suffix. The folder may not exist yet, because another thread creates it after
      * startup.
      */
-    List<Path> left(String folder, String end) throws IOException {
-        return Directories.list(machines.resolve("a").resolve(folder), "*" + end);
+    List<Path> listFiles(String folder, String suffix) throws IOException {
+        return Directories.list(hostDirectories.resolve("a").resolve(folder), "*" + suffix);
     }
 
-    void tell(BlockClaim claim) {
+    void reportBlock(BlockClaim claim) {
         pool.coins().get(0).recover(claim).join();
     }
 
     /** Stops the pool, and journals the block's chain status. */
-    void judge(Hash256 block, Status status) {
+    void recordStatus(Hash256 block, Status status) {
         pool.close();
         BlockBook.Entry found = audit().ledger().blocks().stream()
                 .filter(entry -> entry.hash().equals(block))
@@ -195,16 +195,16 @@ abstract class TwoMachines {
 
     void mature(Hash256... blocks) {
         for (Hash256 block : blocks) {
-            judge(block, Status.MATURE);
+            recordStatus(block, Status.MATURE);
         }
     }
 
-    static void until(Callable<Boolean> condition) {
+    static void waitUntil(Callable<Boolean> condition) {
         await().pollInterval(Duration.ofMillis(2)).until(condition);
     }
 
     /** Stops the pool, and returns the ledger recomputed from the journal and compared with every snapshot. */
-    OfflineLedger books() {
+    OfflineLedger auditedLedger() {
         pool.close();
         LedgerAudit audit = audit();
         assertThat(audit.late()).noneMatch(block -> block.fault() != Fault.NOT_SHARED);
@@ -215,23 +215,23 @@ abstract class TwoMachines {
         return LedgerAudit.run(journal, new InMemoryLedgerStore(snapshots), at -> {}, note -> {});
     }
 
-    static List<Long> owed(OfflineLedger books, String... accounts) {
+    static List<Long> owed(OfflineLedger ledger, String... accounts) {
         return Stream.of(accounts)
-                .map(account -> books.balance(account)
+                .map(account -> ledger.balance(account)
                         .map(OfflineLedger.Balance::payable)
                         .orElse(0L))
                 .toList();
     }
 
-    static long paid(OfflineLedger books, String account) {
-        return books.balance(account).orElseThrow().paid();
+    static long paid(OfflineLedger ledger, String account) {
+        return ledger.balance(account).orElseThrow().paid();
     }
 
     BlockClaim roundOfAliceAndBob(String terms) throws Exception {
         start("a", terms);
         shares(ALICE, 3);
         shares(BOB, 1);
-        return lastMoment(ALICE);
+        return findUnjournaledBlock(ALICE);
     }
 
     /**
@@ -242,13 +242,13 @@ abstract class TwoMachines {
         FakeMiner miner = miner(finder);
         String script =
                 Hex.encode(Address.parse(address, Network.BITCOIN_REGTEST).script());
-        until(() -> {
+        waitUntil(() -> {
             JobVariant variant = nextJob().variant(miner.session.clientClass(), miner.session.owner());
             return Hex.encode(variant.coinbaseSuffix()).contains(script);
         });
     }
 
-    void forgetSplits() {
+    void evictSplits() {
         start("b", "tides:fee=100");
         pool.close();
         for (int i = 0; i < SPLITS_KEPT; i++) {
@@ -262,11 +262,11 @@ abstract class TwoMachines {
         start("a", "tides:fee=100");
         shares(ALICE, 3);
         awaitJobThatPays(ALICE, ALICE);
-        return lastMoment(ALICE);
+        return findUnjournaledBlock(ALICE);
     }
 
     /** Returns the claim as written by older versions, which did not record the journal position of the find. */
-    static BlockClaim older(BlockClaim claim) {
+    static BlockClaim legacyClaim(BlockClaim claim) {
         return BlockClaim.parse(String.join(
                 "\n",
                 claim.toText()
@@ -280,27 +280,27 @@ abstract class TwoMachines {
      * Prunes the start of the journal, keeping only snapshots that are newer than the block and need no records from
      * its time.
      */
-    void dropTheBeginning(String terms) {
+    void pruneJournal(String terms) {
         start("b", terms);
-        long begin = journal.durableSequence();
+        long firstKept = journal.durableSequence();
         for (int i = 0; i < 8; i++) {
             nextJob();
         }
         pool.close();
-        snapshots.keySet().removeIf(sequence -> sequence < begin);
+        snapshots.keySet().removeIf(sequence -> sequence < firstKept);
         journal.first = 2;
         journal.dropsOldRecords = true;
         start("b", terms);
     }
 
     /** Journals the block as older versions did, without its weights. */
-    void tellBare(BlockClaim claim) {
+    void recordWithoutWeights(BlockClaim claim) {
         pool.close();
         append(claim.block(), Status.FOUND);
         append(claim.block(), Status.MATURE);
     }
 
-    List<String> troubles() {
+    List<String> healthIssues() {
         return pool.health().components().stream()
                 .filter(part -> part.status() != ComponentHealth.Status.UP)
                 .map(ComponentHealth::detail)

@@ -12,29 +12,29 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.junit.jupiter.api.Test;
 
-class BookWarningsTest {
-    private final Accounting books = new Accounting(new InMemoryJournal());
+class LedgerWarningsTest {
+    private final Accounting accounting = new Accounting(new InMemoryJournal());
     private long sequence;
 
-    private void owe(String account, long amount) {
+    private void credit(String account, long amount) {
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
         CorrectionRecord record = new CorrectionRecord().encode(bytes, 0, amount, "pool:reserve", account, "test");
         record.assignSequence(++sequence);
-        books.apply(record);
+        accounting.apply(record);
     }
 
     private ComponentHealth unpayable() {
-        return LedgerWarnings.unpayableAccounts(books, Network.BITCOIN_REGTEST);
+        return LedgerWarnings.unpayableAccounts(accounting, Network.BITCOIN_REGTEST);
     }
 
     @Test
-    void whoCannotBePaidIsNamedWithWhatHeIsOwed() {
-        owe(FakeAddresses.of(1), 5);
+    void listsUnpayableAccountsWithTheirBalances() {
+        credit(FakeAddresses.of(1), 5);
         assertThat(unpayable()).isNull();
-        owe("bob", 150_000_000);
+        credit("bob", 150_000_000);
         assertThat(unpayable().detail()).startsWith("1 accounts ").endsWith(": bob (1.50000000)");
         for (int i = 1; i <= LedgerWarnings.MAX_SHOWN; i++) {
-            owe("m" + i, 1);
+            credit("m" + i, 1);
         }
         ComponentHealth many = unpayable();
         assertThat(many.facts()).containsEntry("unpayable", Integer.toString(LedgerWarnings.MAX_SHOWN + 1));

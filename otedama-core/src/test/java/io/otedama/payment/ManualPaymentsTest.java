@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests a ledger that had no wallet for a while, and in which the operator recorded manual payments. */
 @Timeout(60)
-class HandPaymentsTest {
+class ManualPaymentsTest {
     private static final String ALICE = FakeAddresses.of(1);
     private static final String BOB = FakeAddresses.of(2);
     private static final Hash256 TRANSACTION = Hash256.ofDisplay("11".repeat(Hash256.BYTES));
@@ -37,18 +37,18 @@ class HandPaymentsTest {
         rig.close();
     }
 
-    private void book(Hash256 transaction, Map<String, Long> paid) {
+    private void recordPayment(Hash256 transaction, Map<String, Long> paid) {
         new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock).book(transaction, paid);
     }
 
-    private Hash256 sendByHand(int coin, long amount) {
+    private Hash256 sendManually(int coin, long amount) {
         byte[] script = Address.parse(ALICE, Network.BITCOIN_REGTEST).script();
         return rig.wallet.pay(List.of(new TxOutPoint(Hash256.ZERO, coin)), List.of(new PaymentOutput(script, amount)));
     }
 
     /** Simulates an interrupted command: journals only the first record of a manual payment to Alice. */
-    private void cutOrder(long amount) throws Exception {
-        int account = rig.ask(books -> books.accounts().find(ALICE));
+    private void interruptRecording(long amount) throws Exception {
+        int account = rig.query(accounting -> accounting.accounts().find(ALICE));
         List<Output> outputs = List.of(new Output(account, amount, amount));
         rig.pipeline
                 .publish(PaymentLedger.intent(
@@ -58,10 +58,10 @@ class HandPaymentsTest {
     }
 
     @Test
-    void aWalletThatIsNamedLaterPaysWhatIsLeft() throws Exception {
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
-        book(TRANSACTION, Map.of(ALICE, 50_000L, BOB, 20_000L));
+    void walletConfiguredLaterPaysRemainingBalances() throws Exception {
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
+        recordPayment(TRANSACTION, Map.of(ALICE, 50_000L, BOB, 20_000L));
         rig.reboot();
         assertThat(rig.dueRound().completedRuns()).isEqualTo(1);
         assertThat(rig.received(1)).isZero();
@@ -72,9 +72,9 @@ class HandPaymentsTest {
 
     @Test
     void aRunningServicePaysOnlyWhatIsLeftAfterABooking() throws Exception {
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
-        rig.order(run -> run.bookHandPayment(TRANSACTION, Map.of(ALICE, 50_000L, BOB, 20_000L), 0)
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
+        rig.runCommand(run -> run.bookHandPayment(TRANSACTION, Map.of(ALICE, 50_000L, BOB, 20_000L), 0)
                 .thenCompose(booked -> run.runNow()));
         assertThat(rig.received(1)).isZero();
         assertThat(rig.received(2)).isEqualTo(40_000);
@@ -82,13 +82,13 @@ class HandPaymentsTest {
 
     @Test
     void bookingASendOfTheWalletEndsItsHoldWithoutARestart() throws Exception {
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
         rig.clock.advance(Duration.ofMinutes(5));
-        Hash256 sent = rig.sendElsewhere(1, 50_000);
+        Hash256 sent = rig.sendExternally(1, 50_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
 
-        PayoutStatus after = rig.order(
+        PayoutStatus after = rig.runCommand(
                 run -> run.bookHandPayment(sent, Map.of(ALICE, 50_000L), 0).thenCompose(booked -> run.refresh()));
 
         assertThat(after.state()).as(after.reason()).isEqualTo(State.IDLE);
@@ -97,90 +97,91 @@ class HandPaymentsTest {
     }
 
     @Test
-    void whatIsNotOwedIsRefused() throws Exception {
-        rig.owe(1, 50_000);
-        assertThatThrownBy(() -> book(TRANSACTION, Map.of(ALICE, 50_001L)))
+    void rejectsAmountAboveBalanceOrAlreadyRecorded() throws Exception {
+        rig.credit(1, 50_000);
+        assertThatThrownBy(() -> recordPayment(TRANSACTION, Map.of(ALICE, 50_001L)))
                 .isInstanceOf(PoolException.class)
                 .hasMessageContaining(ALICE + " is owed 0.00050000, not 0.00050001");
-        assertThatThrownBy(() -> book(TRANSACTION, Map.of(ALICE, 10_000L, BOB, 1L)))
+        assertThatThrownBy(() -> recordPayment(TRANSACTION, Map.of(ALICE, 10_000L, BOB, 1L)))
                 .hasMessageContaining("there is no account " + BOB);
         assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(50_000);
-        book(TRANSACTION, Map.of(ALICE, 10_000L));
-        assertThatThrownBy(() -> book(TRANSACTION, Map.of(ALICE, 10_000L)))
+        recordPayment(TRANSACTION, Map.of(ALICE, 10_000L));
+        assertThatThrownBy(() -> recordPayment(TRANSACTION, Map.of(ALICE, 10_000L)))
                 .hasMessageContaining("in the journal already for " + ALICE);
         assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(40_000);
     }
 
     /** As when an exchange sends several withdrawals together. */
     @Test
-    void theMinersOfOneTransactionCanBeBookedOneAfterTheOther() throws Exception {
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
-        book(TRANSACTION, Map.of(ALICE, 20_000L));
-        book(TRANSACTION, Map.of(BOB, 60_000L));
-        assertThatThrownBy(() -> book(TRANSACTION, Map.of(ALICE, 20_000L))).isInstanceOf(PoolException.class);
+    void minersOfOneTransactionCanBeRecordedSeparately() throws Exception {
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
+        recordPayment(TRANSACTION, Map.of(ALICE, 20_000L));
+        recordPayment(TRANSACTION, Map.of(BOB, 60_000L));
+        assertThatThrownBy(() -> recordPayment(TRANSACTION, Map.of(ALICE, 20_000L)))
+                .isInstanceOf(PoolException.class);
         assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(20_000);
         assertThat(rig.balance(2, Bucket.PAID)).isEqualTo(60_000);
     }
 
     @Test
-    void whatTheWalletOfThePoolSentIsRefused() throws Exception {
-        rig.owe(1, 50_000);
+    void rejectsTransactionSentByPoolItself() throws Exception {
+        rig.credit(1, 50_000);
         assertThat(rig.dueRound().completedRuns()).isEqualTo(1);
-        Hash256 sent = rig.ask(
-                books -> books.payments().open().get(0).transactions().get(0).txid());
-        rig.owe(2, 60_000);
-        assertThatThrownBy(() -> book(sent, Map.of(BOB, 60_000L)))
+        Hash256 sent = rig.query(accounting ->
+                accounting.payments().open().get(0).transactions().get(0).txid());
+        rig.credit(2, 60_000);
+        assertThatThrownBy(() -> recordPayment(sent, Map.of(BOB, 60_000L)))
                 .hasMessageContaining("in the journal already; nothing was booked");
         assertThat(rig.balance(2, Bucket.PAYABLE)).isEqualTo(60_000);
     }
 
     /** The operator paid from the wallet that is later configured for the pool. */
     @Test
-    void oneThatWasForgottenHoldsThatWalletAlsoWhenALaterOneWasBooked() throws Exception {
-        rig.owe(1, 90_000);
-        Hash256 forgotten = sendByHand(1, 30_000);
+    void unrecordedPaymentHoldsPayoutsEvenIfLaterOneWasRecorded() throws Exception {
+        rig.credit(1, 90_000);
+        Hash256 forgotten = sendManually(1, 30_000);
         rig.clock.advance(Duration.ofDays(30));
-        book(sendByHand(2, 20_000), Map.of(ALICE, 20_000L));
+        recordPayment(sendManually(2, 20_000), Map.of(ALICE, 20_000L));
         PayoutStatus held = rig.dueRound();
         assertThat(held.state()).isEqualTo(State.HELD);
         assertThat(held.reason()).contains("sent 1 transaction", forgotten.toString());
-        book(forgotten, Map.of(ALICE, 30_000L));
+        recordPayment(forgotten, Map.of(ALICE, 30_000L));
         rig.reboot();
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         assertThat(rig.received(1)).isEqualTo(90_000);
     }
 
     @Test
-    void anOrderThatAPowerFailureCutIsCompletedByRepeatingIt() throws Exception {
-        rig.owe(1, 50_000);
-        cutOrder(50_000);
-        rig.owe(2, 60_000);
+    void interruptedRecordingIsCompletedByRepeatingIt() throws Exception {
+        rig.credit(1, 50_000);
+        interruptRecording(50_000);
+        rig.credit(2, 60_000);
         PayoutStatus meanwhile = rig.dueRound();
         assertThat(rig.received(2)).as("%s", meanwhile).isEqualTo(60_000);
         assertThat(rig.received(1)).isZero();
         rig.reboot();
-        book(TRANSACTION, Map.of(ALICE, 50_000L));
+        recordPayment(TRANSACTION, Map.of(ALICE, 50_000L));
         assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(50_000);
         assertThat(rig.balance(1, Bucket.PAYING)).isZero();
     }
 
     @Test
-    void soIsOneByTheNextOrderForThatTransaction() throws Exception {
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
-        cutOrder(50_000);
-        book(TRANSACTION, Map.of(BOB, 60_000L));
+    void interruptedRecordingIsCompletedByNextCommandForSameTransaction() throws Exception {
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
+        interruptRecording(50_000);
+        recordPayment(TRANSACTION, Map.of(BOB, 60_000L));
         assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(50_000);
         assertThat(rig.balance(2, Bucket.PAID)).isEqualTo(60_000);
     }
 
     /** A restored ledger lacks one of the pool's payments, and the wallet has forgotten its payees. */
     @Test
-    void theHoldNamesTheFeeThatMinersBoreAndBookingItLeavesNothingOwed() throws Exception {
+    void holdReportsFeePaidByMinersAndRecordingItClearsBalance() throws Exception {
         rig.policy = rig.policy.withFee(rig.policy.feeRate(), FeePayer.OUTPUTS, rig.policy.maxFee());
         rig.reboot();
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         long backup = rig.journal.durableSequence();
         rig.dueRound();
         rig.wallet.mine(3);
@@ -192,7 +193,8 @@ class HandPaymentsTest {
         assertThat(rig.round().reason()).contains("--deducted-fee " + CoinUnit.BITCOIN.format(fee));
         new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock)
                 .book(txid, Map.of(ALICE, rig.received(1)), fee);
-        assertThat(rig.order(run -> run.ignoreSends(List.of(txid), "booked")).state())
+        assertThat(rig.runCommand(run -> run.ignoreSends(List.of(txid), "booked"))
+                        .state())
                 .isEqualTo(State.IDLE);
 
         rig.assertSettled(1);

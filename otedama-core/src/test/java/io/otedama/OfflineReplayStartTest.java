@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Offline commands read the journal from the newest snapshot onwards, and little else. */
-class OfflineBeginTest {
+class OfflineReplayStartTest {
     private static final Network CHAIN = Network.BITCOIN_REGTEST;
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String RESERVE = "pool:reserve";
@@ -41,30 +41,30 @@ class OfflineBeginTest {
         for (int start = 0; start <= LAST_RECORDS; start++) {
             append(new BootRecord().encode(bytes, 0, start, CHAIN.genesis(), "rig"));
         }
-        owe();
+        creditBoth();
         long last = journal.durableSequence();
-        try (Accounting books = new Accounting(journal);
+        try (Accounting accounting = new Accounting(journal);
                 JournalCursor records = journal.readFrom(1)) {
             while (records.next()) {
-                books.apply(records.record());
+                accounting.apply(records.record());
             }
-            byte[] state = books.state();
+            byte[] state = accounting.state();
             snapshots.save(new LedgerSnapshot(
                     last,
-                    books.stateFormat(),
-                    books.poolName(),
-                    books.genesis(),
+                    accounting.stateFormat(),
+                    accounting.poolName(),
+                    accounting.genesis(),
                     LedgerSnapshot.digest(state),
                     last + 1,
                     last + 1,
                     state));
         }
-        owe();
+        creditBoth();
         append(new JobRecord().encode(bytes, 0, new PlainJob(1, Hash256.ZERO, 0x207fffff), 50, 50, 0));
         journal.oldestRead = Long.MAX_VALUE;
     }
 
-    private void owe() {
+    private void creditBoth() {
         append(new CorrectionRecord().encode(bytes, 0, 10_000, "chain", ALICE, "test"));
         append(new CorrectionRecord().encode(bytes, 0, 10_000, "chain", RESERVE, "test"));
     }
@@ -75,15 +75,15 @@ class OfflineBeginTest {
     }
 
     @Test
-    void aCorrectionOfAStoppedPool() {
-        CorrectionReport done = new OfflineCorrections(snapshots, sequence -> {}, note -> {})
+    void offlineCorrectionReplaysOnlyRecordsAfterSnapshot() {
+        CorrectionReport report = new OfflineCorrections(snapshots, sequence -> {}, note -> {})
                 .write(journal, new Correction(RESERVE, ALICE, null, "test"));
-        assertThat(done.amount()).isEqualTo(20_000);
+        assertThat(report.amount()).isEqualTo(20_000);
         assertThat(journal.oldestRead).isEqualTo(snapshots.sequences().get(0) + 1);
     }
 
     @Test
-    void paymentsOfAStoppedPool() {
+    void offlinePayoutReadsOnlyJournalTail() {
         PaymentPolicy policy = PaymentPolicy.defaults().withThreshold(10_000);
         try (OfflinePayouts payouts =
                 OfflinePayouts.open(journal, snapshots, chain -> new FakeWallet(), policy, sequence -> {})) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A coinbase transaction without witness, parsed independently of the production code. */
-public final class CoinbaseText {
+public final class ParsedCoinbase {
     public final int version;
     public final byte[] script;
     public final int sequence;
@@ -28,7 +28,7 @@ public final class CoinbaseText {
                 .array();
     }
 
-    public CoinbaseText(byte[] serialised) {
+    public ParsedCoinbase(byte[] serialised) {
         ByteBuffer in = ByteBuffer.wrap(serialised).order(ByteOrder.LITTLE_ENDIAN);
         sizeBytes = serialised.length;
         version = in.getInt();
@@ -39,10 +39,10 @@ public final class CoinbaseText {
         script = new byte[in.get() & 0xff];
         in.get(script);
         sequence = in.getInt();
-        int outputs = compact(in);
+        int outputs = readCompactSize(in);
         for (int i = 0; i < outputs; i++) {
             values.add(in.getLong());
-            byte[] out = new byte[compact(in)];
+            byte[] out = new byte[readCompactSize(in)];
             in.get(out);
             scripts.add(Hex.encode(out));
         }
@@ -54,14 +54,14 @@ public final class CoinbaseText {
         return values.stream().mapToLong(Long::longValue).sum();
     }
 
-    private static int compact(ByteBuffer in) {
+    private static int readCompactSize(ByteBuffer in) {
         int first = in.get() & 0xff;
         return first < 0xfd ? first : first == 0xfd ? in.getShort() & 0xffff : in.getInt();
     }
 
-    private static void expect(boolean holds, String what) {
-        if (!holds) {
-            throw new IllegalStateException("coinbase: " + what);
+    private static void expect(boolean condition, String description) {
+        if (!condition) {
+            throw new IllegalStateException("coinbase: " + description);
         }
     }
 }

@@ -11,13 +11,13 @@ import java.util.TreeMap;
  * A naive reference implementation of the payout rules: a list of all shares, walked backwards for every block. It
  * shares no code with the ledger that it checks.
  */
-public final class PlainBooks {
+public final class ReferenceLedger {
     static final String RETAINED = "pool:reserve";
 
     private final List<Share> shares = new ArrayList<>();
     private final int feeBasisPoints;
 
-    public PlainBooks(int feeBasisPoints) {
+    public ReferenceLedger(int feeBasisPoints) {
         this.feeBasisPoints = feeBasisPoints;
     }
 
@@ -37,16 +37,16 @@ public final class PlainBooks {
     public Map<String, Long> pplns(long value, long numerator, long denominator) {
         BigInteger window = BigInteger.valueOf(numerator).shiftLeft(SCORE_BITS).divide(BigInteger.valueOf(denominator));
         TreeMap<String, BigInteger> weights = new TreeMap<>();
-        BigInteger left = window;
-        for (int i = shares.size() - 1; i >= 0 && left.signum() > 0; i--) {
+        BigInteger remaining = window;
+        for (int i = shares.size() - 1; i >= 0 && remaining.signum() > 0; i--) {
             Share share = shares.get(i);
             BigInteger used =
-                    share.work.shiftLeft(SCORE_BITS).divide(share.networkWork).min(left);
+                    share.work.shiftLeft(SCORE_BITS).divide(share.networkWork).min(remaining);
             weights.merge(share.miner, used, BigInteger::add);
-            left = left.subtract(used);
+            remaining = remaining.subtract(used);
         }
-        if (left.signum() > 0) {
-            weights.put(RETAINED, left);
+        if (remaining.signum() > 0) {
+            weights.put(RETAINED, remaining);
         }
         return divide(value, weights);
     }
@@ -54,11 +54,11 @@ public final class PlainBooks {
     /** Divides a block by TIDES, with a window of {@code factor} times the current network work. */
     Map<String, Long> tides(long value, long factor, BigInteger networkWorkNow) {
         TreeMap<String, BigInteger> weights = new TreeMap<>();
-        BigInteger left = networkWorkNow.multiply(BigInteger.valueOf(factor));
-        for (int i = shares.size() - 1; i >= 0 && left.signum() > 0; i--) {
-            BigInteger used = shares.get(i).work.min(left);
+        BigInteger remaining = networkWorkNow.multiply(BigInteger.valueOf(factor));
+        for (int i = shares.size() - 1; i >= 0 && remaining.signum() > 0; i--) {
+            BigInteger used = shares.get(i).work.min(remaining);
             weights.merge(shares.get(i).miner, used, BigInteger::add);
-            left = left.subtract(used);
+            remaining = remaining.subtract(used);
         }
         return divide(value, weights);
     }
@@ -71,7 +71,7 @@ public final class PlainBooks {
                     .multiply(BigInteger.valueOf(share.subsidy))
                     .multiply(BigInteger.valueOf(10_000L - feeBasisPoints));
             BigInteger denominator = share.networkWork.multiply(BigInteger.valueOf(10_000));
-            exact.merge(share.miner, new BigInteger[] {numerator, denominator}, PlainBooks::plus);
+            exact.merge(share.miner, new BigInteger[] {numerator, denominator}, ReferenceLedger::plus);
         }
         TreeMap<String, Long> earned = new TreeMap<>();
         exact.forEach((miner, sum) -> earned.put(miner, sum[0].divide(sum[1]).longValueExact()));
@@ -94,16 +94,16 @@ public final class PlainBooks {
         BigInteger total = weights.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
         TreeMap<String, Long> parts = new TreeMap<>();
         List<String> order = new ArrayList<>(weights.keySet());
-        long left = value - fee;
+        long remaining = value - fee;
         for (String miner : order) {
             long part = amount.multiply(weights.get(miner)).divide(total).longValueExact();
             parts.put(miner, part);
-            left -= part;
+            remaining -= part;
         }
         order.sort(Comparator.<String, BigInteger>comparing(
                         m -> amount.multiply(weights.get(m)).mod(total), Comparator.reverseOrder())
                 .thenComparing(Comparator.naturalOrder()));
-        for (int i = 0; i < left; i++) {
+        for (int i = 0; i < remaining; i++) {
             parts.merge(order.get(i), 1L, Long::sum);
         }
         parts.merge("pool:fee", fee, Long::sum);

@@ -34,25 +34,25 @@ import org.junit.jupiter.api.Test;
  * Shutdown completes and closes everything, however the application stops the pool and whatever its components do
  * meanwhile.
  */
-class PoolEndTest {
+class PoolShutdownTest {
     private final FakeNode node = new FakeNode(FakeNode.EASY_BITS);
     private final FakeFrontEnd frontEnd = new FakeFrontEnd();
 
-    private PoolBuilder builder(CoinNode by, FakeFrontEnd to) {
-        return PlainPool.builder(by, to);
+    private PoolBuilder builder(CoinNode coinNode, FakeFrontEnd minerFrontEnd) {
+        return PlainPool.builder(coinNode, minerFrontEnd);
     }
 
     /**
      * Returns a proxy that delegates to the component, except for one method, whose arguments go to the replacement.
      */
-    private static <T> T but(Class<T> type, T part, String name, Function<Object[], Object> instead) {
+    private static <T> T overriding(Class<T> type, T delegate, String name, Function<Object[], Object> replacement) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     if (method.getName().equals(name)) {
-                        return instead.apply(arguments);
+                        return replacement.apply(arguments);
                     }
                     try {
-                        return method.invoke(part, arguments);
+                        return method.invoke(delegate, arguments);
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
                     }
@@ -60,7 +60,7 @@ class PoolEndTest {
     }
 
     @Test
-    void whoHearsOfTheEndMayWaitForAnotherThreadThatClosesThePool() throws Exception {
+    void terminationCallbackMayWaitForAnotherThreadClosingPool() throws Exception {
         Pool pool = builder(node, frontEnd).build();
         CompletableFuture<Void> exit = pool.termination()
                 .thenRun(() -> CompletableFuture.runAsync(pool::close)
@@ -73,7 +73,7 @@ class PoolEndTest {
 
     /** Otherwise miners would stay on old work forever while health reports UP. */
     @Test
-    void aPoolWhoseHeapIsTooSmallEnds() {
+    void poolFailsOnOutOfMemoryError() {
         Pool pool = builder(node, frontEnd)
                 .listener(event -> {
                     throw new OutOfMemoryError("Java heap space");
@@ -89,7 +89,7 @@ class PoolEndTest {
     }
 
     @Test
-    void anInterruptedThreadSavesWhatTheGuardKnows() {
+    void closeOnInterruptedThreadSavesGuardState() {
         InMemoryGuardStore store = new InMemoryGuardStore();
         Pool pool = builder(node, frontEnd).guardStore(store).build();
         pool.start();
@@ -105,13 +105,13 @@ class PoolEndTest {
     }
 
     @Test
-    void anInterruptedThreadLetsABlockOnItsWayReachTheNode() throws Exception {
-        CountDownLatch tries = new CountDownLatch(4); // The fifth attempt comes 400 ms later.
-        BlockSubmitter counted = but(BlockSubmitter.class, node, "submit", block -> {
-            tries.countDown();
+    void closeOnInterruptedThreadStillSubmitsPendingBlock() throws Exception {
+        CountDownLatch attempts = new CountDownLatch(4); // The fifth attempt comes 400 ms later.
+        BlockSubmitter counted = overriding(BlockSubmitter.class, node, "submit", block -> {
+            attempts.countDown();
             return node.submit((byte[]) block[0], (Hash256) block[1]);
         });
-        Pool pool = builder(but(CoinNode.class, node, "submitters", none -> List.of(counted)), frontEnd)
+        Pool pool = builder(overriding(CoinNode.class, node, "submitters", none -> List.of(counted)), frontEnd)
                 .build();
         pool.start();
         FakeMiner miner = new FakeMiner(frontEnd, "alice", "x");
@@ -120,7 +120,7 @@ class PoolEndTest {
         node.unreachable = true;
         ShareSubmission block = miner.solve(job, 1, job.networkTarget(), null);
         assertThat(miner.submit(block)).isEqualTo(ShareVerdict.ACCEPTED);
-        assertThat(tries.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(attempts.await(60, TimeUnit.SECONDS)).isTrue();
         frontEnd.beforeClose = () -> node.unreachable = false;
         Thread.currentThread().interrupt();
         pool.close();
@@ -130,9 +130,9 @@ class PoolEndTest {
     }
 
     @Test
-    void aPartThatBreaksOffTheStartLeavesNoneOpen() {
+    void componentThatAbortsStartLeavesNothingOpen() {
         FakeSessionStore sessions = new FakeSessionStore();
-        MetricsSink broken = but(MetricsSink.class, new InMemoryMetrics(), "counter", name -> {
+        MetricsSink broken = overriding(MetricsSink.class, new InMemoryMetrics(), "counter", name -> {
             throw new IllegalStateException("no such registry");
         });
         Pool pool =
@@ -143,11 +143,11 @@ class PoolEndTest {
     }
 
     @Test
-    void anErrorFromOnePartKeepsNoOtherOpen() {
-        SessionStore wrong = but(SessionStore.class, new FakeSessionStore(), "close", none -> {
+    void errorClosingOneComponentStillClosesOthers() {
+        SessionStore throwingStore = overriding(SessionStore.class, new FakeSessionStore(), "close", none -> {
             throw new AssertionError("a bug");
         });
-        Pool pool = builder(node, frontEnd).sessionStore(wrong).build();
+        Pool pool = builder(node, frontEnd).sessionStore(throwingStore).build();
         pool.start();
         pool.close();
         assertThat(pool.termination()).isCompletedWithValue(PoolState.STOPPED);

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * everything from the full history, except the division of mature blocks. It shares nothing with the ledger but account
  * names.
  */
-final class PlainCoin {
+final class ReferenceCoin {
     private static final int NEVER = Integer.MAX_VALUE;
     private static final String LATER = "later";
     private static final String RESERVE = "pool:reserve";
@@ -41,7 +41,7 @@ final class PlainCoin {
      * @param ticker the ticker with which miners give an address for this coin; empty for the primary coin, which pays
      *     every miner
      */
-    PlainCoin(List<Share> shares, String ticker) {
+    ReferenceCoin(List<Share> shares, String ticker) {
         this.shares = shares;
         this.ticker = ticker;
     }
@@ -54,25 +54,25 @@ final class PlainCoin {
         return at < 0 ? POOL : miner.substring(at + ticker.length() + 1).split("\\.")[0];
     }
 
-    void change(String text) {
+    void changeTerms(String text) {
         Terms next = new Terms(text);
-        Scheme last = inForce();
+        Scheme last = activeScheme();
         if (last != null && last.terms.paysShares()) {
             paidByReserve.set(last.begin, shares.size());
             payShares(last).forEach((name, amount) -> paidForShares.merge(name, amount, Long::sum));
             schemes.remove(last);
             last = null;
         }
-        boolean goesOn = last != null && last.terms.counting().equals(next.counting());
+        boolean continues = last != null && last.terms.counting().equals(next.counting());
         if (!next.scheme.isEmpty()) {
             if (last != null) {
                 schemes.set(
                         schemes.size() - 1,
-                        goesOn
+                        continues
                                 ? new Scheme(next, last.begin, NEVER, NEVER)
                                 : new Scheme(last.terms, last.begin, shares.size(), blocks.size()));
             }
-            if (!goesOn) {
+            if (!continues) {
                 schemes.add(new Scheme(next, shares.size(), NEVER, NEVER));
             }
         }
@@ -83,7 +83,7 @@ final class PlainCoin {
      * Returns the scheme under which new shares count, or will count after a pause; null if the last scheme paid them
      * immediately.
      */
-    private Scheme inForce() {
+    private Scheme activeScheme() {
         return schemes.stream()
                 .filter(scheme -> scheme.end == NEVER)
                 .findFirst()
@@ -108,7 +108,7 @@ final class PlainCoin {
     }
 
     /** Sets a block's status. A round left open by a replaced scheme ends when a later block matures. */
-    void become(long id, Status status) {
+    void setStatus(long id, Status status) {
         Block block = blocks.get(id);
         block.status = status;
         if (status == Status.MATURE && !block.terms.scheme.isEmpty()) {
@@ -251,12 +251,12 @@ final class PlainCoin {
         Map<String, Fraction> named = new HashMap<>(all);
         named.remove(POOL);
         Fraction filled = Fraction.ONE.minus(kept);
-        Fraction theirs = filled.minus(unnamed);
+        Fraction namedPart = filled.minus(unnamed);
         named.replaceAll((name, part) -> name.equals(RESERVE)
                 ? part
                 : new Fraction(
-                        part.numerator().multiply(filled.numerator()).multiply(theirs.denominator()),
-                        part.denominator().multiply(filled.denominator()).multiply(theirs.numerator())));
+                        part.numerator().multiply(filled.numerator()).multiply(namedPart.denominator()),
+                        part.denominator().multiply(filled.denominator()).multiply(namedPart.numerator())));
         return named;
     }
 
@@ -357,19 +357,19 @@ final class PlainCoin {
         TreeMap<String, Long> parts = new TreeMap<>();
         Map<String, Fraction> remainders = new HashMap<>();
         long left = value;
-        for (Map.Entry<String, Fraction> one : fractions.entrySet()) {
-            Fraction f = one.getValue();
+        for (Map.Entry<String, Fraction> entry : fractions.entrySet()) {
+            Fraction f = entry.getValue();
             BigInteger[] whole =
                     f.numerator().multiply(BigInteger.valueOf(value)).divideAndRemainder(f.denominator());
-            parts.put(one.getKey(), whole[0].longValueExact());
-            remainders.put(one.getKey(), new Fraction(whole[1], f.denominator()));
+            parts.put(entry.getKey(), whole[0].longValueExact());
+            remainders.put(entry.getKey(), new Fraction(whole[1], f.denominator()));
             left -= whole[0].longValueExact();
         }
         remainders.entrySet().stream()
                 .sorted(Map.Entry.<String, Fraction>comparingByValue(Comparator.reverseOrder())
                         .thenComparing(Map.Entry.comparingByKey()))
                 .limit(left)
-                .forEach(one -> parts.merge(one.getKey(), 1L, Long::sum));
+                .forEach(entry -> parts.merge(entry.getKey(), 1L, Long::sum));
         return parts;
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests starts that find unfinished work. */
-class PayoutBeginTest {
+class PayoutStartupTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
 
     @AfterEach
@@ -32,10 +32,10 @@ class PayoutBeginTest {
     }
 
     @Test
-    void aPoolThatWasNeverHereAtTheDueMomentMakesItsFirstRun() throws Exception {
+    void poolThatWasDownAtFirstScheduledRunCatchesUp() throws Exception {
         ConfigRecord terms = new ConfigRecord().encodeKeeping(bytes(), rig.clock.epochMillis(), "prop", "", 0, 0, "");
         rig.pipeline.publish(terms, null).get();
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         rig.reboot();
         assertThat(rig.round().completedRuns()).isZero(); // It is still the same hour.
         rig.clock.advance(Duration.ofHours(3));
@@ -46,9 +46,9 @@ class PayoutBeginTest {
 
     /** The failed write keeps the payout run from broadcasting the payment. */
     @Test
-    void aPaymentThatTheBooksRefuseStopsNeitherThisLifeNorTheNext() throws Exception {
-        rig.owe(1, 50_000);
-        int account = rig.ask(books -> books.accounts().find(FakeAddresses.of(1)));
+    void paymentRejectedByLedgerStopsNeitherPoolNorRestart() throws Exception {
+        rig.credit(1, 50_000);
+        int account = rig.query(accounting -> accounting.accounts().find(FakeAddresses.of(1)));
         Hash256 txid = Hash256.ofInternal(new byte[Hash256.BYTES]);
         PaymentIntentRecord tooMuch = new PaymentIntentRecord()
                 .encode(
@@ -62,8 +62,8 @@ class PayoutBeginTest {
                         new byte[] {1});
         assertThatThrownBy(() -> rig.pipeline.publish(tooMuch, null).get()).hasCauseInstanceOf(JournalException.class);
         rig.reboot();
-        List<String> refusals = rig.ask(books -> books.refusals());
-        assertThat(refusals)
+        List<String> rejections = rig.query(accounting -> accounting.refusals());
+        assertThat(rejections)
                 .singleElement()
                 .asString()
                 .contains("payment 1 of record", FakeAddresses.of(1) + " is owed 50000, not 50001");

@@ -23,7 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class CoinBooksTest {
+class CoinAccountingTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final FaultyJournal journal = new FaultyJournal();
     private final Accounting accounting = new Accounting(journal);
@@ -53,37 +53,38 @@ class CoinBooksTest {
             new PastLedger(journal, null, journal::durableSequence),
             new BlockFinders(ring, new WorkerTable(1), clock),
             clock);
-    private final CoinAccounting books =
-            new CoinAccounting(context, accounting, this::hear, (where, error, fatal) -> {});
-    private final List<String> heard = new CopyOnWriteArrayList<>();
+    private final CoinAccounting coinAccounting =
+            new CoinAccounting(context, accounting, this::onBlockStatus, (where, error, fatal) -> {});
+    private final List<String> received = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void close() {
-        books.close();
+        coinAccounting.close();
         ring.close();
     }
 
     /** Otherwise a listener that keeps a table of blocks would have no row for the status update. */
     @Test
-    void thatABlockIsFoundIsToldBeforeWhatTheChainSaysOfIt() {
+    void foundEventPrecedesChainStatusEvents() {
         ring.start();
 
         find(1);
 
-        assertThat(heard).containsExactly("2 FOUND", "2 IN_CHAIN", "1 FOUND");
+        assertThat(received).containsExactly("2 FOUND", "2 IN_CHAIN", "1 FOUND");
     }
 
     private void find(int height) {
-        var unused = books.onFound(new TrackedBlock(Hash256.ofDisplay("%064x".formatted(height)), height, 1, 1, 50, 0));
+        var unused = coinAccounting.onFound(
+                new TrackedBlock(Hash256.ofDisplay("%064x".formatted(height)), height, 1, 1, 50, 0));
     }
 
     /** Blocks the first block's thread until the chain status of a second block has been reported. */
-    private void hear(long epochMillis, TrackedBlock block, Status status) {
+    private void onBlockStatus(long epochMillis, TrackedBlock block, Status status) {
         if (block.height() == 1 && status == Status.FOUND) {
             find(2);
-            books.onTip(2, false);
-            await().until(() -> heard.contains("2 IN_CHAIN"));
+            coinAccounting.onTip(2, false);
+            await().until(() -> received.contains("2 IN_CHAIN"));
         }
-        heard.add(block.height() + " " + status);
+        received.add(block.height() + " " + status);
     }
 }

@@ -17,19 +17,19 @@ import java.util.Map;
 import java.util.Random;
 
 /** Generates everything that can happen to a pool, in random order; every step is legal. */
-final class RandomCourse {
+final class RandomScenario {
     private static final int MINERS = 15;
     private static final int MAX_OPEN_BLOCKS = 6;
     private static final int[] NETWORK_WORK = {700, 1000, 1300, 1900, 2500};
 
     private final AccountingRig rig;
     private final Random random;
-    private final List<Found> open = new ArrayList<>();
+    private final List<OpenBlock> open = new ArrayList<>();
     private long hashes;
     private long splits;
     private long payments;
 
-    RandomCourse(AccountingRig rig, Random random) {
+    RandomScenario(AccountingRig rig, Random random) {
         this.rig = rig;
         this.random = random;
     }
@@ -43,11 +43,11 @@ final class RandomCourse {
         } else if (dice < 82) {
             rig.job(NetworkBits.ofWork(NETWORK_WORK[random.nextInt(NETWORK_WORK.length)]), 100_000);
         } else if (dice < 85) {
-            find();
+            findBlock();
         } else if (dice < 94) {
-            moveBlock();
+            advanceBlock();
         } else if (dice < 99) {
-            movePayment();
+            advancePayment();
         } else {
             correct();
         }
@@ -57,8 +57,9 @@ final class RandomCourse {
         return "miner" + random.nextInt(MINERS);
     }
 
-    private void find() {
-        Found found = new Found(AccountingRig.hash(++hashes), miner(), 100_000L + random.nextInt(5000), split());
+    private void findBlock() {
+        OpenBlock found =
+                new OpenBlock(AccountingRig.hash(++hashes), miner(), 100_000L + random.nextInt(5000), split());
         if (random.nextInt(10) > 0) { // Occasionally a block is found whose share was not credited.
             rig.blockShare(found.finder, BigInteger.valueOf(1 + random.nextInt(40)), found.hash);
         } else {
@@ -89,30 +90,30 @@ final class RandomCourse {
      * Changes the status of an open block. Any block may leave or join the chain; only the oldest matures or is
      * dropped.
      */
-    private void moveBlock() {
+    private void advanceBlock() {
         if (open.isEmpty()) {
             return;
         }
         if (open.size() > MAX_OPEN_BLOCKS) {
-            Found oldest = open.remove(0);
-            become(oldest, random.nextInt(4) > 0 ? BlockRecord.Status.MATURE : BlockRecord.Status.ORPHANED);
+            OpenBlock oldest = open.remove(0);
+            setStatus(oldest, random.nextInt(4) > 0 ? BlockRecord.Status.MATURE : BlockRecord.Status.ORPHANED);
         } else {
-            Found any = open.get(random.nextInt(open.size()));
-            become(any, random.nextInt(3) > 0 ? BlockRecord.Status.IN_CHAIN : BlockRecord.Status.ORPHANED);
+            OpenBlock any = open.get(random.nextInt(open.size()));
+            setStatus(any, random.nextInt(3) > 0 ? BlockRecord.Status.IN_CHAIN : BlockRecord.Status.ORPHANED);
         }
     }
 
-    private void become(Found block, BlockRecord.Status status) {
+    private void setStatus(OpenBlock block, BlockRecord.Status status) {
         rig.block(status, block.hash, block.finder, block.value, block.splitId);
     }
 
-    private void movePayment() {
-        List<Payment> now = rig.books.payments().open();
-        if (now.size() < 2) {
-            begin();
+    private void advancePayment() {
+        List<Payment> openPayments = rig.accounting.payments().open();
+        if (openPayments.size() < 2) {
+            beginPayment();
             return;
         }
-        Payment any = now.get(random.nextInt(now.size()));
+        Payment any = openPayments.get(random.nextInt(openPayments.size()));
         if (random.nextInt(4) == 0) {
             replace(any);
             return;
@@ -143,7 +144,7 @@ final class RandomCourse {
         }
     }
 
-    private void begin() {
+    private void beginPayment() {
         List<Output> outputs = new ArrayList<>();
         for (int i = 0; i < MINERS; i++) {
             long owed = rig.balance("miner" + i, Bucket.PAYABLE);
@@ -153,9 +154,9 @@ final class RandomCourse {
         }
         if (!outputs.isEmpty()) {
             Hash256 txid = AccountingRig.hash(-1_000_000 - ++payments);
-            rig.intent(rig.books.payments().lastId() + 1, txid, 50, List.of(new Input(txid, 1)), outputs);
+            rig.intent(rig.accounting.payments().lastId() + 1, txid, 50, List.of(new Input(txid, 1)), outputs);
         }
     }
 
-    private record Found(Hash256 hash, String finder, long value, long splitId) {}
+    private record OpenBlock(Hash256 hash, String finder, long value, long splitId) {}
 }

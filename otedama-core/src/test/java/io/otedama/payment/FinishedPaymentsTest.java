@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * it.
  */
 @Timeout(60)
-class EndedPaymentsTest {
+class FinishedPaymentsTest {
     private PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
 
     @AfterEach
@@ -45,19 +45,19 @@ class EndedPaymentsTest {
         rig.close();
     }
 
-    private Hash256 payBothByHand() throws Exception {
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
+    private Hash256 payBothManually() throws Exception {
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
         return rig.wallet.pay(
                 List.of(new TxOutPoint(Hash256.ZERO, 1)),
                 List.of(PayoutRig.output(1, 50_000), PayoutRig.output(2, 60_000)));
     }
 
     private Transaction payAndConfirm(int miner, long amount) throws Exception {
-        rig.owe(miner, amount);
+        rig.credit(miner, amount);
         rig.dueRound();
-        Transaction sent =
-                rig.ask(books -> books.payments().open().get(0).transactions().get(0));
+        Transaction sent = rig.query(
+                accounting -> accounting.payments().open().get(0).transactions().get(0));
         rig.wallet.mine(3);
         assertThat(rig.round().openPayments()).isZero();
         return sent;
@@ -65,15 +65,15 @@ class EndedPaymentsTest {
 
     /** Returns the payment rows that a replay serves over HTTP. */
     private List<StoredPayment> rows() {
-        try (Accounting books = new Accounting(rig.journal);
+        try (Accounting accounting = new Accounting(rig.journal);
                 JournalCursor records = rig.journal.readFrom(1)) {
-            PaymentRows rows = new PaymentRows(books);
+            PaymentRows rows = new PaymentRows(accounting);
             while (records.next()) {
                 RecordType type = records.record().type();
                 if (type == RecordType.PAYMENT_INTENT || type == RecordType.PAYMENT_STATUS) {
                     rows.apply(records.record());
                 } else {
-                    books.apply(records.record());
+                    accounting.apply(records.record());
                 }
             }
             return rows.rows();
@@ -83,73 +83,75 @@ class EndedPaymentsTest {
     /** The operator's list omits a miner, or understates an amount. */
     @ParameterizedTest
     @ValueSource(longs = {0, 6_000})
-    void whatAnOrderLeftOutOfATransactionIsNotPaidAgain(long booked) throws Exception {
-        Hash256 txid = payBothByHand();
-        rig.paidByHand(txid, 1, 50_000);
-        if (booked > 0) {
-            rig.paidByHand(txid, 2, booked);
+    void unrecordedOutputOfManualPaymentIsNotPaidAgain(long recordedAmount) throws Exception {
+        Hash256 txid = payBothManually();
+        rig.recordManualPayment(txid, 1, 50_000);
+        if (recordedAmount > 0) {
+            rig.recordManualPayment(txid, 2, recordedAmount);
         }
         assertThat(rig.dueRound().reason()).contains(txid.toString(), "payout book");
         assertThat(rig.received(2)).isEqualTo(60_000);
-        assertThat(rig.order(run -> run.bookSends(List.of())).explained()).isEqualTo(1);
+        assertThat(rig.runCommand(run -> run.bookSends(List.of())).explained()).isEqualTo(1);
         rig.settle(2);
-        rig.owe(2, 60_000);
-        assertThatThrownBy(() -> rig.paidByHand(txid, 2, 60_000)).hasMessageContaining("in the journal already");
+        rig.credit(2, 60_000);
+        assertThatThrownBy(() -> rig.recordManualPayment(txid, 2, 60_000))
+                .hasMessageContaining("in the journal already");
     }
 
     @Test
-    void aTransactionThatWasBookedInTwoOrdersHoldsNothing() throws Exception {
-        Hash256 txid = payBothByHand();
-        rig.paidByHand(txid, 1, 50_000);
-        rig.paidByHand(txid, 2, 60_000);
+    void transactionRecordedInTwoCommandsDoesNotHoldPayouts() throws Exception {
+        Hash256 txid = payBothManually();
+        rig.recordManualPayment(txid, 1, 50_000);
+        rig.recordManualPayment(txid, 2, 60_000);
         rig.settle(2);
     }
 
     @Test
-    void aReplacementThatPaysOneMoreMinerIsNoVersionOfThePayment() throws Exception {
-        rig.owe(1, 50_000);
+    void replacementPayingExtraMinerIsNotVersionOfPayment() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
-        List<TxOutPoint> coins = rig.ask(
-                books -> List.copyOf(PaymentTransactions.inputs(books.payments().open())));
-        rig.owe(2, 60_000);
+        List<TxOutPoint> coins = rig.query(accounting ->
+                List.copyOf(PaymentTransactions.inputs(accounting.payments().open())));
+        rig.credit(2, 60_000);
         rig.wallet.restart();
         List<PaymentOutput> both = List.of(PayoutRig.output(1, 50_000), PayoutRig.output(2, 60_000));
         Hash256 txid = rig.wallet.pay(coins, both);
         rig.wallet.mine(3);
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
-        rig.order(run -> run.bookSends(List.of(txid)));
+        rig.runCommand(run -> run.bookSends(List.of(txid)));
         rig.settle(2);
     }
 
     @Test
-    void whatWasPaidByHandStaysKnownWhenItsRecordsAreDeleted() throws Exception {
-        rig.beginNewestRules();
-        rig.wallet.tellsHeights = true;
-        rig.owe(1, 100_000);
-        Hash256 txid = rig.sendElsewhere(1, 50_000); // The transaction stays unconfirmed throughout.
-        rig.paidByHand(txid, 1, 50_000);
-        rig.deleteRecords();
-        assertThatThrownBy(() -> rig.paidByHand(txid, 1, 50_000)).hasMessageContaining("in the journal already");
+    void manualPaymentIsRememberedAfterPruning() throws Exception {
+        rig.bootWithNewestRules();
+        rig.wallet.reportsHeights = true;
+        rig.credit(1, 100_000);
+        Hash256 txid = rig.sendExternally(1, 50_000); // The transaction stays unconfirmed throughout.
+        rig.recordManualPayment(txid, 1, 50_000);
+        rig.pruneJournal();
+        assertThatThrownBy(() -> rig.recordManualPayment(txid, 1, 50_000))
+                .hasMessageContaining("in the journal already");
         rig.settle(1);
     }
 
     @Test
-    void anIgnoredTransactionStaysSoWhenItsRecordIsDeleted() throws Exception {
-        rig.beginNewestRules();
-        rig.wallet.tellsHeights = true;
-        rig.owe(1, 50_000);
-        rig.sendElsewhere(1, 7_000);
-        rig.order(run -> run.ignoreSends(List.of(), "a present"));
-        rig.deleteRecords();
+    void ignoredTransactionStaysIgnoredAfterPruning() throws Exception {
+        rig.bootWithNewestRules();
+        rig.wallet.reportsHeights = true;
+        rig.credit(1, 50_000);
+        rig.sendExternally(1, 7_000);
+        rig.runCommand(run -> run.ignoreSends(List.of(), "a present"));
+        rig.pruneJournal();
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         assertThat(rig.received(1)).isEqualTo(57_000);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anIgnoredBlockStaysSoWhenItsRecordIsDeleted(boolean byAnOlderVersion) throws Exception {
-        if (!byAnOlderVersion) {
-            rig.beginNewestRules();
+    void ignoredBlockStaysIgnoredAfterPruning(boolean byOlderVersion) throws Exception {
+        if (!byOlderVersion) {
+            rig.bootWithNewestRules();
         }
         String miner = FakeAddresses.of(1);
         long now = rig.clock.epochMillis();
@@ -158,59 +160,60 @@ class EndedPaymentsTest {
         rig.publish(
                 new BlockRecord().encode(PayoutRig.bytes(), now, Status.MATURE, 7, Hash256.ZERO, 1, 1, 0, 50_000, 0));
         rig.chain = block -> BlockPosition.STALE;
-        assertThatThrownBy(() -> rig.order(run -> run.ignoreSends(List.of(), "our loss")))
+        assertThatThrownBy(() -> rig.runCommand(run -> run.ignoreSends(List.of(), "our loss")))
                 .as("all are transactions")
                 .hasMessageContaining("must be named explicitly");
-        rig.order(run -> run.ignoreSends(List.of(Hash256.ZERO), "our loss"));
-        if (byAnOlderVersion) {
-            rig.beginNewestRules();
+        rig.runCommand(run -> run.ignoreSends(List.of(Hash256.ZERO), "our loss"));
+        if (byOlderVersion) {
+            rig.bootWithNewestRules();
             rig.round();
         }
-        rig.deleteRecords();
+        rig.pruneJournal();
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         assertThat(rig.received(1)).isEqualTo(50_000);
     }
 
     @Test
-    void anOrderWithNothingToDoSaysSo() throws Exception {
-        rig.owe(1, 50_000);
-        assertThat(rig.order(run -> run.bookSends(List.of())).reason()).startsWith("nothing was done");
+    void commandWithNothingToDoReportsThat() throws Exception {
+        rig.credit(1, 50_000);
+        assertThat(rig.runCommand(run -> run.bookSends(List.of())).reason()).startsWith("nothing was done");
         assertThatThrownBy(() ->
                         new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock).book(Hash256.ZERO, Map.of()))
                 .hasMessageContaining("no miner was given");
         rig.wallet.lag = "the wallet is behind its chain";
-        assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining(rig.wallet.lag);
+        assertThatThrownBy(() -> rig.runCommand(run -> run.bookSends(List.of())))
+                .hasMessageContaining(rig.wallet.lag);
     }
 
     /** A later payment is confirmed again on the new branch. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aConfirmedPaymentWhoseCoinIsGoneIsHeldAndOwedAgain(boolean afterAStart) throws Exception {
-        rig.beginNewestRules();
+    void confirmedPaymentWhoseInputVanishedIsHeldAndOwedAgain(boolean afterAStart) throws Exception {
+        rig.bootWithNewestRules();
         Transaction first = payAndConfirm(1, 50_000);
         Transaction second = payAndConfirm(2, 60_000);
         rig.round();
-        rig.wallet.takeBack(first.txid(), true);
-        rig.wallet.takeBack(second.txid(), false);
+        rig.wallet.reorgOut(first.txid(), true);
+        rig.wallet.reorgOut(second.txid(), false);
         rig.wallet.broadcast(second.raw(), second.txid());
         rig.wallet.mine(3);
         if (afterAStart) {
-            rig.deleteRecords();
+            rig.pruneJournal();
         }
         PayoutStatus held = rig.round();
         assertThat(held.state()).isEqualTo(State.HELD);
         assertThat(held.reason()).contains("reorganisation", "payout cancel 1");
         assertThat(rig.balance(1, Bucket.PAID)).isZero();
         assertThat(rig.balance(1, Bucket.PAYING)).isEqualTo(50_000);
-        rig.order(run -> run.cancel(1));
+        rig.runCommand(run -> run.cancel(1));
         rig.settle(2);
     }
 
     @Test
-    void aConfirmedPaymentThatLeftTheChainIsSentAgainAndCountsOnce() throws Exception {
-        rig.beginNewestRules();
+    void paymentUndoneByReorgIsRebroadcastAndCountedOnce() throws Exception {
+        rig.bootWithNewestRules();
         Transaction sent = payAndConfirm(1, 50_000);
-        rig.wallet.takeBack(sent.txid(), false);
+        rig.wallet.reorgOut(sent.txid(), false);
         rig.wallet.lag = "the wallet reads its blocks again";
         rig.round();
         assertThat(rig.balance(1, Bucket.PAID)).as("that is no reorganisation").isEqualTo(50_000);
@@ -218,18 +221,19 @@ class EndedPaymentsTest {
         assertThat(rig.round().openPayments()).isEqualTo(1);
         assertThat(rows()).extracting(StoredPayment::status).containsExactly(StoredPayment.Status.BROADCAST);
         rig.settle(1);
-        assertThat(rig.<Long>ask(books -> books.payments().confirmed())).isEqualTo(1);
+        assertThat(rig.<Long>query(accounting -> accounting.payments().confirmed()))
+                .isEqualTo(1);
     }
 
     /** The operator need not know who paid the fee, if the amounts show it. */
     @ParameterizedTest
     @EnumSource
-    void theFeeThatMinersHaveBorneIsNotOwedAfterARestore(FeePayer named) throws Exception {
+    void feePaidByMinersIsNotOwedAfterRestore(FeePayer named) throws Exception {
         rig.close();
         PaymentPolicy usual = PayoutRig.POLICY;
         rig = new PayoutRig(usual.withFee(usual.feeRate(), FeePayer.OUTPUTS, usual.maxFee()));
-        rig.owe(1, 50_001);
-        rig.owe(2, 77_777);
+        rig.credit(1, 50_001);
+        rig.credit(2, 77_777);
         long copy = rig.journal.durableSequence();
         rig.dueRound();
         rig.wallet.mine(3);
@@ -237,10 +241,10 @@ class EndedPaymentsTest {
         rig.restoreCopy(copy);
         long since = named == FeePayer.OUTPUTS ? 1_234 : 0;
         if (since > 0) {
-            rig.owe(2, since);
+            rig.credit(2, since);
         }
         rig.clock.advance(Duration.ofMinutes(1));
-        rig.order(run -> run.bookSends(List.of()));
+        rig.runCommand(run -> run.bookSends(List.of()));
         assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
         assertThat(rig.balance(2, Bucket.PAYABLE)).isEqualTo(since);
     }
@@ -248,10 +252,10 @@ class EndedPaymentsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aWalletThatLacksAConfirmedPaymentHoldsPayouts(boolean isRescanned) throws Exception {
-        rig.beginNewestRules();
+        rig.bootWithNewestRules();
         Hash256 txid = payAndConfirm(1, 50_000).txid();
         rig.wallet.forgotten.add(txid);
-        rig.owe(1, 60_000);
+        rig.credit(1, 60_000);
         PayoutStatus held = rig.dueRound();
         assertThat(held.state()).isEqualTo(State.HELD);
         assertThat(held.reason()).contains(txid.toString(), "rescanblockchain");
@@ -259,16 +263,16 @@ class EndedPaymentsTest {
         if (isRescanned) {
             rig.wallet.forgotten.clear();
         } else {
-            rig.order(run -> run.ignoreSends(List.of(txid), "another wallet made it"));
+            rig.runCommand(run -> run.ignoreSends(List.of(txid), "another wallet made it"));
         }
         rig.settle(1);
     }
 
     @Test
-    void aPaymentThatBothTheChainAndARestoredWalletLostIsSentAgain() throws Exception {
-        rig.beginNewestRules();
+    void paymentLostByChainAndRestoredWalletIsSentAgain() throws Exception {
+        rig.bootWithNewestRules();
         Hash256 txid = payAndConfirm(1, 50_000).txid();
-        rig.wallet.takeBack(txid, false);
+        rig.wallet.reorgOut(txid, false);
         rig.wallet.forgotten.add(txid);
         rig.reboot();
         rig.settle(1);

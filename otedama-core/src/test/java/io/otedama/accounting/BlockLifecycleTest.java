@@ -14,30 +14,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class BlockLifeTest {
+class BlockLifecycleTest {
     private static final long VALUE = 312_500_000;
     private static final Hash256 BLOCK = AccountingRig.hash(1);
 
     private final AccountingRig rig = new AccountingRig();
 
     @BeforeEach
-    void begin() {
+    void setUp() {
         rig.job(NetworkBits.ofWork(1000), VALUE);
     }
 
     /** Mines a round in which A does 700 work, B 250 and C 50. C finds the block. */
-    private void round() {
+    private void mineRound() {
         rig.share("A", 700);
         rig.share("B", 250);
         rig.blockShare("C", BigInteger.valueOf(50), BLOCK);
         rig.block(Status.FOUND, BLOCK, "C", VALUE);
     }
 
-    private void become(Status status) {
+    private void setStatus(Status status) {
         rig.block(status, BLOCK, "C", VALUE);
     }
 
-    private static Map<String, Long> shared(Bucket bucket) {
+    private static Map<String, Long> expectedBalances(Bucket bucket) {
         return Map.of(
                 "A " + bucket,
                 216_562_500L,
@@ -52,29 +52,29 @@ class BlockLifeTest {
     }
 
     @Test
-    void aFoundBlockIsNoMoneyYet() {
+    void foundBlockCreditsNothingYet() {
         rig.terms("prop:fee=100");
-        round();
+        mineRound();
         assertThat(rig.balances()).isEmpty();
     }
 
     @Test
-    void inTheChainItIsImmatureAndDeepEnoughItIsOwed() {
+    void rewardIsImmatureInChainAndPayableAtMaturity() {
         rig.terms("prop:fee=100");
-        round();
-        become(Status.IN_CHAIN);
-        assertThat(rig.balances()).isEqualTo(shared(Bucket.IMMATURE));
-        become(Status.IN_CHAIN);
-        assertThat(rig.balances()).isEqualTo(shared(Bucket.IMMATURE));
-        become(Status.MATURE);
-        assertThat(rig.balances()).isEqualTo(shared(Bucket.PAYABLE));
-        become(Status.MATURE);
-        become(Status.IN_CHAIN);
-        assertThat(rig.balances()).isEqualTo(shared(Bucket.PAYABLE));
+        mineRound();
+        setStatus(Status.IN_CHAIN);
+        assertThat(rig.balances()).isEqualTo(expectedBalances(Bucket.IMMATURE));
+        setStatus(Status.IN_CHAIN);
+        assertThat(rig.balances()).isEqualTo(expectedBalances(Bucket.IMMATURE));
+        setStatus(Status.MATURE);
+        assertThat(rig.balances()).isEqualTo(expectedBalances(Bucket.PAYABLE));
+        setStatus(Status.MATURE);
+        setStatus(Status.IN_CHAIN);
+        assertThat(rig.balances()).isEqualTo(expectedBalances(Bucket.PAYABLE));
     }
 
     @Test
-    void anOrphanTakesBackExactlyWhatWasPostedAndAReorgBackRestoresIt() {
+    void orphaningReversesPostingsExactlyAndReconnectingRestoresThem() {
         for (String terms : new String[] {"solo:fee=37", "prop:fee=37", "pplns:fee=37", "tides:fee=37", "pps:fee=37"}) {
             AccountingRig one = new AccountingRig();
             one.job(NetworkBits.ofWork(1000), VALUE);
@@ -99,36 +99,36 @@ class BlockLifeTest {
     }
 
     @Test
-    void theSameBlockShareTwiceIsOneBlock() {
+    void duplicateBlockShareCountsAsOneBlock() {
         rig.terms("prop:fee=100");
-        round();
+        mineRound();
         rig.blockShare("C", BigInteger.ONE, BLOCK);
-        become(Status.IN_CHAIN);
-        assertThat(rig.balances()).isEqualTo(shared(Bucket.IMMATURE));
+        setStatus(Status.IN_CHAIN);
+        assertThat(rig.balances()).isEqualTo(expectedBalances(Bucket.IMMATURE));
     }
 
     @Test
-    void aBlockThatIsMatureAtOnceIsOwedAtOnce() {
+    void blockFirstSeenMatureIsPayableImmediately() {
         rig.terms("prop:fee=100");
-        round();
-        become(Status.MATURE);
-        assertThat(rig.balances()).isEqualTo(shared(Bucket.PAYABLE));
+        mineRound();
+        setStatus(Status.MATURE);
+        assertThat(rig.balances()).isEqualTo(expectedBalances(Bucket.PAYABLE));
     }
 
     /** A stale share may solve a block without being credited. */
     @Test
-    void aBlockWithoutACreditedShareIsWeighedWhenItIsFoundToo() {
+    void blockWithoutCreditedShareIsAlsoWeightedWhenFound() {
         rig.terms("prop");
         rig.share("A", 700);
         rig.block(Status.FOUND, BLOCK, "C", VALUE);
         rig.share("B", 250);
-        become(Status.IN_CHAIN);
+        setStatus(Status.IN_CHAIN);
         assertThat(rig.balance("A", Bucket.IMMATURE)).isEqualTo(VALUE);
     }
 
     /** Such a block may have been paid already. */
     @Test
-    void olderJournalsWeighItWhenItIsSeenInTheChainUntilTheNextStart() {
+    void legacyJournalWeightsBlockWhenSeenInChainUntilNextStart() {
         AccountingRig old = AccountingRig.ofFormat(1);
         old.terms("prop");
         for (int block = 1; block <= 2; block++) {
@@ -142,24 +142,24 @@ class BlockLifeTest {
     }
 
     @Test
-    void aPoolWithoutTermsKeepsItsBlocks() {
-        round();
-        become(Status.IN_CHAIN);
+    void poolWithoutPayoutSchemeKeepsRewards() {
+        mineRound();
+        setStatus(Status.IN_CHAIN);
         assertThat(rig.balances()).isEqualTo(Map.of("pool:fee IMMATURE", VALUE, "chain IMMATURE", -VALUE));
     }
 
     @Test
-    void theDonationIsTakenBeforeTheBlockIsShared() {
+    void donationIsDeductedBeforeRewardIsDivided() {
         rig.terms("prop:fee=100,donation=50,donation-to=D");
-        round();
-        become(Status.MATURE);
+        mineRound();
+        setStatus(Status.MATURE);
         assertThat(rig.balance("D", Bucket.PAYABLE)).isEqualTo(1_562_500);
         assertThat(rig.balance("pool:fee", Bucket.PAYABLE)).isEqualTo(3_125_000);
         assertThat(rig.balance("chain", Bucket.PAYABLE)).isEqualTo(-VALUE);
     }
 
     @Test
-    void whatTheCoinbasePaidItselfIsPaidAndTheOthersShareTheRest() {
+    void coinbaseOutputsCountAsPaidAndOthersShareRemainder() {
         rig.terms("tides:fee=100");
         rig.share("A", 700);
         rig.share("B", 250);
@@ -167,7 +167,7 @@ class BlockLifeTest {
         rig.blockShare("C", BigInteger.valueOf(50), BLOCK);
         rig.block(Status.FOUND, BLOCK, "C", VALUE, 1);
         rig.block(Status.IN_CHAIN, BLOCK, "C", VALUE, 1);
-        assertThat(rig.balances()).isEqualTo(shared(Bucket.IMMATURE));
+        assertThat(rig.balances()).isEqualTo(expectedBalances(Bucket.IMMATURE));
         rig.block(Status.MATURE, BLOCK, "C", VALUE, 1);
         assertThat(rig.balance("A", Bucket.PAID)).isEqualTo(216_562_500);
         assertThat(rig.balance("A", Bucket.PAYABLE)).isZero();
@@ -176,7 +176,7 @@ class BlockLifeTest {
     }
 
     @Test
-    void aSoloCoinbasePaysItsFinderAllButTheFee() {
+    void soloCoinbasePaysFinderRewardMinusFee() {
         rig.terms("solo:fee=200");
         rig.blockShare("C", BigInteger.TEN, BLOCK);
         rig.block(Status.IN_CHAIN, BLOCK, "C", VALUE, CoinbaseSplitSource.OWNER_SPLIT);
@@ -186,7 +186,7 @@ class BlockLifeTest {
     }
 
     @Test
-    void aBlockThatPerShareSchemesFindFillsTheReserveAndSharesArePaidWithoutIt() {
+    void ppsBlockFundsReserveAndSharesArePaidIndependently() {
         rig.terms("pps:fee=200,reserve=1000000000");
         rig.share("A", 10); // This is 1% of a block.
         rig.blockShare("B", BigInteger.TEN, BLOCK);
@@ -197,7 +197,7 @@ class BlockLifeTest {
     }
 
     @Test
-    void theReserveKeepsWhatAnUnderFullWindowLeaves() {
+    void reserveKeepsRemainderOfUnderfullWindow() {
         rig.terms("pplns");
         rig.share("A", 400);
         rig.blockShare("B", BigInteger.valueOf(500), BLOCK);
@@ -210,7 +210,7 @@ class BlockLifeTest {
     /** Otherwise its weights would stay in memory and in every snapshot. */
     @ParameterizedTest
     @CsvSource({"pplns, 2, true", "pplns, 3, false", "prop, 3, false"})
-    void anOrphanThatLiesDeepLeavesOnceItsRoundIsPaid(String terms, int format, boolean stays) {
+    void deepOrphanIsEvictedOnceItsRoundIsPaid(String terms, int format, boolean stays) {
         AccountingRig pool = AccountingRig.ofFormat(format);
         pool.job(NetworkBits.ofWork(1000), VALUE);
         pool.terms(terms);
@@ -221,11 +221,11 @@ class BlockLifeTest {
         pool.height += BlockLifecycle.ORPHAN_EVICTION_DEPTH;
         Hash256 next = AccountingRig.hash(2);
         pool.block(Status.IN_CHAIN, next, "C", VALUE);
-        assertThat(pool.books.shares(BLOCK) != null).isEqualTo(stays || terms.equals("prop"));
+        assertThat(pool.accounting.shares(BLOCK) != null).isEqualTo(stays || terms.equals("prop"));
         assertThat(pool.balance("A", Bucket.IMMATURE)).isPositive();
-        byte[] before = pool.books.state();
+        byte[] before = pool.accounting.state();
         pool.block(Status.MATURE, next, "C", VALUE);
-        assertThat(pool.books.shares(BLOCK) != null).isEqualTo(stays);
-        assertThat(pool.restored(before).state()).isEqualTo(pool.books.state());
+        assertThat(pool.accounting.shares(BLOCK) != null).isEqualTo(stays);
+        assertThat(pool.restored(before).state()).isEqualTo(pool.accounting.state());
     }
 }

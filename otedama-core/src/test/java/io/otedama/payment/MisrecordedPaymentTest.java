@@ -20,16 +20,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests manual payments whose record in the ledger disagrees with the wallet. */
 @Timeout(60)
-class WrongBookingTest {
-    private static final List<TxOutPoint> COIN = List.of(new TxOutPoint(Hash256.ZERO, 1));
+class MisrecordedPaymentTest {
+    private static final List<TxOutPoint> UTXO = List.of(new TxOutPoint(Hash256.ZERO, 1));
 
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
 
     @BeforeEach
-    void owe() throws Exception {
-        rig.beginNewestRules();
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
+    void creditMiners() throws Exception {
+        rig.bootWithNewestRules();
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
     }
 
     @AfterEach
@@ -38,7 +38,7 @@ class WrongBookingTest {
     }
 
     private Hash256 send(PaymentOutput... outputs) {
-        return rig.wallet.pay(COIN, List.of(outputs));
+        return rig.wallet.pay(UTXO, List.of(outputs));
     }
 
     private void assertHeld(String... parts) {
@@ -50,63 +50,65 @@ class WrongBookingTest {
     /** The record overstates a miner's amount, or names a miner that the transaction does not pay. */
     @ParameterizedTest
     @ValueSource(longs = {6_000, 0})
-    void whatWasBookedAndNotPaidIsOwedAgain(long paid) throws Exception {
+    void amountRecordedButNotPaidIsOwedAgain(long paid) throws Exception {
         Hash256 txid = send(PayoutRig.output(1, 50_000), PayoutRig.output(paid > 0 ? 2 : 9, 6_000));
-        rig.paidByHand(txid, 1, 50_000);
-        rig.paidByHand(txid, 2, 60_000);
-        rig.deleteRecords();
+        rig.recordManualPayment(txid, 1, 50_000);
+        rig.recordManualPayment(txid, 2, 60_000);
+        rig.pruneJournal();
         assertHeld(txid.toString(), FakeAddresses.of(2), "payout book");
-        assertThat(rig.order(run -> run.bookSends(List.of(txid))).explained()).isEqualTo(1);
+        assertThat(rig.runCommand(run -> run.bookSends(List.of(txid))).explained())
+                .isEqualTo(1);
         rig.settle(2);
     }
 
     @Test
-    void amountsThatWereMixedUpAreCorrectedByOneOrder() throws Exception {
-        rig.owe(1, 10_000);
+    void swappedAmountsAreCorrectedByOneCommand() throws Exception {
+        rig.credit(1, 10_000);
         Hash256 txid = send(PayoutRig.output(1, 50_000), PayoutRig.output(2, 60_000));
-        rig.paidByHand(txid, 1, 60_000);
-        rig.paidByHand(txid, 2, 50_000);
-        assertThat(rig.order(run -> run.bookSends(List.of())).explained()).isEqualTo(1);
+        rig.recordManualPayment(txid, 1, 60_000);
+        rig.recordManualPayment(txid, 2, 50_000);
+        assertThat(rig.runCommand(run -> run.bookSends(List.of())).explained()).isEqualTo(1);
         rig.settle(2);
     }
 
     @Test
-    void minersMayHaveBorneTheFee() {
+    void feeDeductedFromPayeeIsNotMismatch() {
 
         Hash256 txid = rig.wallet.payLessFee(PayoutRig.output(1, 50_000), 300);
-        rig.paidByHand(txid, 1, 50_000);
+        rig.recordManualPayment(txid, 1, 50_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
     }
 
     @Test
-    void whatWasPaidInAnotherWayStaysBookedWhenItIsIgnored() throws Exception {
+    void ignoredMismatchKeepsRecordedAmount() throws Exception {
         Hash256 txid = send(PayoutRig.output(1, 20_000));
-        rig.paidByHand(txid, 1, 50_000);
-        rig.order(run -> run.ignoreSends(List.of(txid), "the rest in cash"));
-        rig.deleteRecords();
+        rig.recordManualPayment(txid, 1, 50_000);
+        rig.runCommand(run -> run.ignoreSends(List.of(txid), "the rest in cash"));
+        rig.pruneJournal();
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         assertThat(rig.received(1)).isEqualTo(20_000);
     }
 
     @Test
-    void oneThatLeftTheChainIsOwedAgainWhenItCannotComeBack() {
+    void manualPaymentThatCanNoLongerConfirmIsOwedAgain() {
         Hash256 txid = send(PayoutRig.output(1, 50_000));
-        rig.paidByHand(txid, 1, 50_000);
+        rig.recordManualPayment(txid, 1, 50_000);
         rig.wallet.mine(3);
         assertThat(rig.round().state()).isEqualTo(State.IDLE);
-        rig.wallet.takeBack(txid, true);
+        rig.wallet.reorgOut(txid, true);
         assertHeld(txid.toString(), "neither the chain nor the mempool");
-        assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining("may still confirm");
+        assertThatThrownBy(() -> rig.runCommand(run -> run.bookSends(List.of())))
+                .hasMessageContaining("may still confirm");
         rig.wallet.mine(3);
-        rig.order(run -> run.bookSends(List.of()));
+        rig.runCommand(run -> run.bookSends(List.of()));
         rig.settle(2);
     }
 
     @Test
-    void oneThatComesBackEndsTheHold() {
+    void manualPaymentThatReappearsEndsHold() {
         Hash256 txid = send(PayoutRig.output(1, 50_000));
-        rig.paidByHand(txid, 1, 50_000);
-        rig.wallet.takeBack(txid, false);
+        rig.recordManualPayment(txid, 1, 50_000);
+        rig.wallet.reorgOut(txid, false);
         assertHeld(txid.toString());
         send(PayoutRig.output(1, 50_000));
         rig.settle(2);
@@ -115,50 +117,50 @@ class WrongBookingTest {
     /** The transaction's fee was bumped after it was recorded. */
     @ParameterizedTest
     @ValueSource(longs = {0, 70_000})
-    void oneThatWasReplacedCountsOnce(long earnedSince) throws Exception {
+    void replacedManualPaymentCountsOnce(long earnedSince) throws Exception {
         Hash256 first = send(PayoutRig.output(1, 50_000));
-        rig.paidByHand(first, 1, 50_000);
+        rig.recordManualPayment(first, 1, 50_000);
         rig.wallet.restart();
         Hash256 second = send(PayoutRig.output(1, 50_000), PayoutRig.output(9, 1_000));
         rig.wallet.mine(3);
         if (earnedSince > 0) {
-            rig.owe(1, earnedSince);
+            rig.credit(1, earnedSince);
         }
-        assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of(second))))
+        assertThatThrownBy(() -> rig.runCommand(run -> run.bookSends(List.of(second))))
                 .hasMessageContaining("book or ignore transaction " + first);
-        rig.order(run -> run.bookSends(List.of()));
+        rig.runCommand(run -> run.bookSends(List.of()));
         rig.settle(2);
     }
 
     @Test
-    void aCorrectionThatAKillCutIsRepeated() throws Exception {
+    void correctionInterruptedByCrashCanBeRepeated() throws Exception {
         Hash256 txid = send(PayoutRig.output(1, 20_000));
-        rig.paidByHand(txid, 1, 50_000);
+        rig.recordManualPayment(txid, 1, 50_000);
         rig.publish(new PaymentStatusRecord()
                 .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 1, PaymentStatusRecord.Status.UNDONE, 0, txid));
         rig.reboot();
         assertHeld(txid.toString(), "payout book");
-        rig.order(run -> run.bookSends(List.of()));
+        rig.runCommand(run -> run.bookSends(List.of()));
         rig.settle(2);
     }
 
     /** The operator replaced one of the pool's payments, and recorded that with {@code payout paid}. */
     @ParameterizedTest
     @ValueSource(longs = {0, 5_000})
-    void aReplacementThatWasBookedByHandCountsOnce(long more) throws Exception {
+    void manuallyRecordedReplacementCountsOnce(long more) throws Exception {
         rig.dueRound();
-        List<TxOutPoint> coins = rig.ask(
-                books -> List.copyOf(PaymentTransactions.inputs(books.payments().open())));
-        rig.owe(1, 80_000);
-        rig.owe(2, 80_000);
+        List<TxOutPoint> coins = rig.query(accounting ->
+                List.copyOf(PaymentTransactions.inputs(accounting.payments().open())));
+        rig.credit(1, 80_000);
+        rig.credit(2, 80_000);
         rig.wallet.restart();
         Hash256 txid = rig.wallet.pay(coins, List.of(PayoutRig.output(1, 50_000 + more), PayoutRig.output(2, 60_000)));
-        rig.paidByHand(txid, 1, 50_000 + more);
-        rig.paidByHand(txid, 2, 60_000);
+        rig.recordManualPayment(txid, 1, 50_000 + more);
+        rig.recordManualPayment(txid, 2, 60_000);
         rig.wallet.mine(3);
         rig.round();
         rig.round();
-        rig.order(run -> more == 0 ? run.bookSends(List.of()) : run.cancel(1));
+        rig.runCommand(run -> more == 0 ? run.bookSends(List.of()) : run.cancel(1));
         rig.settle(2);
         assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(130_000);
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A balance that cannot be paid does not hold up other payees. */
 @Timeout(120)
-class PayoutPartsTest {
+class PartialPayoutTest {
     private PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
 
     @AfterEach
@@ -34,16 +34,16 @@ class PayoutPartsTest {
                 Address.parse(FakeAddresses.of(miner), Network.BITCOIN_REGTEST).script());
     }
 
-    private void owe(int miners, long amount) throws Exception {
+    private void creditMiners(int miners, long amount) throws Exception {
         for (int miner = 1; miner <= miners; miner++) {
-            rig.owe(miner, amount);
+            rig.credit(miner, amount);
         }
     }
 
     @Test
-    void aPayeeWhomTheNodeRefusesIsLeftOutAndTheOthersArePaid() throws Exception {
-        rig.wallet.refusedScripts.add(script(7));
-        owe(20, 50_000);
+    void payeeRejectedByNodeIsSkippedAndOthersArePaid() throws Exception {
+        rig.wallet.rejectedScripts.add(script(7));
+        creditMiners(20, 50_000);
         PayoutStatus status = rig.dueRound();
         assertThat(status.state()).isEqualTo(State.IDLE);
         assertThat(status.completedRuns()).isEqualTo(1);
@@ -59,7 +59,7 @@ class PayoutPartsTest {
         assertThat(rig.run.plan().skipped())
                 .containsExactly(new PayoutPlan.Skipped(FakeAddresses.of(7), 50_000, Reason.REFUSED_BY_NODE));
 
-        rig.wallet.refusedScripts.clear();
+        rig.wallet.rejectedScripts.clear();
         rig.reboot(); // The journal remembers the rejected payee.
         rig.round();
         assertDegraded("payout paid");
@@ -80,30 +80,30 @@ class PayoutPartsTest {
     }
 
     @Test
-    void healthRecoversWithoutARunOnceARejectedPayeeIsPaidByHand() throws Exception {
-        rig.wallet.refusedScripts.add(script(2));
-        owe(2, 50_000);
+    void healthRecoversWithoutRunOnceRejectedPayeeIsPaidManually() throws Exception {
+        rig.wallet.rejectedScripts.add(script(2));
+        creditMiners(2, 50_000);
         rig.dueRound();
         assertDegraded("payout paid");
 
-        rig.paidByHand(rig.sendElsewhere(2, 50_000), 2, 50_000);
+        rig.recordManualPayment(rig.sendExternally(2, 50_000), 2, 50_000);
 
         assertThat(rig.round().reason()).isEmpty();
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
     }
 
     @Test
-    void aBalanceThatIsNotDueDegradesNothingWhateverItsName() throws Exception {
-        rig.owe("alice", 5_000);
+    void nonAddressBalanceBelowThresholdDoesNotDegradeHealth() throws Exception {
+        rig.credit("alice", 5_000);
 
         assertThat(rig.dueRound().reason()).contains("1 account(s) cannot be paid");
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
     }
 
     @Test
-    void anAccountWithoutAnAddressIsToldOnceAndStaysInSight() throws Exception {
-        rig.owe("alice", 50_000);
-        rig.owe(1, 50_000);
+    void accountWithoutAddressIsReportedOnceAndStaysInHealth() throws Exception {
+        rig.credit("alice", 50_000);
+        rig.credit(1, 50_000);
         for (int run = 0; run < 2; run++) {
             assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
             assertThat(rig.run.health().detail()).contains("1 account(s) cannot be paid");
@@ -120,32 +120,32 @@ class PayoutPartsTest {
     }
 
     @Test
-    void manyWhoAreRefusedKeepNobodyElseWaiting() throws Exception {
+    void manyRejectedPayeesDoNotDelayOthers() throws Exception {
         int miners = 400;
         for (int i = 0; i < 10; i++) {
             rig.wallet.fund(10_000_000);
         }
         for (int miner = 1; miner <= miners; miner++) {
             if (miner <= 40 || miner % 100 == 0) {
-                rig.wallet.refusedScripts.add(script(miner));
+                rig.wallet.rejectedScripts.add(script(miner));
             }
         }
-        owe(miners, 10_000);
+        creditMiners(miners, 10_000);
         for (int round = 0; round < 5; round++) {
             rig.dueRound();
             rig.wallet.mine(3);
         }
         rig.round();
         for (int miner = 1; miner <= miners; miner++) {
-            boolean refused = miner <= 40 || miner % 100 == 0;
-            assertThat(rig.received(miner)).as("miner %s", miner).isEqualTo(refused ? 0 : 10_000);
+            boolean rejected = miner <= 40 || miner % 100 == 0;
+            assertThat(rig.received(miner)).as("miner %s", miner).isEqualTo(rejected ? 0 : 10_000);
         }
     }
 
     @Test
     void aPaymentThatIsTooLargeIsHalved() throws Exception {
         rig.wallet.maxOutputs = 6;
-        owe(20, 50_000);
+        creditMiners(20, 50_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         assertThat(rig.wallet.transactions()).hasSize(4);
         rig.wallet.mine(3);
@@ -154,9 +154,9 @@ class PayoutPartsTest {
     }
 
     @Test
-    void whenEverythingIsRefusedItIsNobodysFault() throws Exception {
+    void noPayeeIsExcludedWhenEveryTransactionIsRejected() throws Exception {
         rig.wallet.maxOutputs = 0;
-        owe(20, 50_000);
+        creditMiners(20, 50_000);
         PayoutStatus status = rig.dueRound();
         assertThat(status.state()).isEqualTo(State.RETRYING);
         assertThat(status.reason()).contains("tx-size");
@@ -172,11 +172,11 @@ class PayoutPartsTest {
     }
 
     @Test
-    void aWalletThatCoversAPartPaysTheSmallestAmountsFirst() throws Exception {
-        rig.owe(1, 50_000_000); // The wallet has ten million.
-        rig.owe(2, 3_000_000);
-        rig.owe(3, 1_000_000);
-        rig.owe(4, 4_000_000);
+    void underfundedWalletPaysSmallestAmountsFirst() throws Exception {
+        rig.credit(1, 50_000_000); // The wallet has ten million.
+        rig.credit(2, 3_000_000);
+        rig.credit(3, 1_000_000);
+        rig.credit(4, 4_000_000);
         PayoutStatus status = rig.dueRound();
         assertThat(status.state()).isEqualTo(State.RETRYING);
         assertThat(status.reason()).contains("insufficient funds", "1 account");
@@ -193,8 +193,8 @@ class PayoutPartsTest {
     }
 
     @Test
-    void theFeeMayCostTheLastOneHisPlace() throws Exception {
-        owe(11, 1_000_000); // The wallet has ten million, and must pay the fee as well.
+    void lastPayeeWaitsIfFundsDoNotCoverFee() throws Exception {
+        creditMiners(11, 1_000_000); // The wallet has ten million, and must pay the fee as well.
         assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
         assertThat(rig.run.lastMade().payees()).isEqualTo(9);
         rig.wallet.fund(3_000_000);
@@ -214,7 +214,7 @@ class PayoutPartsTest {
     @Test
     void aRunAboveTheFeeLimitWaitsAndIsNotSplit() throws Exception {
         open(PayoutRig.POLICY.withFee(PayoutRig.POLICY.feeRate(), FeePayer.WALLET, 3_000));
-        owe(20, 50_000);
+        creditMiners(20, 50_000);
         for (int round = 0; round < 2; round++) {
             assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
             assertThat(rig.wallet.transactions()).isEmpty();
@@ -229,11 +229,11 @@ class PayoutPartsTest {
     }
 
     @Test
-    void whoIsOwedLaterWaitsForTheNextRun() throws Exception {
-        rig.owe(1, 50_000_000);
-        rig.owe(2, 3_000_000);
+    void balanceCreditedDuringRunWaitsForNextRun() throws Exception {
+        rig.credit(1, 50_000_000);
+        rig.credit(2, 3_000_000);
         assertThat(rig.dueRound().reason()).contains("insufficient funds");
-        rig.owe(3, 1_000_000);
+        rig.credit(3, 1_000_000);
         rig.wallet.mine(3);
         rig.round();
         assertThat(rig.received(3)).isZero();
@@ -249,14 +249,14 @@ class PayoutPartsTest {
     }
 
     @Test
-    void anApprovalIsForThoseWhoWereOwedThen() throws Exception {
+    void approvalCoversOnlyMinersOwedAtThatTime() throws Exception {
         open(PayoutRig.POLICY.withApproval(Approval.HELD));
-        rig.owe(1, 50_000_000);
-        rig.owe(2, 3_000_000);
+        rig.credit(1, 50_000_000);
+        rig.credit(2, 3_000_000);
         rig.run.start();
         assertThat(rig.run.approve().get(60, TimeUnit.SECONDS).reason()).contains("insufficient funds");
         assertThat(rig.received(2)).isEqualTo(3_000_000);
-        rig.owe(3, 1_000_000);
+        rig.credit(3, 1_000_000);
         rig.wallet.mine(3);
         PayoutStatus due = rig.run.runNow().get(60, TimeUnit.SECONDS);
         assertThat(due.state()).as("the first one still waits for coins").isEqualTo(State.RETRYING);

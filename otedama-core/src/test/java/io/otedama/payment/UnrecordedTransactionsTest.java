@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A data directory that was restored or copied does not repeat payments that its journal lacks. */
 @Timeout(60)
-class UnbookedTransactionsTest {
+class UnrecordedTransactionsTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
 
     @AfterEach
@@ -47,7 +47,7 @@ class UnbookedTransactionsTest {
         rig.close();
     }
 
-    private PayoutStatus book(Hash256... transactions) throws Exception {
+    private PayoutStatus recordSends(Hash256... transactions) throws Exception {
         return rig.run.bookSends(List.of(transactions)).get(10, TimeUnit.SECONDS);
     }
 
@@ -59,44 +59,46 @@ class UnbookedTransactionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aSendWithUnknownPayeesHoldsPayoutsUntilItIsIgnored(boolean tellsHeights) throws Exception {
-        rig.beginNewestRules();
-        rig.wallet.tellsHeights = tellsHeights;
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
+    void aSendWithUnknownPayeesHoldsPayoutsUntilItIsIgnored(boolean reportsHeights) throws Exception {
+        rig.bootWithNewestRules();
+        rig.wallet.reportsHeights = reportsHeights;
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
         rig.clock.advance(Duration.ofMinutes(5));
-        Hash256 txid = rig.sendElsewhere(1, 50_000);
+        Hash256 txid = rig.sendExternally(1, 50_000);
         rig.wallet.payeesUnknown.add(txid);
         rig.wallet.mine(3);
 
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
         assertThat(rig.run.status().reason()).contains("payout paid " + txid);
-        assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining("payout paid");
-        rig.paidByHand(txid, 1, 50_000);
+        assertThatThrownBy(() -> rig.runCommand(run -> run.bookSends(List.of())))
+                .hasMessageContaining("payout paid");
+        rig.recordManualPayment(txid, 1, 50_000);
         assertThat(rig.dueRound().state()).as("it may have paid others too").isEqualTo(State.HELD);
-        assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining("payout paid");
+        assertThatThrownBy(() -> rig.runCommand(run -> run.bookSends(List.of())))
+                .hasMessageContaining("payout paid");
         assertThat(rig.balance(1, Bucket.PAYABLE)).as("the booking stands").isZero();
         assertThat(rig.received(2)).isZero();
 
-        rig.order(run -> run.ignoreSends(List.of(txid), "booked by hand"));
+        rig.runCommand(run -> run.ignoreSends(List.of(txid), "booked by hand"));
         rig.settle(2);
     }
 
     @Test
-    void aSendWithUnknownPayeesHoldsNothingIfTheJournalHasIt() throws Exception {
-        rig.owe(1, 50_000);
+    void journaledSendWithUnknownPayeesDoesNotHoldPayouts() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.wallet.sentSince(0).forEach(send -> rig.wallet.payeesUnknown.add(send.txid()));
         rig.reboot();
-        rig.owe(2, 60_000);
+        rig.credit(2, 60_000);
 
         rig.settle(2);
     }
 
     @Test
-    void aRestoredCopyHoldsWhatItWouldPayAgain() throws Exception {
-        rig.owe(1, 50_000);
-        rig.owe(2, 60_000);
+    void restoredCopyHoldsPayoutsInsteadOfPayingAgain() throws Exception {
+        rig.credit(1, 50_000);
+        rig.credit(2, 60_000);
         long copy = rig.journal.durableSequence();
         rig.dueRound();
         rig.wallet.mine(3);
@@ -114,7 +116,7 @@ class UnbookedTransactionsTest {
         assertThat(rig.received(1)).isEqualTo(50_000);
 
         rig.run.start();
-        assertThat(book().state()).isEqualTo(State.IDLE);
+        assertThat(recordSends().state()).isEqualTo(State.IDLE);
         rig.run.close();
         settle(2);
         assertThat(rig.received(1)).isEqualTo(50_000);
@@ -122,13 +124,13 @@ class UnbookedTransactionsTest {
     }
 
     @Test
-    void manyForgottenPaymentsAreBookedInTheirOrder() throws Exception {
-        rig.beginNewestRules();
-        rig.owe(1, 10_000);
+    void manyUnrecordedPaymentsAreRecordedInOrder() throws Exception {
+        rig.bootWithNewestRules();
+        rig.credit(1, 10_000);
         long copy = rig.journal.durableSequence();
         int payments = PaymentMaker.MAX_OPEN + 10;
         for (int i = 0; i < payments; i++) {
-            rig.owe(1, 10_000);
+            rig.credit(1, 10_000);
             rig.wallet.fund(1_000_000);
             rig.dueRound();
             rig.wallet.mine(3);
@@ -141,7 +143,7 @@ class UnbookedTransactionsTest {
                 List.of(rig.wallet.transactions().get(payments - 1).txid());
         assertThatThrownBy(() -> rig.run.bookSends(newest).get(10, TimeUnit.SECONDS))
                 .hasMessageContaining("older transaction");
-        assertThat(book().state()).isEqualTo(State.IDLE);
+        assertThat(recordSends().state()).isEqualTo(State.IDLE);
         rig.run.close();
         rig.round();
         // The copy owed 10,000, and more than that has been paid since.
@@ -152,8 +154,8 @@ class UnbookedTransactionsTest {
 
     /** The copy does not yet owe what has been paid since. */
     @Test
-    void whatWasImmatureInACopyIsNotPaidAgainWhenItIsMature() throws Exception {
-        mineAlone();
+    void rewardImmatureInCopyIsNotPaidAgainAtMaturity() throws Exception {
+        startSoloMining();
         publishBlock(Status.IN_CHAIN);
         long copy = rig.journal.durableSequence();
         publishBlock(Status.MATURE);
@@ -161,9 +163,9 @@ class UnbookedTransactionsTest {
         rig.wallet.mine(3);
         rig.restoreCopy(copy);
         rig.run.start();
-        assertThatThrownBy(this::book).hasMessageContaining("not mature");
+        assertThatThrownBy(this::recordSends).hasMessageContaining("not mature");
         publishBlock(Status.MATURE);
-        assertThat(book().state()).isEqualTo(State.IDLE);
+        assertThat(recordSends().state()).isEqualTo(State.IDLE);
         rig.run.close();
         rig.dueRound();
         assertThat(rig.received(1)).isEqualTo(50_000);
@@ -179,8 +181,8 @@ class UnbookedTransactionsTest {
                 .encode(PayoutRig.bytes(), rig.clock.epochMillis(), status, height, hash, 1, 1, 0, 50_000, 0));
     }
 
-    private void mineAlone() throws Exception {
-        rig.beginNewestRules();
+    private void startSoloMining() throws Exception {
+        rig.bootWithNewestRules();
         String miner = FakeAddresses.of(1);
         rig.publish(new WorkerRecord().encode(PayoutRig.bytes(), rig.clock.epochMillis(), 1, miner, miner));
         rig.publish(new ConfigRecord()
@@ -188,10 +190,10 @@ class UnbookedTransactionsTest {
     }
 
     @Test
-    void whatBlocksHaveEarnedSinceStaysOwed() throws Exception {
-        rig.wallet.tellsHeights = true;
+    void rewardsEarnedAfterRestoreStayOwed() throws Exception {
+        rig.wallet.reportsHeights = true;
         rig.wallet.mine(10);
-        mineAlone();
+        startSoloMining();
         publishBlock(Status.MATURE);
         long copy = rig.journal.durableSequence();
         publishBlock(Status.MATURE, 8, Hash256.ofDisplay("08".repeat(32))); // The copy never learns of this block.
@@ -201,7 +203,7 @@ class UnbookedTransactionsTest {
         assertThat(rig.round().state()).as("before anybody is to be paid").isEqualTo(State.HELD);
         publishBlock(Status.MATURE, 20, Hash256.ofDisplay("20".repeat(32)));
         rig.run.start();
-        assertThat(book().state()).isEqualTo(State.IDLE);
+        assertThat(recordSends().state()).isEqualTo(State.IDLE);
         rig.run.close();
         rig.dueRound();
         assertThat(rig.received(1)).isEqualTo(150_000);
@@ -210,9 +212,9 @@ class UnbookedTransactionsTest {
     /** Nobody is paid until the payment is recorded, and a lucky pool always has an immature block. */
     @ParameterizedTest
     @EnumSource(names = "ORPHANED", mode = EnumSource.Mode.EXCLUDE)
-    void aForgottenPaymentThatWaitsForABlockIsBookedWhateverThePoolFindsMeanwhile(Status found) throws Exception {
-        rig.wallet.tellsHeights = true;
-        mineAlone();
+    void unconfirmedUnrecordedPaymentCanBeRecordedDespiteNewBlocks(Status found) throws Exception {
+        rig.wallet.reportsHeights = true;
+        startSoloMining();
         long copy = rig.journal.durableSequence();
         publishBlock(Status.MATURE);
         rig.dueRound();
@@ -221,7 +223,7 @@ class UnbookedTransactionsTest {
         Hash256 later = Hash256.ofDisplay("20".repeat(32));
         publishBlock(found, 20, later);
         rig.run.start();
-        assertThat(book().state()).isEqualTo(State.IDLE);
+        assertThat(recordSends().state()).isEqualTo(State.IDLE);
         rig.run.close();
         publishBlock(Status.MATURE, 20, later);
         rig.dueRound();
@@ -231,8 +233,8 @@ class UnbookedTransactionsTest {
     }
 
     @Test
-    void aMatureBlockThatLeavesTheChainHoldsPaymentsUntilSomebodyDecides() throws Exception {
-        mineAlone();
+    void lostMatureBlockHoldsPayoutsUntilOperatorDecides() throws Exception {
+        startSoloMining();
         publishBlock(Status.MATURE);
         rig.chain = block -> BlockPosition.STALE;
         assertThat(rig.dueRound().reason()).contains("1 mature block", "payout ignore");
@@ -247,7 +249,7 @@ class UnbookedTransactionsTest {
 
     @Test
     void aMatureBlockThatTheNodeHasDiscardedHoldsPayments() throws Exception {
-        mineAlone();
+        startSoloMining();
         publishBlock(Status.MATURE);
         rig.chain = new ChainView() {
             @Override
@@ -265,8 +267,8 @@ class UnbookedTransactionsTest {
     }
 
     @Test
-    void nothingIsPaidWhileTheWalletLacksBlocks() throws Exception {
-        rig.owe(1, 50_000);
+    void nothingIsPaidWhileWalletIsNotSynced() throws Exception {
+        rig.credit(1, 50_000);
         rig.wallet.lag = "the wallet is behind its chain";
         assertThat(rig.dueRound().reason()).isEqualTo(rig.wallet.lag);
         assertThat(rig.errors).as("it is no failure").isEmpty();
@@ -277,18 +279,18 @@ class UnbookedTransactionsTest {
 
     /** An unsent payment gets the same checks as a new one. */
     @Test
-    void whatSomebodyElseHasPaidMeanwhileIsNotSentAgain() throws Exception {
-        rig.owe(1, 50_000);
+    void paymentMadeExternallyMeanwhileIsNotRebroadcast() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.wallet.restart(); // No node has the transaction any more.
-        Hash256 byHand = rig.sendElsewhere(1, 50_000);
+        Hash256 manual = rig.sendExternally(1, 50_000);
         PayoutStatus held = rig.round();
         assertThat(held.state()).isEqualTo(State.HELD);
-        assertThat(held.reason()).contains(byHand.toString(), "payout book");
-        rig.wallet.abandoned.add(rig.ask(
-                books -> books.payments().open().get(0).transactions().get(0).txid()));
+        assertThat(held.reason()).contains(manual.toString(), "payout book");
+        rig.wallet.abandoned.add(rig.query(accounting ->
+                accounting.payments().open().get(0).transactions().get(0).txid()));
         rig.run.start();
-        assertThat(book(byHand).state()).isEqualTo(State.IDLE);
+        assertThat(recordSends(manual).state()).isEqualTo(State.IDLE);
         rig.run.close();
         settle(1);
         assertThat(rig.received(1)).isEqualTo(50_000);
@@ -296,10 +298,10 @@ class UnbookedTransactionsTest {
 
     /** Some remote node still had the transaction. */
     @Test
-    void aCancelledPaymentThatIsMinedAllTheSameIsNotMadeAgain() throws Exception {
-        rig.owe(1, 50_000);
+    void cancelledPaymentThatConfirmsAnywayIsNotRepeated() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
-        Payment payment = rig.ask(books -> books.payments().open().get(0));
+        Payment payment = rig.query(accounting -> accounting.payments().open().get(0));
         Transaction sent = payment.transactions().get(0);
         rig.wallet.restart();
         rig.wallet.abandoned.add(sent.txid());
@@ -318,20 +320,20 @@ class UnbookedTransactionsTest {
     }
 
     @Test
-    void anotherPoolOnACopyIsNoticedWhileBothRun() throws Exception {
-        rig.owe(1, 50_000);
+    void detectsSecondPoolPayingFromCopyOfJournal() throws Exception {
+        rig.credit(1, 50_000);
         rig.dueRound();
         rig.wallet.mine(3);
-        rig.owe(1, 70_000);
-        rig.sendElsewhere(1, 70_000);
+        rig.credit(1, 70_000);
+        rig.sendExternally(1, 70_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
         assertThat(rig.received(1)).isEqualTo(120_000);
     }
 
     @Test
-    void whatTheOperatorIgnoresIsNotAskedForAgain() throws Exception {
-        rig.owe(1, 50_000);
-        Hash256 gift = rig.sendElsewhere(1, 7_000);
+    void ignoredTransactionNoLongerHoldsPayouts() throws Exception {
+        rig.credit(1, 50_000);
+        Hash256 gift = rig.sendExternally(1, 7_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
         rig.run.start();
         assertThatThrownBy(
@@ -348,15 +350,15 @@ class UnbookedTransactionsTest {
 
     /** The wallet's sends from before a transaction that the journal knows are not checked again. */
     @Test
-    void aForgottenPaymentBeforeAnIgnoredOneIsNotForgottenAgain() throws Exception {
-        rig.owe(1, 20_000);
+    void unrecordedPaymentBeforeIgnoredOneStillHoldsPayouts() throws Exception {
+        rig.credit(1, 20_000);
         rig.dueRound();
         rig.wallet.mine(3);
         rig.round();
-        rig.owe(1, 50_000);
+        rig.credit(1, 50_000);
         long copy = rig.journal.durableSequence();
         rig.dueRound();
-        Hash256 gift = rig.sendElsewhere(1, 7_000);
+        Hash256 gift = rig.sendExternally(1, 7_000);
         rig.wallet.mine(10);
         rig.restoreCopy(copy);
         assertThat(rig.dueRound().reason()).contains("sent 2 transaction");
@@ -374,8 +376,8 @@ class UnbookedTransactionsTest {
 
     /** The first terms that keep unpaid work are journaled long after the payments that the copy lacks. */
     @Test
-    void aCopyThatNeverPaidIsComparedFromItsBeginAlsoAfterNewTerms() throws Exception {
-        rig.owe(1, 50_000);
+    void copyThatNeverPaidIsReconciledFromItsStartDespiteNewTerms() throws Exception {
+        rig.credit(1, 50_000);
         long copy = rig.journal.durableSequence();
         rig.dueRound();
         rig.wallet.mine(3);
@@ -389,15 +391,16 @@ class UnbookedTransactionsTest {
     /** Two spellings of an address are one account from the first start with payouts, and two accounts before that. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whatIsBookedIsTakenFromWhateverSpellingIsOwedIt(boolean joined) throws Exception {
+    void recordedPaymentIsDeductedFromAnySpellingOfAddress(boolean joined) throws Exception {
         String address = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
-        String typed = address.toUpperCase(Locale.ROOT);
+        String upperCase = address.toUpperCase(Locale.ROOT);
         rig.publish(new CorrectionRecord()
-                .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 50_000, "pool:fee", typed, "test"));
+                .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 50_000, "pool:fee", upperCase, "test"));
         rig.publish(new CorrectionRecord()
                 .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 30_000, "pool:fee", address, "test"));
         if (joined) {
-            rig.publish(new JoinRecord().encode(PayoutRig.bytes(), rig.clock.epochMillis(), typed, address, "test"));
+            rig.publish(
+                    new JoinRecord().encode(PayoutRig.bytes(), rig.clock.epochMillis(), upperCase, address, "test"));
         }
         long copy = rig.journal.durableSequence();
         rig.dueRound();
@@ -405,7 +408,7 @@ class UnbookedTransactionsTest {
         rig.restoreCopy(copy);
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
         rig.run.start();
-        assertThat(book().state()).isEqualTo(State.IDLE);
+        assertThat(recordSends().state()).isEqualTo(State.IDLE);
         rig.run.close();
         rig.dueRound();
         byte[] script = Address.parse(address, Network.BITCOIN_REGTEST).script();
@@ -414,8 +417,8 @@ class UnbookedTransactionsTest {
 
     /** A fee bump by the pool would pay only the miner. */
     @Test
-    void theFeeOfATransactionThatPaysOthersTooIsLeftToItsMaker() throws Exception {
-        rig.owe(1, 50_000);
+    void poolDoesNotBumpTransactionThatAlsoPaysOthers() throws Exception {
+        rig.credit(1, 50_000);
         PaymentOutput ours = PayoutRig.output(1, 50_000);
         PaymentOutput supplier = new PaymentOutput(new byte[] {0x52}, 40_000);
         PaymentOutput change = new PaymentOutput(new byte[] {0x51}, 900_000);
@@ -423,7 +426,7 @@ class UnbookedTransactionsTest {
         Hash256 sent = rig.wallet.pay(rig.wallet.prepare(plan).inputs(), List.of(ours, supplier, change));
         rig.dueRound();
         rig.run.start();
-        assertThat(book().state()).isEqualTo(State.IDLE);
+        assertThat(recordSends().state()).isEqualTo(State.IDLE);
         rig.run.close();
         rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         assertThat(rig.round().reason()).contains("also pays addresses");
