@@ -32,8 +32,8 @@ class AccessTableTest {
 
     private static final VirtualClock CLOCK = new VirtualClock(1_700_000_000);
     private static GatewayRig rig;
-    private static final Map<String, String> GOOD = new LinkedHashMap<>();
-    private static final Map<String, String> BAD = new LinkedHashMap<>();
+    private static final Map<String, String> VALID_CREDENTIALS = new LinkedHashMap<>();
+    private static final Map<String, String> INVALID_CREDENTIALS = new LinkedHashMap<>();
 
     @BeforeAll
     static void open() {
@@ -43,19 +43,19 @@ class AccessTableTest {
         String expiredToken = token(1, "read", "admin:read", "admin:write");
         CLOCK.advance(Duration.ofMinutes(3));
         for (String scope : new String[] {"read", "admin:read", "admin:write", "miner"}) {
-            GOOD.put(scope, key(scope));
-            GOOD.put(scope + " token", token(600, scope));
+            VALID_CREDENTIALS.put(scope, key(scope));
+            VALID_CREDENTIALS.put(scope + " token", token(600, scope));
         }
-        BAD.put("an expired key", expiredKey);
-        BAD.put("an expired token", expiredToken);
+        INVALID_CREDENTIALS.put("an expired key", expiredKey);
+        INVALID_CREDENTIALS.put("an expired token", expiredToken);
         String key = key("read", "admin:read", "admin:write");
-        BAD.put("a tampered key", flipped(key));
+        INVALID_CREDENTIALS.put("a tampered key", tampered(key));
         String token = token(600, "read", "admin:read", "admin:write");
-        BAD.put("a tampered token", flipped(token));
-        BAD.put("a token without its signature", token.substring(0, token.lastIndexOf('.') + 1));
-        BAD.put("a revoked token", revoked());
-        BAD.put("a deleted key", deleted());
-        BAD.put("nonsense", "nonsense");
+        INVALID_CREDENTIALS.put("a tampered token", tampered(token));
+        INVALID_CREDENTIALS.put("a token without its signature", token.substring(0, token.lastIndexOf('.') + 1));
+        INVALID_CREDENTIALS.put("a revoked token", revokedToken());
+        INVALID_CREDENTIALS.put("a deleted key", deletedKey());
+        INVALID_CREDENTIALS.put("nonsense", "nonsense");
     }
 
     @AfterAll
@@ -70,44 +70,44 @@ class AccessTableTest {
 
     private static String key(String... scopes) {
         String expires = NAME + ",\"expiresAt\":" + (CLOCK.epochMillis() + 60_000);
-        return made("keys", body(expires, scopes), "key");
+        return createCredential("keys", body(expires, scopes), "key");
     }
 
     private static String token(int seconds, String... scopes) {
-        return made("tokens", body(",\"seconds\":" + seconds, scopes), "token");
+        return createCredential("tokens", body(",\"seconds\":" + seconds, scopes), "token");
     }
 
-    private static String made(String what, String body, String field) {
-        HttpResponse<String> made = rig.admin("POST", "/api/v1/admin/" + what, body);
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
-        return GatewayRig.json(made).get(field).textValue();
+    private static String createCredential(String collection, String body, String field) {
+        HttpResponse<String> response = rig.admin("POST", "/api/v1/admin/" + collection, body);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+        return GatewayRig.json(response).get(field).textValue();
     }
 
     /** Changes one character inside the signature, because its last characters may encode only padding bits. */
-    private static String flipped(String credential) {
+    private static String tampered(String credential) {
         int place = credential.length() - 20;
         char other = credential.charAt(place) == 'A' ? 'B' : 'A';
         return credential.substring(0, place) + other + credential.substring(place + 1);
     }
 
-    private static String revoked() {
-        HttpResponse<String> made =
+    private static String revokedToken() {
+        HttpResponse<String> response =
                 rig.admin("POST", "/api/v1/admin/tokens", body(",\"seconds\":600", "read", "admin:write"));
-        String id = GatewayRig.json(made).get("id").textValue();
+        String id = GatewayRig.json(response).get("id").textValue();
         assertThat(rig.admin("DELETE", "/api/v1/admin/tokens/" + id, null).statusCode())
                 .isEqualTo(204);
-        return GatewayRig.json(made).get("token").textValue();
+        return GatewayRig.json(response).get("token").textValue();
     }
 
-    private static String deleted() {
-        HttpResponse<String> made = rig.admin("POST", "/api/v1/admin/keys", body(NAME, "read", "admin:write"));
-        String id = GatewayRig.json(made).get("id").textValue();
+    private static String deletedKey() {
+        HttpResponse<String> response = rig.admin("POST", "/api/v1/admin/keys", body(NAME, "read", "admin:write"));
+        String id = GatewayRig.json(response).get("id").textValue();
         assertThat(rig.admin("DELETE", "/api/v1/admin/keys/" + id, null).statusCode())
                 .isEqualTo(204);
-        return GatewayRig.json(made).get("key").textValue();
+        return GatewayRig.json(response).get("key").textValue();
     }
 
-    private static HttpResponse<String> ask(ApiRoute route, @Nullable String credential, String account) {
+    private static HttpResponse<String> request(ApiRoute route, @Nullable String credential, String account) {
         String path = route.path()
                 .replace("{hash}", rig.pool.mature.toString())
                 .replace("{account}", account)
@@ -117,31 +117,31 @@ class AccessTableTest {
     }
 
     @Test
-    void nobodyGetsInWithoutAGoodCredential() {
+    void protectedRoutesRejectMissingAndInvalidCredentials() {
         for (ApiRoute route : rig.gateway.routes()) {
             int open = route.permission() == Permission.OPEN ? 200 : 401;
-            assertThat(ask(route, null, RigPool.ALICE).statusCode())
+            assertThat(request(route, null, RigPool.ALICE).statusCode())
                     .as("no credential: " + route.path())
                     .isEqualTo(open);
-            BAD.forEach((what, credential) -> {
-                HttpResponse<String> answer = ask(route, credential, RigPool.ALICE);
-                assertThat(answer.statusCode())
-                        .as("%s: %s %s %s", what, route.method(), route.path(), answer.body())
+            INVALID_CREDENTIALS.forEach((what, credential) -> {
+                HttpResponse<String> response = request(route, credential, RigPool.ALICE);
+                assertThat(response.statusCode())
+                        .as("%s: %s %s %s", what, route.method(), route.path(), response.body())
                         .isEqualTo(open);
-                assertThat(answer.body()).doesNotContain(credential);
+                assertThat(response.body()).doesNotContain(credential);
             });
         }
     }
 
     @Test
-    void eachScopeOpensWhatItIsForAndNothingElse() {
+    void eachScopeGrantsOnlyItsOwnRoutes() {
         for (ApiRoute route : rig.gateway.routes()) {
-            GOOD.forEach((what, credential) -> {
+            VALID_CREDENTIALS.forEach((what, credential) -> {
                 String scope = what.replace(" token", "");
-                boolean opens = opens(route.permission(), scope);
-                int status = ask(route, credential, RigPool.ALICE).statusCode();
+                boolean granted = grants(route.permission(), scope);
+                int status = request(route, credential, RigPool.ALICE).statusCode();
                 String as = what + ": " + route.method() + " " + route.path() + " answers " + status;
-                if (opens) {
+                if (granted) {
                     assertThat(status).as(as).isNotIn(401, 403);
                 } else {
                     assertThat(status).as(as).isEqualTo(403);
@@ -150,8 +150,8 @@ class AccessTableTest {
         }
     }
 
-    private static boolean opens(Permission need, String scope) {
-        return switch (need) {
+    private static boolean grants(Permission permission, String scope) {
+        return switch (permission) {
             case OPEN -> true;
             case POOL, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> scope.equals("read") || scope.equals("miner");
             case MINERS -> scope.equals("read");
@@ -161,11 +161,11 @@ class AccessTableTest {
     }
 
     @Test
-    void aMinersCredentialOpensHisOwnAccountOnly() {
-        String miner = GOOD.get("miner");
+    void minerCredentialGrantsAccessToItsOwnAccountOnly() {
+        String miner = VALID_CREDENTIALS.get("miner");
         for (ApiRoute route : rig.gateway.routes()) {
             if (route.permission() == Permission.ACCOUNT || route.permission() == Permission.ACCOUNT_OF_WHAT_IS_FOUND) {
-                assertThat(ask(route, miner, RigPool.BOB).statusCode())
+                assertThat(request(route, miner, RigPool.BOB).statusCode())
                         .as(route.path())
                         .isEqualTo(403);
             }

@@ -87,7 +87,7 @@ class AccountingRoutesTest {
     }
 
     @Test
-    void aMatureBlockThatLeavesTheChainIsShownAsLostAndCanBeReversed() {
+    void matureBlockRemovedByReorgIsShownAsLostAndCanBeReversed() {
         start("prop:fee=100");
         long owed = finances().path("owed").asLong();
         String reversal = "{\"block\":\"" + pool.mature + "\",\"reason\":\"=deep reorg\"}";
@@ -152,7 +152,7 @@ class AccountingRoutesTest {
     }
 
     @Test
-    void underPpsTheCreditsListHasWhatTheMinerIsOwed() {
+    void creditsListShowsTheAmountOwedUnderPps() {
         start("pps:reserve=100000000000");
         String credits = "/api/v1/miners/" + RigPool.ALICE + "/credits";
 

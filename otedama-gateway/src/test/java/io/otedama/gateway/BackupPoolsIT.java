@@ -31,11 +31,11 @@ class BackupPoolsIT extends BrowserSession {
     }
 
     @Test
-    void addressesOfOtherPoolsCanBeCopiedAndStayText() {
+    void backupPoolAddressesAreCopyableAndEscaped() {
         ScriptedPool scripted = ScriptedPool.of(20);
         try (ScriptedGateway gateway = new ScriptedGateway(scripted)) {
             page.open(gateway.url());
-            page.see(LIVE, "Live");
+            page.awaitText(LIVE, "Live");
             assertThat(page.text("main")).doesNotContain("Backup pools");
             scripted.backups
                     .add(pool(
@@ -47,26 +47,26 @@ class BackupPoolsIT extends BrowserSession {
                     .add(pool("5e6f7a8b", false, HOSTILE, HOSTILE));
             page.open(gateway.url() + "#/blocks");
             page.open(gateway.url() + "#/");
-            page.see("main", text -> text.contains("Backup pools") && text.contains("Pool 1a2b3c4d"));
+            page.awaitText("main", text -> text.contains("Backup pools") && text.contains("Pool 1a2b3c4d"));
             assertThat(page.text("[data-ready=true]")).contains("Available", "PPLNS · fee 1.50", "pool-b.example");
             assertThat(page.text("[data-ready=false]")).contains("Unavailable", HOSTILE);
             assertThat(page.count("[data-ready] .copy")).isEqualTo(3);
             assertThat(page.script("return window.hacked === undefined")).isEqualTo(true);
-            assertThat(page.objections()).isEmpty();
-            page.photograph("backups-light");
+            assertThat(page.accessibilityViolations()).isEmpty();
+            page.screenshot("backups-light");
             page.phone(false);
             page.assertFitsThePhone();
-            page.photograph("backups-phone");
-            assertThat(page.complaints()).isEmpty();
+            page.screenshot("backups-phone");
+            assertThat(page.consoleErrors()).isEmpty();
         }
     }
 
     @Test
-    void upstreamPoolsAreListedOnlyInAPoolThatHasThem() {
+    void upstreamPoolsAreListedOnlyWhenConfigured() {
         ScriptedPool scripted = ScriptedPool.of(20);
         try (ScriptedGateway gateway = new ScriptedGateway(scripted)) {
             page.open(gateway.url());
-            page.see(LIVE, "Live");
+            page.awaitText(LIVE, "Live");
             assertThat(page.text("main")).doesNotContain("Upstream pools");
 
             Map<UpstreamVerdict, Long> verdicts = Map.of(UpstreamVerdict.ACCEPTED, 4_321L, UpstreamVerdict.STALE, 17L);
@@ -83,14 +83,14 @@ class BackupPoolsIT extends BrowserSession {
                     .forEach(source -> scripted.upstreams.add(JsonObject.mapFrom(source)));
             page.open(gateway.url() + "#/blocks");
             page.open(gateway.url() + "#/");
-            page.see("main", text -> text.contains("Upstream pools") && text.contains("Recovering"));
+            page.awaitText("main", text -> text.contains("Upstream pools") && text.contains("Recovering"));
 
             assertThat(page.text("main")).contains("4,321", "97.3", "Standby", HOSTILE);
-            assertThat(page.objections()).isEmpty();
-            page.photograph("upstreams-light");
+            assertThat(page.accessibilityViolations()).isEmpty();
+            page.screenshot("upstreams-light");
             page.phone(false);
             page.assertFitsThePhone();
-            assertThat(page.complaints()).isEmpty();
+            assertThat(page.consoleErrors()).isEmpty();
         }
     }
 }

@@ -31,14 +31,14 @@ abstract class BrowserSession {
     }
 
     @BeforeEach
-    void sitDown() {
+    void createPage() {
         page = new DashboardPage(browser);
         page.desktop(false);
-        page.complaints();
+        page.consoleErrors();
     }
 
     @AfterEach
-    void leave() {
+    void leavePage() {
         browser.get("about:blank");
     }
 }

@@ -29,33 +29,33 @@ class CredentialOriginTest {
     @TempDir
     Path directory;
 
-    private record Made(String id, String text) {}
+    private record Credential(String id, String text) {}
 
     private GatewayRig open() {
         return GatewayRig.open(builder -> builder.access(PublicAccess.NONE).dataDirectory(directory));
     }
 
-    private static Made key(GatewayRig rig, String by, String more) {
-        return made(rig.send("POST", KEYS, by, "{\"name\":\"x\"," + ALL + more + "}"), "key");
+    private static Credential key(GatewayRig rig, String creator, String extraFields) {
+        return parseCredential(rig.send("POST", KEYS, creator, "{\"name\":\"x\"," + ALL + extraFields + "}"), "key");
     }
 
-    private static Made token(GatewayRig rig, String by, int seconds) {
-        return made(rig.send("POST", TOKENS, by, "{\"seconds\":" + seconds + "," + ALL + "}"), "token");
+    private static Credential token(GatewayRig rig, String creator, int seconds) {
+        return parseCredential(rig.send("POST", TOKENS, creator, "{\"seconds\":" + seconds + "," + ALL + "}"), "token");
     }
 
-    private static Made made(HttpResponse<String> answer, String field) {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
-        JsonNode json = GatewayRig.json(answer);
-        return new Made(json.get("id").textValue(), json.get(field).textValue());
+    private static Credential parseCredential(HttpResponse<String> response, String field) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+        JsonNode json = GatewayRig.json(response);
+        return new Credential(json.get("id").textValue(), json.get(field).textValue());
     }
 
     private static int status(GatewayRig rig, String credential) {
         return rig.getAs(credential, "/api/v1/admin/payout").statusCode();
     }
 
-    private static String makerOf(GatewayRig rig, String list, Made made) {
+    private static String creatorOf(GatewayRig rig, String list, Credential credential) {
         for (JsonNode item : GatewayRig.json(rig.admin("GET", list, null)).get("items")) {
-            if (item.get("id").textValue().equals(made.id)) {
+            if (item.get("id").textValue().equals(credential.id)) {
                 return item.get("maker").asText();
             }
         }
@@ -63,36 +63,37 @@ class CredentialOriginTest {
     }
 
     @Test
-    void keysAndTokensAreListedWithTheirMakerAndEndWithIt() {
+    void keysAndTokensListTheirCreatorAndAreDeletedWithIt() {
         try (GatewayRig rig = open()) {
-            Made lost = key(rig, rig.adminKey, "");
-            Made token = token(rig, lost.text, 3_600);
-            Made child = key(rig, lost.text, "");
-            Made grandchild = token(rig, child.text, 3_600);
+            Credential leaked = key(rig, rig.adminKey, "");
+            Credential token = token(rig, leaked.text, 3_600);
+            Credential child = key(rig, leaked.text, "");
+            Credential grandchild = token(rig, child.text, 3_600);
             long soon = System.currentTimeMillis() + 600_000;
-            Made keyOfToken = key(rig, token.text, ",\"expiresAt\":" + soon);
-            Made other = token(rig, rig.adminKey, 3_600);
-            assertThat(makerOf(rig, TOKENS, token)).isEqualTo(lost.id);
-            assertThat(makerOf(rig, KEYS, child)).isEqualTo(lost.id);
-            assertThat(makerOf(rig, TOKENS, grandchild)).isEqualTo(child.id);
-            assertThat(makerOf(rig, KEYS, keyOfToken)).isEqualTo(token.id);
-            List<Made> all = List.of(lost, token, child, grandchild, keyOfToken);
+            Credential keyOfToken = key(rig, token.text, ",\"expiresAt\":" + soon);
+            Credential other = token(rig, rig.adminKey, 3_600);
+            assertThat(creatorOf(rig, TOKENS, token)).isEqualTo(leaked.id);
+            assertThat(creatorOf(rig, KEYS, child)).isEqualTo(leaked.id);
+            assertThat(creatorOf(rig, TOKENS, grandchild)).isEqualTo(child.id);
+            assertThat(creatorOf(rig, KEYS, keyOfToken)).isEqualTo(token.id);
+            List<Credential> all = List.of(leaked, token, child, grandchild, keyOfToken);
             all.forEach(each -> assertThat(status(rig, each.text)).isEqualTo(200));
 
-            delete(rig, KEYS, lost);
+            delete(rig, KEYS, leaked);
 
             all.forEach(each -> assertThat(status(rig, each.text)).isEqualTo(401));
             assertThat(status(rig, other.text)).isEqualTo(200);
-            assertThat(makerOf(rig, TOKENS, token)).isEqualTo("not listed");
+            assertThat(creatorOf(rig, TOKENS, token)).isEqualTo("not listed");
         }
     }
 
-    private static void delete(GatewayRig rig, String list, Made made) {
-        assertThat(rig.admin("DELETE", list + "/" + made.id, null).statusCode()).isEqualTo(204);
+    private static void delete(GatewayRig rig, String list, Credential credential) {
+        assertThat(rig.admin("DELETE", list + "/" + credential.id, null).statusCode())
+                .isEqualTo(204);
     }
 
     @Test
-    void theLogTellsWhoMadeEndedAndChangedWhat() {
+    void logsWhichCredentialMadeEachChange() {
         Logger log = (Logger) LoggerFactory.getLogger("io.otedama.gateway");
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
@@ -100,15 +101,15 @@ class CredentialOriginTest {
         Level before = log.getLevel();
         log.setLevel(Level.INFO);
         try (GatewayRig rig = open()) {
-            Made key = key(rig, rig.adminKey, "");
-            Made token = token(rig, key.text, 3_600);
+            Credential key = key(rig, rig.adminKey, "");
+            Credential token = token(rig, key.text, 3_600);
             delete(rig, KEYS, key);
             rig.admin("POST", "/api/v1/admin/bans", "{\"network\":\"203.0.113.1\",\"seconds\":60}");
-            List<String> said = new ArrayList<>();
+            List<String> messages = new ArrayList<>();
             synchronized (lines) {
-                lines.list.forEach(line -> said.add(line.getFormattedMessage()));
+                lines.list.forEach(line -> messages.add(line.getFormattedMessage()));
             }
-            assertThat(said)
+            assertThat(messages)
                     .anyMatch(line -> line.endsWith("by key or token " + key.id + ": made token " + token.id))
                     .anyMatch(line -> line.startsWith("DELETE " + KEYS + "/" + key.id + " by key or token ")
                             && line.endsWith(": also deleted: " + token.id))
@@ -120,10 +121,10 @@ class CredentialOriginTest {
     }
 
     @Test
-    void whatARevokedTokenMadeEndsToo() {
+    void revokingATokenRevokesTheTokensItCreated() {
         try (GatewayRig rig = open()) {
-            Made token = token(rig, rig.adminKey, 3_600);
-            Made next = token(rig, token.text, 60);
+            Credential token = token(rig, rig.adminKey, 3_600);
+            Credential next = token(rig, token.text, 60);
             assertThat(rig.admin("DELETE", TOKENS + "/" + token.id, null).statusCode())
                     .isEqualTo(204);
             assertThat(status(rig, next.text)).isEqualTo(401);
@@ -132,11 +133,11 @@ class CredentialOriginTest {
 
     /** The manual recommends this procedure when the first key has ended up in a log. */
     @Test
-    void theFirstKeyIsReplacedByOneThatItMade() {
+    void firstKeyCanBeReplacedByAKeyThatItCreated() {
         try (GatewayRig rig = open()) {
-            Made own = key(rig, rig.adminKey, "");
-            Made strangers = key(rig, rig.adminKey, "");
-            Made kept = token(rig, own.text, 60);
+            Credential own = key(rig, rig.adminKey, "");
+            Credential strangers = key(rig, rig.adminKey, "");
+            Credential kept = token(rig, own.text, 60);
             String first = rig.adminKey.substring(4, 16);
 
             HttpResponse<String> byItself = rig.admin("DELETE", KEYS + "/" + first, null);
@@ -154,8 +155,8 @@ class CredentialOriginTest {
     }
 
     @Test
-    void whoDeletesTheFileOfKeysIsRidOfAllThatTheyMade() throws IOException {
-        Made token;
+    void deletingTheKeyFileInvalidatesAllDerivedCredentials() throws IOException {
+        Credential token;
         String first;
         try (GatewayRig rig = open()) {
             first = rig.adminKey;
@@ -166,7 +167,7 @@ class CredentialOriginTest {
             assertThat(rig.adminKey).isNotEqualTo(first);
             assertThat(status(rig, first)).isEqualTo(401);
             assertThat(status(rig, token.text)).isEqualTo(401);
-            Made next = token(rig, rig.adminKey, 3_600);
+            Credential next = token(rig, rig.adminKey, 3_600);
 
             // The operator forgets to stop the pool before deleting the file.
             Files.delete(directory.resolve("gateway-keys.json"));
@@ -177,11 +178,11 @@ class CredentialOriginTest {
     }
 
     @Test
-    void withoutADirectoryTheSameHolds() {
+    void deletionCascadesWithoutADataDirectory() {
         try (GatewayRig rig = GatewayRig.open(UnaryOperator.identity())) {
-            Made lost = key(rig, rig.adminKey, "");
-            Made token = token(rig, lost.text, 60);
-            assertThat(rig.admin("DELETE", KEYS + "/" + lost.id, null).statusCode())
+            Credential leaked = key(rig, rig.adminKey, "");
+            Credential token = token(rig, leaked.text, 60);
+            assertThat(rig.admin("DELETE", KEYS + "/" + leaked.id, null).statusCode())
                     .isEqualTo(204);
             assertThat(status(rig, token.text)).isEqualTo(401);
         }

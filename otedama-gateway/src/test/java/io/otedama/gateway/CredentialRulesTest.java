@@ -18,39 +18,40 @@ class CredentialRulesTest {
     private static final String KEYS = "/api/v1/admin/keys";
     private static final String TOKENS = "/api/v1/admin/tokens";
 
-    private static String token(GatewayRig rig, String by, String scopes, int seconds) {
-        HttpResponse<String> made =
-                rig.send("POST", TOKENS, by, "{\"scopes\":[" + scopes + "],\"seconds\":" + seconds + "}");
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
-        return GatewayRig.json(made).get("token").textValue();
+    private static String token(GatewayRig rig, String creator, String scopes, int seconds) {
+        HttpResponse<String> response =
+                rig.send("POST", TOKENS, creator, "{\"scopes\":[" + scopes + "],\"seconds\":" + seconds + "}");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+        return GatewayRig.json(response).get("token").textValue();
     }
 
-    private static int make(GatewayRig rig, String by, String path, String body) {
-        return rig.send("POST", path, by, body).statusCode();
+    private static int postStatus(GatewayRig rig, String creator, String path, String body) {
+        return rig.send("POST", path, creator, body).statusCode();
     }
 
     @Test
-    void aCredentialGivesNoMoreThanItHasAndForNoLonger() {
+    void derivedCredentialCannotExceedItsCreatorsScopesOrLifetime() {
         try (GatewayRig rig = GatewayRig.open(UnaryOperator.identity())) {
             String writer = token(rig, rig.adminKey, "\"admin:write\"", 60);
             long soon = System.currentTimeMillis() + 30_000;
 
-            assertThat(make(rig, writer, KEYS, "{\"name\":\"x\",\"scopes\":[\"read\"],\"expiresAt\":" + soon + "}"))
+            assertThat(postStatus(
+                            rig, writer, KEYS, "{\"name\":\"x\",\"scopes\":[\"read\"],\"expiresAt\":" + soon + "}"))
                     .as("a scope that it has not")
                     .isEqualTo(403);
-            assertThat(make(rig, writer, KEYS, "{\"name\":\"x\",\"scopes\":[\"admin:write\"]}"))
+            assertThat(postStatus(rig, writer, KEYS, "{\"name\":\"x\",\"scopes\":[\"admin:write\"]}"))
                     .as("for ever")
                     .isEqualTo(403);
-            assertThat(make(rig, writer, TOKENS, "{\"scopes\":[\"admin:write\"],\"seconds\":3600}"))
+            assertThat(postStatus(rig, writer, TOKENS, "{\"scopes\":[\"admin:write\"],\"seconds\":3600}"))
                     .as("for longer")
                     .isEqualTo(403);
-            assertThat(make(
+            assertThat(postStatus(
                             rig,
                             writer,
                             KEYS,
                             "{\"name\":\"x\",\"scopes\":[\"admin:write\"],\"expiresAt\":" + soon + "}"))
                     .isEqualTo(201);
-            assertThat(make(
+            assertThat(postStatus(
                             rig,
                             rig.adminKey,
                             KEYS,
@@ -61,12 +62,12 @@ class CredentialRulesTest {
     }
 
     @Test
-    void aPageThatKeepsShowingAnOldTokenLocksNobodyOut() {
+    void repeatedUseOfARevokedTokenLocksNobodyOut() {
         HttpLimits limits = GatewayRig.LIMITS.withRefusedCredentials(3);
         try (GatewayRig rig = GatewayRig.open(builder -> builder.limits(limits))) {
-            HttpResponse<String> made = rig.admin("POST", TOKENS, "{\"scopes\":[\"read\"],\"seconds\":60}");
-            String token = GatewayRig.json(made).get("token").textValue();
-            String id = GatewayRig.json(made).get("id").textValue();
+            HttpResponse<String> response = rig.admin("POST", TOKENS, "{\"scopes\":[\"read\"],\"seconds\":60}");
+            String token = GatewayRig.json(response).get("token").textValue();
+            String id = GatewayRig.json(response).get("id").textValue();
             assertThat(rig.admin("DELETE", TOKENS + "/" + id, null).statusCode())
                     .isEqualTo(204);
 
@@ -79,7 +80,7 @@ class CredentialRulesTest {
     }
 
     @Test
-    void aSiteWhoseNamePointsToThisMachineReadsNothing() throws IOException {
+    void rejectsForeignHostHeaderToPreventDnsRebinding() throws IOException {
         try (GatewayRig rig = GatewayRig.open(builder -> builder.origins(List.of("https://pool.example")))) {
             assertThat(status(rig, "/api/v1/pool", "evil.example:" + rig.port()))
                     .isEqualTo("403");

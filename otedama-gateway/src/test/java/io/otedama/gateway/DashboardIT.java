@@ -30,15 +30,15 @@ class DashboardIT extends BrowserSession {
     void tenThousandWorkersAreSearchedSortedAndPagedByTheServer() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(10_000))) {
             page.open(gateway.url() + "#/workers");
-            page.seeRows(25);
-            page.see("th[aria-sort=descending]", "Hashrate");
+            page.awaitRows(25);
+            page.awaitText("th[aria-sort=descending]", "Hashrate");
 
             page.find("th.sortable:first-child button").click();
-            page.see("th[aria-sort=ascending]", "Worker");
+            page.awaitText("th[aria-sort=ascending]", "Worker");
             String first = gateway.pool.workers("", "name", "asc").get(0).getString("name");
             page.find(firstRow(first));
             page.find(".pager button:last-child").click();
-            page.see(".page", "Page 2");
+            page.awaitText(".page", "Page 2");
             page.find(firstRow(gateway.pool.workers("", "name", "asc").get(25).getString("name")));
             page.find(".pager button").click();
             page.find(firstRow(first));
@@ -47,17 +47,17 @@ class DashboardIT extends BrowserSession {
                 sortBy(column);
             }
             String wanted = gateway.pool.workers.get(4_321).getString("name");
-            typeAtOnce("#search", wanted);
-            page.seeRows(1);
+            typeWithoutPauses("#search", wanted);
+            page.awaitRows(1);
             page.find(firstRow(wanted));
-            assertThat(gateway.asked.stream()
+            assertThat(gateway.requestedUris.stream()
                             .filter(uri -> uri.contains("search=ltc"))
                             .count())
                     .as("requests for a name of %d letters, typed at once", wanted.length())
                     .isLessThan(5);
             page.type("#search", "no such thing");
-            page.see("tbody", "Nothing matches this search.");
-            assertThat(page.complaints()).isEmpty();
+            page.awaitText("tbody", "Nothing matches this search.");
+            assertThat(page.consoleErrors()).isEmpty();
         }
     }
 
@@ -66,7 +66,7 @@ class DashboardIT extends BrowserSession {
     }
 
     /** Types one character at a time without pauses, however busy the host is. */
-    private void typeAtOnce(String selector, String text) {
+    private void typeWithoutPauses(String selector, String text) {
         page.script(
                 "const field = document.querySelector(arguments[0]);"
                         + "for (const letter of arguments[1]) { field.value += letter;"
@@ -82,48 +82,48 @@ class DashboardIT extends BrowserSession {
                 .findFirst()
                 .orElseThrow()
                 .click();
-        page.see("th[aria-sort=descending]", column);
+        page.awaitText("th[aria-sort=descending]", column);
     }
 
     @Test
     void figuresAndBlocksArriveWithoutAReload() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
             page.open(gateway.url());
-            page.see(LIVE, "Live");
-            page.see("[data-tile=hashrate]", "TH/s");
-            page.see("[data-tile=blocks]", "12");
+            page.awaitText(LIVE, "Live");
+            page.awaitText("[data-tile=hashrate]", "TH/s");
+            page.awaitText("[data-tile=blocks]", "12");
 
             page.script("window.sameDocument = true");
 
             gateway.pool.hashrate(7.77e15);
             gateway.push("pool", "pool", gateway.pool.pool().put("blocks", 13).putNull("payout"));
-            page.see("[data-tile=hashrate]", "7.77");
-            page.see("[data-tile=blocks]", "13");
-            page.see("main", "the pool's own address");
-            page.see(
+            page.awaitText("[data-tile=hashrate]", "7.77");
+            page.awaitText("[data-tile=blocks]", "13");
+            page.awaitText("main", "the pool's own address");
+            page.awaitText(
                     ".chart",
                     text -> page.find(".chart").getAttribute("aria-label").contains("7.77"));
             page.script("location.hash = '#/events'");
-            page.see(".federation li:first-child", "linked, same block\nHeight 2931482");
-            page.see(".federation li:first-child", "00ab00ab…00ab00ab");
-            page.see(".federation li:last-child", "Connection refused\nHeight –");
-            page.see(".events li:first-child", "Block");
+            page.awaitText(".federation li:first-child", "linked, same block\nHeight 2931482");
+            page.awaitText(".federation li:first-child", "00ab00ab…00ab00ab");
+            page.awaitText(".federation li:last-child", "Connection refused\nHeight –");
+            page.awaitText(".events li:first-child", "Block");
             int before = page.count(".events li");
-            gateway.pool.found("a-new-finder.rig");
+            gateway.pool.addBlockFoundEvent("a-new-finder.rig");
             gateway.push("blocks", "block-found", new JsonObject().put("height", 2_931_999));
-            page.see(".events li:first-child", "a-new-finder.rig");
+            page.awaitText(".events li:first-child", "a-new-finder.rig");
             assertThat(page.count(".events li")).isEqualTo(before + 1);
             assertThat(page.script("return window.sameDocument")).isEqualTo(true);
-            assertThat(page.complaints()).isEmpty();
+            assertThat(page.consoleErrors()).isEmpty();
         }
     }
 
     @Test
-    void whatIsWrongStandsOnTopAndThePoolRunsOnlyWithWork() {
+    void showsHealthIssuesOnTopAndRunningOnlyWhenThePoolHasWork() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(2))) {
             page.open(gateway.url() + "#/payments");
-            page.see("#pool-sub", "running");
-            JsonObject trouble = new JsonObject()
+            page.awaitText("#pool-sub", "running");
+            JsonObject issue = new JsonObject()
                     .put("component", "node")
                     .put("status", "DOWN")
                     .put("text", "The pool has no work.")
@@ -136,21 +136,21 @@ class DashboardIT extends BrowserSession {
                     gateway.pool
                             .pool()
                             .put("hasWork", false)
-                            .put("troubles", List.of(trouble))
-                            .put("notices", List.of(trouble)));
-            page.see("#troubles", text -> text.equals("The pool has no work. Started 2 days ago."));
-            page.see("#pool-sub", text -> text.endsWith("no work"));
+                            .put("troubles", List.of(issue))
+                            .put("notices", List.of(issue)));
+            page.awaitText("#troubles", text -> text.equals("The pool has no work. Started 2 days ago."));
+            page.awaitText("#pool-sub", text -> text.endsWith("no work"));
             gateway.push("pool", "pool", gateway.pool.pool());
-            page.see("#troubles", String::isEmpty);
+            page.awaitText("#troubles", String::isEmpty);
         }
     }
 
     @Test
-    void blocksAreShownThoughTheyComeFasterThanThePoolAnswers() {
+    void showsBlocksWhenEventsArriveFasterThanApiResponses() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
-            gateway.takesForBlocks(1_000);
+            gateway.delayBlocks(1_000);
             page.open(gateway.url());
-            page.see(LIVE, "Live");
+            page.awaitText(LIVE, "Live");
             Awaitility.await()
                     .atMost(Duration.ofMinutes(5))
                     .pollInterval(Duration.ofMillis(100))
@@ -162,7 +162,7 @@ class DashboardIT extends BrowserSession {
     }
 
     @Test
-    void jobsHideNoBlock() {
+    void jobEventsDoNotCrowdOutBlockEvents() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
             for (int i = 0; i < 300; i++) {
                 gateway.pool.events.add(new JsonObject()
@@ -173,41 +173,41 @@ class DashboardIT extends BrowserSession {
                         .put("height", 2_931_483));
             }
             page.open(gateway.url() + "#/events");
-            page.see(".events li:first-child", "Block 2,931,482");
+            page.awaitText(".events li:first-child", "Block 2,931,482");
             page.find("#show-jobs").click();
-            page.see(".events li:first-child", "Job b299");
+            page.awaitText(".events li:first-child", "Job b299");
             page.find("#show-jobs").click();
-            page.see(".events li:first-child", "Block 2,931,482");
+            page.awaitText(".events li:first-child", "Block 2,931,482");
             JsonObject second = new JsonObject().put("type", "block-submitted").put("accepted", false);
             gateway.pool.events.add(second.put("id", 3_000_000L).put("height", 2_931_483));
             gateway.push("blocks", "block-submitted", second);
-            page.see(".events li:first-child", "Block 2,931,483 has not been accepted by any node yet.");
-            assertThat(page.complaints()).isEmpty();
+            page.awaitText(".events li:first-child", "Block 2,931,483 has not been accepted by any node yet.");
+            assertThat(page.consoleErrors()).isEmpty();
         }
     }
 
     @Test
-    void aLostConnectionIsSaidAndComesBack() {
+    void reportsLostConnectionAndReconnects() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
             page.open(gateway.url());
-            page.see(LIVE, "Live");
+            page.awaitText(LIVE, "Live");
             gateway.push("pool", "pool", gateway.pool.pool());
             page.script(
                     "const live = document.querySelector(arguments[0]); window.said = [];"
                             + "new MutationObserver(() => window.said.push(live.textContent))"
                             + ".observe(live, {childList: true});",
                     LIVE);
-            gateway.cutSockets();
+            gateway.dropSockets();
             gateway.pool.hashrate(5.55e15);
-            page.see(LIVE, "Polling");
+            page.awaitText(LIVE, "Polling");
             assertThat(page.script("return window.said.join()")).isEqualTo("Reconnecting,Polling");
-            page.see("[data-tile=hashrate]", "5.55");
-            gateway.takeSockets();
-            page.see(LIVE, "Live");
+            page.awaitText("[data-tile=hashrate]", "5.55");
+            gateway.acceptSockets();
+            page.awaitText(LIVE, "Live");
             Awaitility.await().until(() -> gateway.sockets() == 1);
             gateway.push("pool", "pool", gateway.pool.pool().put("connectedWorkers", 4_242));
-            page.see("[data-tile=workers]", "4,242");
-            JsonObject again = gateway.heard.get(gateway.heard.size() - 1);
+            page.awaitText("[data-tile=workers]", "4,242");
+            JsonObject again = gateway.received.get(gateway.received.size() - 1);
             assertThat(again.getLong("after"))
                     .as("asks for what it missed: %s", again)
                     .isPositive();
@@ -215,10 +215,10 @@ class DashboardIT extends BrowserSession {
     }
 
     @Test
-    void hostileNamesStayText() {
+    void hostileNamesAreRenderedAsPlainText() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.named(HOSTILE))) {
             page.open(gateway.url() + "#/workers");
-            page.seeRows(HOSTILE.size());
+            page.awaitRows(HOSTILE.size());
             @SuppressWarnings("unchecked")
             List<String> names = (List<String>) page.script(
                     "return [...document.querySelectorAll('td[data-label=Device]')].map(cell => cell.textContent)");
@@ -237,34 +237,34 @@ class DashboardIT extends BrowserSession {
             assertThat(links).isGreaterThan(8);
             for (int i = 0; i < links; i++) {
                 page.script("location.hash = '#/workers'");
-                page.seeRows(HOSTILE.size());
+                page.awaitRows(HOSTILE.size());
                 page.script("document.querySelectorAll('tbody a')[arguments[0]].click()", i);
-                page.see("h1", "Worker");
-                page.see("main", "about 12 shares a minute");
+                page.awaitText("h1", "Worker");
+                page.awaitText("main", "about 12 shares a minute");
                 if (page.count(".subject a") > 0) {
                     page.find(".subject a").click();
-                    page.see("h1", "Miner");
-                    page.see("main", "Earnings history");
+                    page.awaitText("h1", "Miner");
+                    page.awaitText("main", "Earnings history");
                 }
             }
             page.open(gateway.url() + "#/events");
-            page.see(".events", "<script>");
+            page.awaitText(".events", "<script>");
             page.script("location.hash = '#/'");
-            page.see(".pairs", "<script>");
+            page.awaitText(".pairs", "<script>");
             page.phone(false);
             page.assertFitsThePhone();
-            page.photograph("hostile-phone");
+            page.screenshot("hostile-phone");
             assertThat(page.script("return typeof window.hacked")).isEqualTo("undefined");
-            assertThat(page.complaints())
+            assertThat(page.consoleErrors())
                     .noneMatch(text -> text.contains("Content Security Policy") || text.contains("TypeError"));
         }
     }
 
     @Test
-    void aKeyboardIsEnough() {
+    void dashboardIsUsableWithKeyboardOnly() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(60))) {
             page.open(gateway.url() + "#/workers");
-            page.seeRows(25);
+            page.awaitRows(25);
             page.press(Keys.TAB);
             page.press(Keys.ENTER);
             assertThat(page.script("return document.activeElement.id"))
@@ -272,26 +272,26 @@ class DashboardIT extends BrowserSession {
                     .isEqualTo("main");
             page.tabTo("th[aria-sort=none] button");
             page.press(Keys.ENTER);
-            page.see("th[aria-sort=ascending]", "Worker");
+            page.awaitText("th[aria-sort=ascending]", "Worker");
             page.press(Keys.ENTER);
-            page.see("th[aria-sort=descending]", "Worker");
+            page.awaitText("th[aria-sort=descending]", "Worker");
             assertThat(page.script("return getComputedStyle(document.activeElement).outlineStyle"))
                     .isEqualTo("solid");
             page.find("main [aria-busy=false]"); // Rows that arrive later would steal the focus.
 
             page.tabTo(".pager button:last-child");
             page.press(Keys.ENTER);
-            page.see(".page", "Page 2");
+            page.awaitText(".page", "Page 2");
             assertThat(page.script("return document.activeElement.textContent")).isEqualTo("Next");
             page.press(Keys.ENTER);
-            page.see(".page", "Page 3");
-            assertThat(page.complaints()).isEmpty();
+            page.awaitText(".page", "Page 3");
+            assertThat(page.consoleErrors()).isEmpty();
         }
     }
 
     /** This also applies to a refresh that was requested before the row got the focus. */
     @Test
-    void rowsStayWhileSomebodyWorksInThem() {
+    void refreshKeepsTableRowsThatHaveTheFocus() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
             page.open(gateway.url() + "#/events");
             page.find("main h1");
@@ -307,135 +307,136 @@ class DashboardIT extends BrowserSession {
     }
 
     @Test
-    void aMinerSeesWhy() {
+    void minerPageExplainsBalancesAndPayments() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(40))) {
-            gateway.pool.mineAlong();
+            gateway.pool.addMergedCoins();
             page.open(gateway.url());
             page.type("#lookup", ScriptedPool.address(2));
             page.press(Keys.ENTER);
-            page.see("h1", "Miner");
-            page.see("[data-tile=payable]", text -> text.equals("12.71828182 LTC"));
-            page.see("[data-tile=paid]", text -> text.equals("1,234.56789012 LTC"));
-            page.seeRows(10);
-            page.see(
+            page.awaitText("h1", "Miner");
+            page.awaitText("[data-tile=payable]", text -> text.equals("12.71828182 LTC"));
+            page.awaitText("[data-tile=paid]", text -> text.equals("1,234.56789012 LTC"));
+            page.awaitRows(10);
+            page.awaitText(
                     "[data-coin=DOGE]",
                     text -> text.matches("(?s).*DDogepar.*2.5 DOGE.*7.5 DOGE to go\\s+Minimum payout 10 DOGE.*"));
-            page.see(".missing", "PEPE=your address");
-            seePaymentsOfBothCoinsInOneList();
+            page.awaitText(".missing", "PEPE=your address");
+            assertPaymentsOfBothCoinsShareOneList();
             page.find("td[data-label=Amount] .why").sendKeys(Keys.ENTER);
-            page.see(".explain", text -> text.contains("<b>Not bold</b>") && text.contains("213 miners"));
+            page.awaitText(".explain", text -> text.contains("<b>Not bold</b>") && text.contains("213 miners"));
             page.press(Keys.ENTER);
             assertThat(page.count(".explain")).isZero();
             gateway.push(
                     "miner:" + ScriptedPool.address(2),
                     "miner",
                     gateway.pool.miner(ScriptedPool.address(2)).put("balance", new JsonObject().put("payable", 1)));
-            page.see("[data-tile=payable]", text -> text.equals("0.00000001 LTC"));
+            page.awaitText("[data-tile=payable]", text -> text.equals("0.00000001 LTC"));
             page.open(gateway.url() + "#/miner/nobody");
-            page.see("main", "mistyped");
+            page.awaitText("main", "mistyped");
         }
     }
 
     /** Eight payments of each coin, ten to a page: none is lost or repeated at the page break. */
-    private void seePaymentsOfBothCoinsInOneList() {
+    private void assertPaymentsOfBothCoinsShareOneList() {
         String payments = "section:has([aria-label='Payments: coin']) ";
         Predicate<String> ten =
                 text -> text.split("Sent|Confirmed", -1).length == 11 && text.contains("DOGE") && text.contains("LTC");
-        page.see(payments + "tbody", ten);
+        page.awaitText(payments + "tbody", ten);
         page.find(payments + ".pager button:last-child").sendKeys(Keys.ENTER);
-        page.see(payments + "tbody", text -> text.split("Confirmed", -1).length == 7);
+        page.awaitText(payments + "tbody", text -> text.split("Confirmed", -1).length == 7);
         page.find(payments + "[data-choice=DOGE]").sendKeys(Keys.ENTER);
-        page.see(payments + "tbody", text -> text.split("Sent|Confirmed", -1).length == 9 && !text.contains("LTC"));
+        page.awaitText(
+                payments + "tbody", text -> text.split("Sent|Confirmed", -1).length == 9 && !text.contains("LTC"));
         assertThat(page.find(payments + "tbody a").getAttribute("href"))
                 .matches("https://explorer.example/tx/[0-9a-f]{64}");
     }
 
     /** Shortens the page's timers, so that refreshes due in about half a minute run immediately. */
-    private void hurry() {
+    private void shortenTimers() {
         page.script("const wait = setTimeout; window.setTimeout = (work, ms) =>"
                 + " wait(work, ms >= 15000 && ms < 45000 ? 50 : ms)");
     }
 
-    private String figuresOfTheChart() {
+    private String chartLabel() {
         return page.find(".chart").getAttribute("aria-label");
     }
 
     @Test
-    void aFailureLeavesTheChartAndIsAskedAgain() {
+    void failedRefreshKeepsTheChartAndIsRetried() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
             page.open(gateway.url() + "#/workers");
-            page.seeRows(20);
-            hurry();
+            page.awaitRows(20);
+            shortenTimers();
             page.script("return import('/assets/chart.js').then(({HashrateChart}) => {"
                     + "const chart = new HashrateChart('Again');"
                     + "document.querySelector('main').append(chart.node);"
                     + "chart.follow({signal: new AbortController().signal,"
                     + " every: (ms, ask) => { window.refresh = ask; }}, 'hashrate'); })");
-            page.see(".chart", text -> figuresOfTheChart().contains("highest"));
-            String figures = figuresOfTheChart();
+            page.awaitText(".chart", text -> chartLabel().contains("highest"));
+            String figures = chartLabel();
             gateway.failWith(503);
             page.script("return window.refresh()");
-            assertThat(figuresOfTheChart()).isEqualTo(figures);
+            assertThat(chartLabel()).isEqualTo(figures);
             gateway.pool.hashrate(9.99e15);
             gateway.failWith(0);
-            page.see(".chart", text -> !figuresOfTheChart().equals(figures));
+            page.awaitText(".chart", text -> !chartLabel().equals(figures));
         }
     }
 
     @Test
-    void whatIsSaidOfAPoolThatStartsPasses() {
+    void poolStartingNoticeClearsAfterRecovery() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
             page.open(gateway.url() + "#/workers");
-            page.seeRows(20);
+            page.awaitRows(20);
             gateway.failWith(503);
             page.find("th.sortable button").click();
-            page.see("[aria-live=polite]", "Not now: The store is being opened.");
-            hurry();
+            page.awaitText("[aria-live=polite]", "Not now: The store is being opened.");
+            shortenTimers();
             page.find("tbody button").click();
-            page.see("[aria-live=polite]", text -> !text.contains("Not now"));
+            page.awaitText("[aria-live=polite]", text -> !text.contains("Not now"));
         }
     }
 
     /** Waits for the live connection to deliver the pool summary, which rebuilds the page and clears its messages. */
-    private void seePool() {
-        page.see("#pool-name", "Juggler's pool");
+    private void awaitPoolName() {
+        page.awaitText("#pool-name", "Juggler's pool");
     }
 
     @Test
-    void refusalsAreSaidAndATokenHelps() {
+    void showsRejectedRequestsAndAcceptsAToken() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
             gateway.failWith(503);
             page.open(gateway.url() + "#/workers");
-            seePool();
-            page.see("[aria-live=polite]", "Not now: The store is being opened.");
-            page.see("tbody", "Try again");
+            awaitPoolName();
+            page.awaitText("[aria-live=polite]", "Not now: The store is being opened.");
+            page.awaitText("tbody", "Try again");
             gateway.failWith(0);
             page.find("tbody button").click();
-            page.seeRows(20);
-            gateway.knowsNoOrder("rejected");
+            page.awaitRows(20);
+            gateway.rejectSort("rejected");
             page.find("[aria-sort]:nth-child(8) button").click();
-            page.see("[aria-live=polite]", "Bad request: No such order.");
-            page.see("[aria-sort=descending]", "Hashrate");
-            page.seeRows(20);
+            page.awaitText("[aria-live=polite]", "Bad request: No such order.");
+            page.awaitText("[aria-sort=descending]", "Hashrate");
+            page.awaitRows(20);
 
-            gateway.want("otk_secret");
+            gateway.requireToken("otk_secret");
             page.open(gateway.url() + "#/operator");
-            seePool();
-            page.see("main", "Ask its operator for a token.");
+            awaitPoolName();
+            page.awaitText("main", "Ask its operator for a token.");
             page.find("main .empty .primary").click();
             page.type("#token-input", "otk_secret");
             page.press(Keys.ENTER);
-            page.see("main", "203.0.113.7/32");
+            page.awaitText("main", "203.0.113.7/32");
             assertThat(page.script("return JSON.stringify(localStorage) + location.href + document.cookie"))
                     .asString()
                     .doesNotContain("otk_secret");
             Awaitility.await()
-                    .until(() -> gateway.heard.stream()
+                    .until(() -> gateway.received.stream()
                             .anyMatch(message -> "otk_secret".equals(message.getString("token"))));
-            assertThat(gateway.asked).noneMatch(uri -> uri.contains("otk_secret"));
+            assertThat(gateway.requestedUris).noneMatch(uri -> uri.contains("otk_secret"));
             page.find("#token-open").click();
             page.find("#token-clear").click();
-            page.see("main", "Ask its operator for a token.");
+            page.awaitText("main", "Ask its operator for a token.");
         }
     }
 
@@ -444,11 +445,11 @@ class DashboardIT extends BrowserSession {
         ScriptedPool scripted = ScriptedPool.of(20);
         try (ScriptedGateway gateway = new ScriptedGateway(scripted)) {
             page.open(gateway.url());
-            page.see("[data-tile=networkHashrate]", "2.50");
+            page.awaitText("[data-tile=networkHashrate]", "2.50");
             JsonObject larger = scripted.pool();
             larger.getJsonObject("hashrate").put("fiveMinutes", 7e18);
             gateway.push("pool", "pool", larger);
-            page.see("[data-tile=networkHashrate]", text -> text.startsWith("\u2265") && text.contains("7.00"));
+            page.awaitText("[data-tile=networkHashrate]", text -> text.startsWith("\u2265") && text.contains("7.00"));
         }
     }
 }

@@ -28,7 +28,7 @@ final class DashboardPage {
     static final Path SCREENSHOTS = Path.of("target", "screenshots");
     static final int PHONE_WIDTH = 360;
     private static final String AXE = "META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final ChromeDriver browser;
 
@@ -43,14 +43,14 @@ final class DashboardPage {
     }
 
     void desktop(boolean dark) {
-        look(1280, 900, false, dark);
+        emulate(1280, 900, false, dark);
     }
 
     void phone(boolean dark) {
-        look(PHONE_WIDTH, 740, true, dark);
+        emulate(PHONE_WIDTH, 740, true, dark);
     }
 
-    private void look(int width, int height, boolean mobile, boolean dark) {
+    private void emulate(int width, int height, boolean mobile, boolean dark) {
         browser.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", mobile ? 2 : 1, "mobile", mobile));
@@ -68,7 +68,7 @@ final class DashboardPage {
         browser.executeCdpCommand("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 16 * percent / 100)));
     }
 
-    void assertOnTheFirstScreen(String... selectors) {
+    void assertVisibleWithoutScrolling(String... selectors) {
         for (String selector : selectors) {
             assertThat(script(
                             "return scrollY + document.querySelector(arguments[0]).getBoundingClientRect().bottom <= innerHeight",
@@ -80,7 +80,7 @@ final class DashboardPage {
 
     WebElement find(String selector) {
         await(selector)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> !browser.findElements(By.cssSelector(selector)).isEmpty());
         return browser.findElement(By.cssSelector(selector));
     }
@@ -96,20 +96,20 @@ final class DashboardPage {
     }
 
     /** Waits for matching text. On failure, reports the actual text. */
-    void see(String selector, Predicate<String> expected) {
+    void awaitText(String selector, Predicate<String> expected) {
         await(selector)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
                 .untilAsserted(() -> assertThat(text(selector)).matches(expected));
     }
 
-    void see(String selector, String expected) {
-        see(selector, text -> text.contains(expected));
+    void awaitText(String selector, String expected) {
+        awaitText(selector, text -> text.contains(expected));
     }
 
-    void seeRows(int expected) {
+    void awaitRows(int expected) {
         await("rows")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
                 .untilAsserted(() -> assertThat(count("main tbody tr td[data-label='Worker']"))
                         .isEqualTo(expected));
@@ -151,13 +151,13 @@ final class DashboardPage {
     }
 
     /** Returns the violations of all axe rules. */
-    List<String> objections() {
-        return objections("");
+    List<String> accessibilityViolations() {
+        return accessibilityViolations("");
     }
 
     /** Returns the violations of the axe rules that depend on the theme's colours. */
-    List<String> objectionsToColours() {
-        return objections("runOnly: ['color-contrast', 'link-in-text-block']");
+    List<String> colourViolations() {
+        return accessibilityViolations("runOnly: ['color-contrast', 'link-in-text-block']");
     }
 
     /**
@@ -172,7 +172,7 @@ final class DashboardPage {
 
     /** Returns the accessibility violations, one per line: the rule, then the offending element. */
     @SuppressWarnings("unchecked")
-    List<String> objections(String rules) {
+    List<String> accessibilityViolations(String rules) {
         browser.executeScript(resource(AXE));
         return (List<String>) browser.executeAsyncScript("const done = arguments[arguments.length - 1];"
                 + "axe.run(document, {resultTypes: ['violations'], " + rules
@@ -190,14 +190,14 @@ final class DashboardPage {
 
     /** Waits until the page, after reflow, fits the phone's width. */
     void assertFitsThePhone() {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(script("return document.scrollingElement.scrollWidth"))
                         .as("width of the page at %s", browser.getCurrentUrl())
                         .isEqualTo((long) PHONE_WIDTH));
     }
 
     /** Returns the browser's console errors since the last call, including blocked scripts and lost connections. */
-    List<String> complaints() {
+    List<String> consoleErrors() {
         return browser.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= Level.SEVERE.intValue())
                 .map(LogEntry::getMessage)
@@ -205,7 +205,7 @@ final class DashboardPage {
     }
 
     /** Saves a full-page screenshot as build output. */
-    void photograph(String name) {
+    void screenshot(String name) {
         Number height = (Number) script("return document.documentElement.scrollHeight");
         Number width = (Number) script("return window.innerWidth");
         Map<String, Object> clip = Map.of("x", 0, "y", 0, "width", width, "height", height, "scale", 1);

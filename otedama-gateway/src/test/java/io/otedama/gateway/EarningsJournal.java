@@ -28,11 +28,11 @@ final class EarningsJournal {
 
     static InMemoryJournal create() {
         long at = Instant.parse(DAY + "T12:00:00Z").toEpochMilli();
-        BlockTemplate own = new FakeNode(0x1b00ffff).template(2, TXID);
+        BlockTemplate template = new FakeNode(0x1b00ffff).template(2, TXID);
         InMemoryJournal journal = new InMemoryJournal();
         journal.retain(1);
         journal.append(EarningsRecord.of(at, 1, PAYS_TO, "daily", 100));
-        journal.append(JobRecord.ofUpstream(at, new PlainJob(1, TXID, own.bits()), PAYS_TO, own, 0));
+        journal.append(JobRecord.ofUpstream(at, new PlainJob(1, TXID, template.bits()), PAYS_TO, template, 0));
         journal.append(WorkerRecord.of(at, 1, RigPool.ALICE_RIG, RigPool.ALICE));
         journal.append(new ShareRecord()
                 .encode(
@@ -43,7 +43,7 @@ final class EarningsJournal {
                         ShareRecord.upstreamFlags(1, false),
                         new byte[Hash256.BYTES],
                         ShareTarget.of(Difficulty.ONE, 1),
-                        own.bits()));
+                        template.bits()));
         journal.append(ReceiptRecord.of(at, new WalletReceipt(TXID, PAYS_TO, AMOUNT, TXID, 3, at, false, 6)));
         journal.flush();
         return journal;

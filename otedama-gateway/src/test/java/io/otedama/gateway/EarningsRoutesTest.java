@@ -22,13 +22,13 @@ class EarningsRoutesTest {
     private static final String ADMIN = "/api/v1/admin/";
 
     @Test
-    void anUnassignedPaymentRaisesAnAlarmAndIsSharedOnce() {
-        RigPool own = pool(EarningsJournal.create());
-        try (GatewayRig rig = GatewayRig.over(own)) {
+    void unassignedPaymentRaisesAnAlarmAndIsDistributedOnce() {
+        RigPool rigPool = pool(EarningsJournal.create());
+        try (GatewayRig rig = GatewayRig.over(rigPool)) {
             assertThat(unassigned(rig)).isEqualTo(AMOUNT);
-            assertThat(owed(own)).isZero();
+            assertThat(owed(rigPool)).isZero();
             await().atMost(Duration.ofSeconds(60))
-                    .until(() -> own.pool.control().orElseThrow().alarms().stream()
+                    .until(() -> rigPool.pool.control().orElseThrow().alarms().stream()
                             .anyMatch(alarm -> alarm.kind().equals("EARNINGS_UNASSIGNED")));
 
             assertThat(assign(rig, "2024-02-30", false).statusCode()).isEqualTo(400);
@@ -40,18 +40,18 @@ class EarningsRoutesTest {
             assertThat(assign(rig, DAY, false).statusCode()).isEqualTo(200);
             assertThat(assign(rig, DAY, false).statusCode()).isEqualTo(409);
             assertThat(unassigned(rig)).isZero();
-            assertThat(owed(own))
+            assertThat(owed(rigPool))
                     .isEqualTo(AMOUNT * 99 / 100)
                     .isEqualTo(preview.at("/parts/0/amount").asLong());
         } finally {
-            own.pool.close();
+            rigPool.pool.close();
         }
     }
 
     @Test
-    void aDayIsWrittenOffOnceAndAnAssignmentThenNamesItAsSettled() {
-        RigPool own = pool(EarningsJournal.create());
-        try (GatewayRig rig = GatewayRig.over(own)) {
+    void dayIsWrittenOffOnceAndThenReportedAsSettled() {
+        RigPool rigPool = pool(EarningsJournal.create());
+        try (GatewayRig rig = GatewayRig.over(rigPool)) {
             assertThat(writeOff(rig, "yesterday", false).statusCode()).isEqualTo(400);
             assertThat(writeOff(rig, "2024-03-02", false).statusCode()).isEqualTo(409);
             JsonNode preview = GatewayRig.json(writeOff(rig, DAY, true));
@@ -67,9 +67,9 @@ class EarningsRoutesTest {
                             .at("/settledDays/0")
                             .asText())
                     .isEqualTo(DAY);
-            assertThat(owed(own)).isZero();
+            assertThat(owed(rigPool)).isZero();
         } finally {
-            own.pool.close();
+            rigPool.pool.close();
         }
     }
 
@@ -81,17 +81,17 @@ class EarningsRoutesTest {
                 .withNewestRules());
         journal.append(PaymentNoteRecord.restored(1));
         journal.flush();
-        RigPool own = pool(journal);
-        try (GatewayRig rig = GatewayRig.over(own)) {
+        RigPool rigPool = pool(journal);
+        try (GatewayRig rig = GatewayRig.over(rigPool)) {
             assertThat(assign(rig, DAY, false).body()).contains("payout book all");
-            assertThat(owed(own)).isZero();
+            assertThat(owed(rigPool)).isZero();
 
             String additional = EarningsJournal.assignment(DAY, false).replace("{", "{\"additional\":true,");
             assertThat(rig.admin("POST", ADMIN + "ledger/assign", additional).statusCode())
                     .isEqualTo(200);
-            assertThat(owed(own)).isEqualTo(AMOUNT * 99 / 100);
+            assertThat(owed(rigPool)).isEqualTo(AMOUNT * 99 / 100);
         } finally {
-            own.pool.close();
+            rigPool.pool.close();
         }
     }
 
@@ -115,7 +115,7 @@ class EarningsRoutesTest {
                 .asLong();
     }
 
-    private static long owed(RigPool own) {
-        return own.pool.coins().get(0).balances().getOrDefault(Bucket.PAYABLE, 0L);
+    private static long owed(RigPool rigPool) {
+        return rigPool.pool.coins().get(0).balances().getOrDefault(Bucket.PAYABLE, 0L);
     }
 }

@@ -57,7 +57,7 @@ final class GatewayRig implements AutoCloseable {
     }
 
     /** Opens a gateway for a pool that runs on another host. */
-    static GatewayRig before(PoolSource reported) {
+    static GatewayRig forRemotePool(PoolSource reported) {
         return open(builder -> builder.pool(reported).access(PublicAccess.POOL));
     }
 

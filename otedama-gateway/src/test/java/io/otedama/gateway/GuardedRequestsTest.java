@@ -30,7 +30,7 @@ class GuardedRequestsTest {
             new InMemoryMetrics(),
             event -> {});
 
-    private static GuardedRequests door(Optional<Guard> guard) {
+    private static GuardedRequests guardedRequests(Optional<Guard> guard) {
         return new GuardedRequests((PoolSource) Proxy.newProxyInstance(
                 GuardedRequestsTest.class.getClassLoader(),
                 new Class<?>[] {PoolSource.class},
@@ -45,35 +45,35 @@ class GuardedRequestsTest {
     }
 
     @Test
-    void whoKeepsSendingWhatIsNoRequestIsBannedAndStaysOut() throws UnknownHostException {
-        GuardedRequests door = door(Optional.of(guard));
-        assertThat(door.admits(address())).isTrue();
+    void bansAddressThatKeepsSendingMalformedRequests() throws UnknownHostException {
+        GuardedRequests requests = guardedRequests(Optional.of(guard));
+        assertThat(requests.admits(address())).isTrue();
         for (int i = 0; i < 20; i++) {
-            door.reportAbuse(address());
+            requests.reportAbuse(address());
         }
-        assertThat(door.admits(address())).isFalse();
-        assertThat(door.admits(InetAddress.getByName("203.0.113.8")))
+        assertThat(requests.admits(address())).isFalse();
+        assertThat(requests.admits(InetAddress.getByName("203.0.113.8")))
                 .as("a neighbour")
                 .isTrue();
     }
 
     @Test
-    void bothLimitsHold() throws UnknownHostException {
-        RequestLimit free = door(Optional.of(guard)).combineWith(address -> 0);
+    void guardAndGatewayRateLimitsBothApply() throws UnknownHostException {
+        RequestLimit limit = guardedRequests(Optional.of(guard)).combineWith(address -> 0);
         for (int i = 0; i < BURST; i++) {
-            assertThat(free.waitNs(address())).isZero();
+            assertThat(limit.waitNs(address())).isZero();
         }
-        assertThat(free.waitNs(address())).as("one past the guard's").isPositive();
-        assertThat(door(Optional.of(guard)).combineWith(address -> 7).waitNs(address()))
+        assertThat(limit.waitNs(address())).as("one past the guard's").isPositive();
+        assertThat(guardedRequests(Optional.of(guard)).combineWith(address -> 7).waitNs(address()))
                 .as("its own")
                 .isEqualTo(7);
     }
 
     @Test
-    void beforeThePoolHasStartedEverybodyMayAsk() throws UnknownHostException {
-        GuardedRequests door = door(Optional.empty());
-        door.reportAbuse(address());
-        assertThat(door.admits(address())).isTrue();
-        assertThat(door.combineWith(address -> 0).waitNs(address())).isZero();
+    void admitsAllRequestsBeforeThePoolHasStarted() throws UnknownHostException {
+        GuardedRequests requests = guardedRequests(Optional.empty());
+        requests.reportAbuse(address());
+        assertThat(requests.admits(address())).isTrue();
+        assertThat(requests.combineWith(address -> 0).waitNs(address())).isZero();
     }
 }

@@ -66,7 +66,7 @@ class HttpLimitsIT {
     }
 
     @Test
-    void headerBombsAndLongLinesAreRefused() throws Exception {
+    void rejectsOversizedHeadersAndRequestLines() throws Exception {
         try (GatewayRig rig = GatewayRig.open(builder -> builder)) {
             assertThat(exchange(rig, head("GET /health/live") + "\r\n")).startsWith("HTTP/1.1 200");
             String bomb = ("X-Bomb: " + "x".repeat(1_000) + "\r\n").repeat(200);
@@ -79,7 +79,7 @@ class HttpLimitsIT {
     }
 
     @Test
-    void giantBodiesAreRefusedWhetherTheyTellTheirLengthOrNot() throws Exception {
+    void rejectsOversizedBodiesWithOrWithoutContentLength() throws Exception {
         try (GatewayRig rig = GatewayRig.open(builder -> builder)) {
             String keys = head("POST /api/v1/admin/keys") + "Content-Type: application/json\r\n";
             assertThat(exchange(rig, keys + "Content-Length: 10000000\r\n\r\n{"))
@@ -99,7 +99,7 @@ class HttpLimitsIT {
     }
 
     @Test
-    void deepJsonIsRefused() {
+    void rejectsDeeplyNestedJson() {
         try (GatewayRig rig = GatewayRig.open(builder -> builder)) {
             String deep = "{\"a\":" + "[".repeat(5_000) + "]".repeat(5_000) + "}";
             assertThat(rig.admin("POST", "/api/v1/admin/keys", deep).statusCode())
@@ -108,7 +108,7 @@ class HttpLimitsIT {
     }
 
     @Test
-    void headersThatTrickleInEndTheConnection() throws Exception {
+    void closesConnectionThatSendsHeadersTooSlowly() throws Exception {
         HttpLimits limits = GatewayRig.LIMITS.withTimeouts(Duration.ofMillis(700), Duration.ofMillis(1_500));
         try (GatewayRig rig = GatewayRig.open(builder -> builder.limits(limits));
                 Socket slow = connect(rig)) {
@@ -138,7 +138,7 @@ class HttpLimitsIT {
     }
 
     @Test
-    void aBodyThatTricklesInEndsTheConnectionToo() throws Exception {
+    void closesConnectionThatSendsBodyTooSlowly() throws Exception {
         HttpLimits limits = GatewayRig.LIMITS.withTimeouts(Duration.ofMillis(700), Duration.ofMillis(1_500));
         try (GatewayRig rig = GatewayRig.open(builder -> builder.limits(limits));
                 Socket slow = connect(rig)) {
@@ -165,15 +165,15 @@ class HttpLimitsIT {
     }
 
     @Test
-    void whoeverKeepsConnectionsKeepsNobodyOut() throws Exception {
-        Duration patience = Duration.ofMinutes(10); // A long timeout keeps idle connections open.
-        for (HttpLimits few :
+    void idleConnectionsDoNotLockOutNewClients() throws Exception {
+        Duration timeout = Duration.ofMinutes(10); // A long timeout keeps idle connections open.
+        for (HttpLimits limits :
                 List.of(GatewayRig.LIMITS.withConnections(50, 3, 1), GatewayRig.LIMITS.withConnections(3, 50, 1))) {
-            List<Socket> kept = new ArrayList<>();
-            try (GatewayRig rig = GatewayRig.open(builder -> builder.limits(few.withTimeouts(patience, patience)))) {
+            List<Socket> idleSockets = new ArrayList<>();
+            try (GatewayRig rig = GatewayRig.open(builder -> builder.limits(limits.withTimeouts(timeout, timeout)))) {
                 for (int i = 0; i < 9; i++) {
                     Socket guest = connect(rig);
-                    kept.add(guest);
+                    idleSockets.add(guest);
                     guest.getOutputStream()
                             .write("GET /api/v1/pool HTTP/1.1\r\nHost: localhost\r\n\r\n"
                                     .getBytes(StandardCharsets.US_ASCII));
@@ -183,11 +183,11 @@ class HttpLimitsIT {
                 for (String path : List.of("/health/live", "/health/ready", "/metrics")) {
                     assertThat(exchange(rig, head("GET " + path) + "\r\n")).startsWith("HTTP/1.1 200");
                 }
-                assertThat(readAll(kept.get(0).getInputStream()))
+                assertThat(readAll(idleSockets.get(0).getInputStream()))
                         .as("the one that has been silent for the longest time made room")
                         .isNotNull();
             } finally {
-                for (Socket socket : kept) {
+                for (Socket socket : idleSockets) {
                     socket.close();
                 }
             }
@@ -195,7 +195,7 @@ class HttpLimitsIT {
     }
 
     @Test
-    void anAddressThatAsksTooOftenIsToldWhenToComeBack() {
+    void rateLimitedAddressGetsRetryAfter() {
         // The clock is frozen because five requests can take a second on a busy host.
         VirtualClock clock = new VirtualClock(1_700_000_000);
         HttpLimits limits = HttpLimits.DEFAULT.withRate(1, 5);
@@ -204,9 +204,9 @@ class HttpLimitsIT {
                 assertThat(rig.get("/api/v1/pool").statusCode()).isEqualTo(200);
             }
             clock.advance(Duration.ofMillis(500)); // Half of the time until the next request is allowed.
-            HttpResponse<String> refused = rig.get("/api/v1/pool");
-            assertThat(refused.statusCode()).isEqualTo(429);
-            assertThat(refused.headers().firstValueAsLong("Retry-After")).hasValue(1);
+            HttpResponse<String> rejected = rig.get("/api/v1/pool");
+            assertThat(rejected.statusCode()).isEqualTo(429);
+            assertThat(rejected.headers().firstValueAsLong("Retry-After")).hasValue(1);
             for (String file : List.of("/", "/assets/app.js", "/assets/app.css")) {
                 assertThat(rig.get(file).statusCode())
                         .as("a browser does not ask again for " + file)
@@ -219,7 +219,7 @@ class HttpLimitsIT {
     }
 
     @Test
-    void whenAllThreadsWaitOneMoreIsRefusedAndTheLoopStaysFree() throws Exception {
+    void saturatedWorkerPoolRejectsRequestsWithoutBlockingTheEventLoop() throws Exception {
         HttpLimits limits = new HttpLimits(
                 100, 100, 1_000_000, 1_000_000, 10, 2, 10, Duration.ofSeconds(10), Duration.ofSeconds(60));
         CountDownLatch gate = new CountDownLatch(1);
@@ -232,14 +232,14 @@ class HttpLimitsIT {
                     Thread.currentThread().interrupt();
                 }
             };
-            List<CompletableFuture<Integer>> answers = new ArrayList<>();
-            int most = HttpLimits.WORKER_THREADS + 2;
-            for (int i = 0; i < most + 4; i++) {
-                answers.add(CompletableFuture.supplyAsync(
+            List<CompletableFuture<Integer>> responses = new ArrayList<>();
+            int maxRequests = HttpLimits.WORKER_THREADS + 2;
+            for (int i = 0; i < maxRequests + 4; i++) {
+                responses.add(CompletableFuture.supplyAsync(
                         () -> rig.get("/api/v1/pool").statusCode(), clients));
             }
             await().until(() ->
-                    answers.stream().filter(CompletableFuture::isDone).count() >= 4);
+                    responses.stream().filter(CompletableFuture::isDone).count() >= 4);
             assertThat(rig.get("/api/v1/nothing").statusCode())
                     .as("needs no thread")
                     .isEqualTo(404);
@@ -251,7 +251,7 @@ class HttpLimitsIT {
                     .as("guests keep no operator out")
                     .isEqualTo(200);
             gate.countDown();
-            List<Integer> all = answers.stream().map(CompletableFuture::join).toList();
+            List<Integer> all = responses.stream().map(CompletableFuture::join).toList();
             assertThat(all).containsOnly(200, 503);
             assertThat(all.stream().filter(status -> status == 503).count()).isBetween(4L, 6L);
         } finally {
@@ -262,7 +262,7 @@ class HttpLimitsIT {
 
     /** Covers pipelined requests, connections aborted in the middle of them, and malformed paths. */
     @Test
-    void strangersDoNotWriteTheLog() throws Exception {
+    void misbehavingClientsCauseNoLogWarnings() throws Exception {
         Logger log = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
@@ -275,13 +275,13 @@ class HttpLimitsIT {
                     .hasSize(42);
             exchange(rig, open.repeat(2_000) + head("GET /api/v1/luck") + "\r\n");
             for (int linger : List.of(0, 1)) {
-                try (Socket leaves = connect(rig)) {
-                    leaves.setSoLinger(true, linger);
-                    leaves.getOutputStream()
+                try (Socket aborted = connect(rig)) {
+                    aborted.setSoLinger(true, linger);
+                    aborted.getOutputStream()
                             .write((open.repeat(100)
                                             + "POST /api/v1/admin/keys HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n{")
                                     .getBytes(StandardCharsets.US_ASCII));
-                    assertThat(leaves.getInputStream().read()).isEqualTo('H');
+                    assertThat(aborted.getInputStream().read()).isEqualTo('H');
                 }
             }
             for (String path : List.of("/%zz", "/assets/%zz", "/users/%", "/?%zz", "/assets/app.js?a=%", "nothing")) {

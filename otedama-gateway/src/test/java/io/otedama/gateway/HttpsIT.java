@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** HTTPS, with real handshakes. */
 class HttpsIT {
-    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     @TempDir
     Path directory;
@@ -42,7 +42,7 @@ class HttpsIT {
     }
 
     private GatewayRig open(TestCertificate certificate) throws IOException {
-        TlsFiles files = certificate.write(directory).withLookEvery(LOOK_EVERY);
+        TlsFiles files = certificate.write(directory).withLookEvery(POLL_INTERVAL);
         return GatewayRig.open(builder -> builder.tls(files));
     }
 
@@ -55,12 +55,12 @@ class HttpsIT {
         return client.send(HttpRequest.newBuilder(live).build(), BodyHandlers.ofString());
     }
 
-    private static Certificate shown(HttpResponse<String> response) throws SSLException {
+    private static Certificate serverCertificate(HttpResponse<String> response) throws SSLException {
         return response.sslSession().orElseThrow().getPeerCertificates()[0];
     }
 
     @Test
-    void pagesAndLiveUpdatesComeInsideTls() throws Exception {
+    void servesPagesAndLiveUpdatesOverTls() throws Exception {
         TestCertificate certificate = certificate("gateway");
         try (GatewayRig rig = open(certificate)) {
             HttpClient client = trusting(certificate);
@@ -87,19 +87,19 @@ class HttpsIT {
         TestCertificate first = certificate("first");
         TestCertificate second = certificate("second");
         try (GatewayRig rig = open(first)) {
-            assertThat(shown(get(rig, trusting(first)))).isEqualTo(first.certificate());
+            assertThat(serverCertificate(get(rig, trusting(first)))).isEqualTo(first.certificate());
 
             second.write(directory);
 
             await().atMost(Duration.ofMinutes(5))
                     .ignoreExceptionsInstanceOf(SSLException.class)
-                    .untilAsserted(
-                            () -> assertThat(shown(get(rig, trusting(second)))).isEqualTo(second.certificate()));
+                    .untilAsserted(() -> assertThat(serverCertificate(get(rig, trusting(second))))
+                            .isEqualTo(second.certificate()));
         }
     }
 
     @Test
-    void aBrokenCertificateLeavesTheOldOneAndShowsInHealth() throws Exception {
+    void invalidCertificateKeepsTheOldOneAndDegradesHealth() throws Exception {
         TestCertificate certificate = certificate("gateway");
         try (GatewayRig rig = open(certificate)) {
             assertThat(rig.gateway.health().facts()).containsKey(TlsKeeper.EXPIRES_FACT);
@@ -115,7 +115,7 @@ class HttpsIT {
     }
 
     @Test
-    void withoutACertificateNothingOpens() {
+    void missingCertificateIsAConfigurationError() {
         TlsFiles none = new TlsFiles(directory.resolve("no.pem"), directory.resolve("no.key"));
         assertThatThrownBy(() -> GatewayRig.open(builder -> builder.tls(none)))
                 .isInstanceOfSatisfying(
@@ -124,13 +124,13 @@ class HttpsIT {
     }
 
     @Test
-    void whoSpeaksPlainHttpIsSentAway() throws Exception {
+    void rejectsPlainHttpOnTheTlsPort() throws Exception {
         try (GatewayRig rig = open(certificate("gateway"));
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), rig.port())) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            byte[] answer = socket.getInputStream().readAllBytes();
-            assertThat(new String(answer, StandardCharsets.ISO_8859_1)).doesNotContain("HTTP/1.1 200");
+            byte[] response = socket.getInputStream().readAllBytes();
+            assertThat(new String(response, StandardCharsets.ISO_8859_1)).doesNotContain("HTTP/1.1 200");
         }
     }
 }

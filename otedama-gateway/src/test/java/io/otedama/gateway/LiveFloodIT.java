@@ -22,13 +22,13 @@ class LiveFloodIT {
     private static final int MANY = 1_000;
 
     /** @param others the number of connections that may remain open, which are the rig's own */
-    private static void awaitNobody(GatewayRig rig, int others) {
+    private static void awaitNoLiveClients(GatewayRig rig, int others) {
         await().atMost(60, TimeUnit.SECONDS).until(() -> rig.gateway.liveClients() == 0);
         await().until(() -> Integer.parseInt(rig.gateway.health().facts().get("connections")) <= others);
     }
 
     /** Publishes more data than this host's socket buffers can hold. */
-    private static void fill(GatewayRig rig) {
+    private static void fillSocketBuffers(GatewayRig rig) {
         PoolEvent block = new PoolEvent.BlockFound(1, 1, Hash256.ZERO, "x".repeat(10_000), 50);
         for (int i = 0; i < 2 * MANY; i++) {
             rig.source.publish(block);
@@ -39,7 +39,7 @@ class LiveFloodIT {
     }
 
     @Test
-    void asManyPingsAsAllowedAreAnsweredAndOneMoreEndsTheConnection() throws IOException {
+    void respondsToPingsUpToTheBurstLimitThenDisconnects() throws IOException {
         VirtualClock clock = new VirtualClock(1_700_000_000); // The clock is frozen, so the rate limit does not refill.
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock).access(PublicAccess.POOL));
                 RawLiveClient client = new RawLiveClient(rig.port())) {
@@ -52,59 +52,59 @@ class LiveFloodIT {
             assertThat(pongs).hasSize(2 * BURST);
             assertThat(rig.gateway.liveClients()).isEqualTo(1);
             client.ping(1);
-            assertThat(client.isEnded()).isTrue();
-            awaitNobody(rig, 0);
+            assertThat(client.isClosedByServer()).isTrue();
+            awaitNoLiveClients(rig, 0);
         }
     }
 
     @Test
-    void whoOnlyPingsAndNeverReadsIsCutOff() {
+    void disconnectsClientThatPingsWithoutReading() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.POOL);
                 RawLiveClient client = new RawLiveClient(rig.port())) {
-            int taken = 0;
+            int pingsSent = 0;
             try {
-                while (taken < 10_000 * MANY) {
+                while (pingsSent < 10_000 * MANY) {
                     client.ping(MANY);
-                    taken += MANY;
+                    pingsSent += MANY;
                 }
             } catch (IOException e) {
                 // The gateway closed the connection.
             }
-            assertThat(taken).as("what the sockets of this machine hold").isLessThan(2_000 * MANY);
-            awaitNobody(rig, 0);
+            assertThat(pingsSent).as("what the sockets of this machine hold").isLessThan(2_000 * MANY);
+            awaitNoLiveClients(rig, 0);
         }
     }
 
     @Test
-    void aGoodbyeThatCannotBeSentDoesNotKeepTheConnection() throws IOException {
+    void unsendableCloseFrameDoesNotKeepTheConnectionOpen() throws IOException {
         VirtualClock clock = new VirtualClock(1_700_000_000);
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock).access(PublicAccess.MINERS));
                 RawLiveClient client = new RawLiveClient(rig.port())) {
-            client.say("{\"subscribe\":[\"blocks\"]}");
+            client.send("{\"subscribe\":[\"blocks\"]}");
             client.ping(1);
             await().until(() -> rig.gateway.liveClients() == 1);
             await().atMost(5, TimeUnit.MINUTES).until(() -> {
-                fill(rig);
+                fillSocketBuffers(rig);
                 clock.advance(Duration.ofSeconds(31)); // The queue must be full at two consecutive checks.
                 return rig.gateway.liveClients() == 0;
             });
-            awaitNobody(rig, 1); // The rig's own connection stays open from its health requests.
+            awaitNoLiveClients(rig, 1); // The rig's own connection stays open from its health requests.
         }
     }
 
     @Test
-    void aGoodbyeBehindAFullQueueKeepsNothingFromTheOthers() throws IOException {
+    void closeFrameBehindAFullQueueDoesNotBlockOtherClients() throws IOException {
         VirtualClock clock = new VirtualClock(1_700_000_000);
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock).access(PublicAccess.MINERS));
-                RawLiveClient deaf = new RawLiveClient(rig.port());
+                RawLiveClient stalled = new RawLiveClient(rig.port());
                 RawLiveClient other = new RawLiveClient(rig.port())) {
-            deaf.say("{\"subscribe\":[\"blocks\"],\"after\":0}");
+            stalled.send("{\"subscribe\":[\"blocks\"],\"after\":0}");
             await().until(() -> rig.gateway.liveClients() == 2);
-            deaf.awaitText("\"resumed\"");
-            fill(rig);
-            deaf.sayGoodbye();
-            other.say("{\"subscribe\":[\"blocks\"]}");
-            other.say("{\"subscribe\":[\"nonsense\"]}"); // This arrives only after the first client has been handled.
+            stalled.awaitText("\"resumed\"");
+            fillSocketBuffers(rig);
+            stalled.sendClose();
+            other.send("{\"subscribe\":[\"blocks\"]}");
+            other.send("{\"subscribe\":[\"nonsense\"]}"); // This arrives only after the first client has been handled.
             other.awaitText("no such topic");
             rig.source.publish(new PoolEvent.BlockFound(1, 4_711, Hash256.ZERO, "x", 50));
             other.awaitText("\"height\":4711");

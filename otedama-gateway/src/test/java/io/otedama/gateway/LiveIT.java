@@ -29,7 +29,7 @@ class LiveIT {
 
     /** A WebSocket client that records the messages it receives. */
     private static final class Listener implements WebSocket.Listener, AutoCloseable {
-        private final List<JsonNode> heard = new CopyOnWriteArrayList<>();
+        private final List<JsonNode> received = new CopyOnWriteArrayList<>();
         private final StringBuilder part = new StringBuilder();
         private final CompletableFuture<Integer> closed = new CompletableFuture<>();
         private final WebSocket socket;
@@ -50,7 +50,7 @@ class LiveIT {
             part.append(text);
             if (last) {
                 try {
-                    heard.add(GatewayRig.JSON.readTree(part.toString()));
+                    received.add(GatewayRig.JSON.readTree(part.toString()));
                 } catch (Exception e) {
                     closed.completeExceptionally(e);
                 }
@@ -71,13 +71,13 @@ class LiveIT {
             closed.completeExceptionally(error);
         }
 
-        void say(String json) {
+        void send(String json) {
             socket.sendText(json, true).orTimeout(60, TimeUnit.SECONDS).join();
         }
 
         JsonNode awaitOne(Predicate<JsonNode> wanted) {
-            await().atMost(60, TimeUnit.SECONDS).until(() -> heard.stream().anyMatch(wanted));
-            return heard.stream().filter(wanted).findFirst().orElseThrow();
+            await().atMost(60, TimeUnit.SECONDS).until(() -> received.stream().anyMatch(wanted));
+            return received.stream().filter(wanted).findFirst().orElseThrow();
         }
 
         JsonNode awaitType(String type) {
@@ -90,45 +90,45 @@ class LiveIT {
         }
     }
 
-    private static PoolEvent found(int height) {
+    private static PoolEvent blockFound(int height) {
         return new PoolEvent.BlockFound(System.currentTimeMillis(), height, Hash256.ZERO, "alice", 50);
     }
 
     @Test
-    void topicsTellTheirStateAtOnceAndBlocksAsTheyCome() {
+    void subscriptionDeliversCurrentStateThenNewBlocks() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS);
                 Listener listener = new Listener(rig)) {
-            listener.say("{\"subscribe\":[\"pool\",\"blocks\",\"miner:" + RigPool.ALICE + "\"]}");
+            listener.send("{\"subscribe\":[\"pool\",\"blocks\",\"miner:" + RigPool.ALICE + "\"]}");
             JsonNode pool = listener.awaitType("pool");
             assertThat(pool.get("topic").textValue()).isEqualTo("pool");
             assertThat(pool.at("/data/name").textValue()).isEqualTo("rig");
             JsonNode miner = listener.awaitType("miner");
             assertThat(miner.at("/data/account").textValue()).isEqualTo(RigPool.ALICE);
-            rig.source.publish(found(77));
+            rig.source.publish(blockFound(77));
             JsonNode block = listener.awaitOne(m -> m.at("/data/height").intValue() == 77);
             assertThat(block.get("topic").textValue()).isEqualTo("blocks");
             assertThat(block.get("type").textValue()).isEqualTo("block-found");
             assertThat(block.get("id").longValue())
                     .isGreaterThanOrEqualTo(pool.get("id").longValue());
-            listener.say("{\"unsubscribe\":[\"blocks\"],\"subscribe\":[\"nonsense\"]}");
+            listener.send("{\"unsubscribe\":[\"blocks\"],\"subscribe\":[\"nonsense\"]}");
             assertThat(listener.awaitType("error").get("detail").textValue()).contains("no such topic");
         }
     }
 
     @Test
-    void whoComesBackHearsWhatHeMissed() {
+    void reconnectingClientReceivesMissedEvents() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
-            rig.source.publish(found(1));
+            rig.source.publish(blockFound(1));
             long seen = GatewayRig.json(rig.get("/api/v1/events")).at("/items").findValues("id").stream()
                     .mapToLong(JsonNode::longValue)
                     .max()
                     .orElseThrow();
-            rig.source.publish(found(2));
+            rig.source.publish(blockFound(2));
             try (Listener listener = new Listener(rig)) {
-                listener.say("{\"subscribe\":[\"blocks\"],\"after\":" + seen + "}");
+                listener.send("{\"subscribe\":[\"blocks\"],\"after\":" + seen + "}");
                 assertThat(listener.awaitType("resumed").get("lost").longValue())
                         .isZero();
-                assertThat(listener.heard.stream().filter(m -> m.has("data")))
+                assertThat(listener.received.stream().filter(m -> m.has("data")))
                         .singleElement()
                         .satisfies(
                                 m -> assertThat(m.at("/data/height").intValue()).isEqualTo(2));
@@ -137,25 +137,26 @@ class LiveIT {
     }
 
     @Test
-    void privateTopicsNeedATokenThatIsGood() {
+    void privateTopicsRequireAValidToken() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.POOL);
                 Listener listener = new Listener(rig)) {
             String miner = "{\"subscribe\":[\"miner:" + RigPool.ALICE + "\"]}";
-            listener.say(miner);
+            listener.send(miner);
             assertThat(listener.awaitType("error").get("detail").textValue()).contains("needs a token");
-            listener.heard.clear();
-            listener.say("{\"token\":\"otk_000000000000_guess\"}");
+            listener.received.clear();
+            listener.send("{\"token\":\"otk_000000000000_guess\"}");
             assertThat(listener.awaitType("error").get("detail").textValue()).isEqualTo("Unknown API key");
-            String made = rig.admin(
+            String created = rig.admin(
                             "POST",
                             "/api/v1/admin/tokens",
                             "{\"scopes\":[\"miner\"],\"subject\":\"" + RigPool.ALICE + "\",\"seconds\":60}")
                     .body();
-            listener.say("{\"token\":" + read(made).get("token") + ",\"subscribe\":[\"miner:" + RigPool.ALICE + "\"]}");
+            listener.send(
+                    "{\"token\":" + read(created).get("token") + ",\"subscribe\":[\"miner:" + RigPool.ALICE + "\"]}");
             assertThat(listener.awaitType("miner").at("/data/account").textValue())
                     .isEqualTo(RigPool.ALICE);
-            listener.heard.clear();
-            listener.say("{\"subscribe\":[\"miner:" + RigPool.BOB + "\"]}");
+            listener.received.clear();
+            listener.send("{\"subscribe\":[\"miner:" + RigPool.BOB + "\"]}");
             assertThat(listener.awaitType("error").get("detail").textValue()).contains("needs a token");
         }
     }
@@ -169,7 +170,7 @@ class LiveIT {
     }
 
     @Test
-    void aDeletedKeyAndARevokedTokenEndTheirConnections() {
+    void deletingAKeyOrRevokingATokenClosesItsConnections() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.POOL)) {
             String body = "{\"name\":\"x\",\"scopes\":[\"read\"]}";
             JsonNode key = read(rig.admin("POST", "/api/v1/admin/keys", body).body());
@@ -178,8 +179,8 @@ class LiveIT {
             try (Listener withKey = new Listener(rig);
                     Listener withToken = new Listener(rig)) {
                 String miner = ",\"subscribe\":[\"miner:" + RigPool.ALICE + "\"]}";
-                withKey.say("{\"token\":" + key.get("key") + miner);
-                withToken.say("{\"token\":" + token.get("token") + miner);
+                withKey.send("{\"token\":" + key.get("key") + miner);
+                withToken.send("{\"token\":" + token.get("token") + miner);
                 withKey.awaitType("miner");
                 withToken.awaitType("miner");
                 rig.admin("DELETE", "/api/v1/admin/keys/" + key.get("id").textValue(), null);
@@ -194,11 +195,11 @@ class LiveIT {
     }
 
     @Test
-    void aSignOfLifeComesAndWhoShowsNoTokenHasToGo() {
+    void sendsHeartbeatsAndDisconnectsUnauthenticatedClients() {
         VirtualClock clock = new VirtualClock(1_700_000_000);
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock));
                 Listener listener = new Listener(rig)) {
-            listener.say("{\"subscribe\":[\"blocks\"]}");
+            listener.send("{\"subscribe\":[\"blocks\"]}");
             await().until(() -> rig.gateway.liveClients() == 1);
             clock.advance(Duration.ofSeconds(16));
             assertThat(listener.awaitType("heartbeat").get("at").longValue()).isEqualTo(clock.epochMillis());
@@ -212,7 +213,7 @@ class LiveIT {
     }
 
     @Test
-    void clientsAreServedThoughAnotherPartOfTheRoundFails() {
+    void clientsAreServedWhenAnotherPeriodicTaskFails() {
         VirtualClock clock = new VirtualClock(1_700_000_000);
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock));
                 Listener listener = new Listener(rig)) {
@@ -228,15 +229,15 @@ class LiveIT {
     }
 
     @Test
-    void whoComesBackFromAnotherRunOfThePoolIsToldThatSomethingIsLost() {
+    void clientResumingFromAnEarlierPoolRunIsNotifiedOfLostEvents() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
-            rig.source.publish(found(7));
+            rig.source.publish(blockFound(7));
             for (long after : new long[] {1_000, Long.MAX_VALUE - 1}) {
                 try (Listener listener = new Listener(rig)) {
-                    listener.say("{\"subscribe\":[\"blocks\"],\"after\":" + after + "}");
+                    listener.send("{\"subscribe\":[\"blocks\"],\"after\":" + after + "}");
                     assertThat(listener.awaitType("resumed").get("lost").longValue())
                             .isPositive();
-                    rig.source.publish(found(8));
+                    rig.source.publish(blockFound(8));
                     listener.awaitOne(m -> m.at("/data/height").intValue() == 8);
                 }
                 assertThat(rig.get("/api/v1/events?after=" + after).body()).contains("\"height\":7");
@@ -245,7 +246,7 @@ class LiveIT {
     }
 
     @Test
-    void anotherSitesPageAndTheClientBeyondTheLimitStayOut() {
+    void rejectsForeignOriginAndClientsAboveTheLimit() {
         try (GatewayRig rig =
                         GatewayRig.open(builder -> builder.limits(GatewayRig.LIMITS.withConnections(100, 100, 1)));
                 Listener first = new Listener(rig, "Origin", "http://127.0.0.1:" + rig.port())) {
@@ -256,18 +257,18 @@ class LiveIT {
             assertThatThrownBy(() -> new Listener(rig, "Origin", "https://evil.example"))
                     .hasMessageContaining("WebSocketHandshake");
             try (Listener next = new Listener(rig)) {
-                next.say("{\"subscribe\":[\"pool\"]}");
+                next.send("{\"subscribe\":[\"pool\"]}");
                 next.awaitType("pool");
             }
         }
     }
 
     @Test
-    void tooLongAndTooManyMessagesEndAClient() {
+    void disconnectsClientForOversizedOrTooManyMessages() {
         VirtualClock clock = new VirtualClock(1_700_000_000); // The clock is frozen, so the rate limit does not refill.
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock))) {
             try (Listener listener = new Listener(rig)) {
-                listener.say("{\"subscribe\":[\"" + "x".repeat(5_000) + "\"]}");
+                listener.send("{\"subscribe\":[\"" + "x".repeat(5_000) + "\"]}");
                 assertThat(listener.closed.orTimeout(60, TimeUnit.SECONDS).join())
                         .isEqualTo(1009);
             }
@@ -281,7 +282,7 @@ class LiveIT {
             try (Listener listener = new Listener(rig)) {
                 for (int i = 0; i < 40 && !listener.closed.isDone(); i++) {
                     try {
-                        listener.say("{\"subscribe\":[\"pool\"]}");
+                        listener.send("{\"subscribe\":[\"pool\"]}");
                     } catch (RuntimeException e) {
                         break; // The gateway has already closed the connection.
                     }
@@ -293,11 +294,11 @@ class LiveIT {
     }
 
     @Test
-    void endedClientsLeaveNoConnectionCounted() {
+    void connectionCountReturnsToZeroAfterClientsClose() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
             for (int i = 0; i < 3; i++) {
                 try (Listener listener = new Listener(rig)) {
-                    listener.say("{\"subscribe\":[\"pool\"]}");
+                    listener.send("{\"subscribe\":[\"pool\"]}");
                     listener.awaitType("pool");
                 }
             }

@@ -23,7 +23,7 @@ final class MemoryReports implements ReportStore {
     }
 
     @Override
-    public synchronized void awaitReport(Duration most) throws InterruptedException {
-        wait(most.toMillis());
+    public synchronized void awaitReport(Duration timeout) throws InterruptedException {
+        wait(timeout.toMillis());
     }
 }

@@ -43,9 +43,9 @@ import org.junit.jupiter.api.Test;
 class MergedHistoryTest {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
     private static final OpenApiDocument DOCUMENT = new OpenApiDocument();
-    private static final Duration WAIT = Duration.ofMinutes(5);
-    private static final String OWN = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
-    private static final String THERE = Address.ofScript(Hex.decode("0014" + "11".repeat(20)), NAMECOIN)
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final String PARENT_ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
+    private static final String MERGED_ADDRESS = Address.ofScript(Hex.decode("0014" + "11".repeat(20)), NAMECOIN)
             .orElseThrow()
             .canonical();
     private static final long VALUE = 5_000_000;
@@ -67,11 +67,11 @@ class MergedHistoryTest {
                 .withThreshold(10_000)
                 .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(1));
         pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), frontEnd)
-                .payoutAddress(OWN)
+                .payoutAddress(PARENT_ADDRESS)
                 .journal(new InMemoryJournal())
                 .store(new InMemoryQueryStore())
                 .payout(PayoutTerms.of("prop"))
-                .merge(MergedCoin.of(NAMECOIN, daemon, THERE).paidFrom(WALLET, policy))
+                .merge(MergedCoin.of(NAMECOIN, daemon, MERGED_ADDRESS).paidFrom(WALLET, policy))
                 .build();
         pool.start();
         gateway = Gateway.builder()
@@ -79,9 +79,9 @@ class MergedHistoryTest {
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .build();
         gateway.start();
-        FakeMiner miner = new FakeMiner(frontEnd, OWN + ".rig.NMC=" + THERE, "x");
+        FakeMiner miner = new FakeMiner(frontEnd, PARENT_ADDRESS + ".rig.NMC=" + MERGED_ADDRESS, "x");
         int[] shares = {0};
-        await().atMost(WAIT).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             var job = frontEnd.ingress().currentJob();
             miner.session.assign(job);
             miner.submit(miner.solve(job, shares[0]++, EASY.target(), job.networkTarget()));
@@ -89,7 +89,8 @@ class MergedHistoryTest {
         });
         pool.payouts("NMC").orElseThrow().runNow().join();
         PoolQuery history = pool.query("NMC").orElseThrow();
-        await().atMost(WAIT).until(() -> !history.payments(PoolQuery.NEWEST, 1).isEmpty());
+        await().atMost(TIMEOUT)
+                .until(() -> !history.payments(PoolQuery.NEWEST, 1).isEmpty());
     }
 
     @AfterAll
@@ -104,10 +105,10 @@ class MergedHistoryTest {
     }
 
     private static JsonNode ok(String template, String path) throws Exception {
-        HttpResponse<String> answer = get(path);
-        assertThat(answer.statusCode()).as(path + " " + answer.body()).isEqualTo(200);
-        assertThat(DOCUMENT.errors("GET " + template, answer)).isEmpty();
-        return GatewayRig.json(answer);
+        HttpResponse<String> response = get(path);
+        assertThat(response.statusCode()).as(path + " " + response.body()).isEqualTo(200);
+        assertThat(DOCUMENT.errors("GET " + template, response)).isEmpty();
+        return GatewayRig.json(response);
     }
 
     private static JsonNode items(String path) throws Exception {
@@ -115,26 +116,26 @@ class MergedHistoryTest {
     }
 
     @Test
-    void itsBlocksAreListedAndExplained() throws Exception {
+    void listsMergedBlocksAndTheirCredits() throws Exception {
         assertThat(items("/api/v1/blocks")).as("of the pool's own coin").isEmpty();
         JsonNode block =
                 ok("/api/v1/blocks", "/api/v1/blocks?coin=nmc").get("items").get(0);
         assertThat(block.get("status").textValue()).isEqualTo("MATURE");
-        assertThat(block.get("finder").textValue()).isEqualTo(THERE);
+        assertThat(block.get("finder").textValue()).isEqualTo(MERGED_ADDRESS);
         String one = "/api/v1/blocks/" + block.get("hash").textValue();
         assertThat(ok("/api/v1/blocks/{hash}", one + "?coin=NMC")).isEqualTo(block);
         assertThat(get(one).statusCode()).isEqualTo(404);
         JsonNode credits = ok("/api/v1/blocks/{hash}/credits", one + "/credits?coin=NMC");
-        assertThat(credits.get("items").get(0).get("account").textValue()).isEqualTo(THERE);
+        assertThat(credits.get("items").get(0).get("account").textValue()).isEqualTo(MERGED_ADDRESS);
         assertThat(credits.get("items").get(0).get("owed").longValue()).isEqualTo(VALUE);
     }
 
     @Test
-    void itsPaymentsAreListed() throws Exception {
+    void listsMergedCoinPayments() throws Exception {
         assertThat(items("/api/v1/payments")).as("of the pool's own coin").isEmpty();
         JsonNode payment =
                 ok("/api/v1/payments", "/api/v1/payments?coin=NMC").get("items").get(0);
-        String miner = "/api/v1/miners/" + THERE;
+        String miner = "/api/v1/miners/" + MERGED_ADDRESS;
         JsonNode part = ok("/api/v1/miners/{account}/payments", miner + "/payments?coin=NMC")
                 .get("items")
                 .get(0);
@@ -154,19 +155,20 @@ class MergedHistoryTest {
     }
 
     @Test
-    void anAccountThereHasItsOwnBalance() throws Exception {
-        JsonNode balance = ok("/api/v1/miners/{account}", "/api/v1/miners/" + THERE + "?coin=NMC")
+    void mergedCoinAccountHasItsOwnBalance() throws Exception {
+        JsonNode balance = ok("/api/v1/miners/{account}", "/api/v1/miners/" + MERGED_ADDRESS + "?coin=NMC")
                 .get("balance");
         assertThat(balance.get("paying").longValue() + balance.get("paid").longValue())
                 .isPositive();
-        String capitals = "/api/v1/miners/" + THERE.toUpperCase(Locale.ROOT);
-        assertThat(ok("/api/v1/miners/{account}", capitals + "?coin=NMC").get("balance"))
+        String upperCasePath = "/api/v1/miners/" + MERGED_ADDRESS.toUpperCase(Locale.ROOT);
+        assertThat(ok("/api/v1/miners/{account}", upperCasePath + "?coin=NMC").get("balance"))
                 .isEqualTo(balance);
-        assertThat(get("/api/v1/miners/" + OWN + "?coin=NMC").statusCode()).isEqualTo(404);
+        assertThat(get("/api/v1/miners/" + PARENT_ADDRESS + "?coin=NMC").statusCode())
+                .isEqualTo(404);
     }
 
     @Test
-    void whatIsOnItsWayToMinersIsShown() throws Exception {
+    void showsUnconfirmedPaymentsOfTheMergedCoin() throws Exception {
         JsonNode coin = ok("/api/v1/merged", "/api/v1/merged").get("items").get(0);
         assertThat(coin.get("paying").longValue())
                 .as("a payment that no block has confirmed")
@@ -174,7 +176,7 @@ class MergedHistoryTest {
     }
 
     @Test
-    void itsRoundsEndWithItsBlocks() throws Exception {
+    void mergedCoinRoundsEndAtItsOwnBlocks() throws Exception {
         JsonNode block = items("/api/v1/blocks?coin=NMC&limit=1").get(0);
         JsonNode rounds = ok("/api/v1/rounds", "/api/v1/rounds?coin=NMC").get("items");
         assertThat(rounds.get(0).get("block").isNull()).as("it goes on").isTrue();
@@ -192,7 +194,7 @@ class MergedHistoryTest {
     }
 
     @Test
-    void itsEventsAreThoseOfItsBlocks() throws Exception {
+    void coinParameterFiltersEventsByChain() throws Exception {
         JsonNode events =
                 ok("/api/v1/events", "/api/v1/events?coin=namecoin&limit=500").get("items");
         assertThat(events)
@@ -201,17 +203,17 @@ class MergedHistoryTest {
     }
 
     @Test
-    void itsMinersAreTheAddressesThere() throws Exception {
+    void mergedCoinMinersAreListedByMergedChainAddress() throws Exception {
         JsonNode miner = ok("/api/v1/miners", "/api/v1/miners?coin=NMC").get("items");
         assertThat(miner).hasSize(1);
-        assertThat(miner.get(0).get("account").textValue()).isEqualTo(THERE);
-        String one = "/api/v1/miners/" + THERE;
+        assertThat(miner.get(0).get("account").textValue()).isEqualTo(MERGED_ADDRESS);
+        String one = "/api/v1/miners/" + MERGED_ADDRESS;
         assertThat(ok("/api/v1/miners/{account}", one + "?coin=NMC")
                         .get("workers")
                         .intValue())
                 .isEqualTo(1);
         JsonNode workers = ok("/api/v1/miners/{account}/workers", one + "/workers?coin=NMC");
-        assertThat(workers.get("items").get(0).get("account").textValue()).isEqualTo(THERE);
+        assertThat(workers.get("items").get(0).get("account").textValue()).isEqualTo(MERGED_ADDRESS);
         assertThat(ok("/api/v1/workers", "/api/v1/workers?coin=NMC").findValuesAsText("name"))
                 .isEqualTo(workers.findValuesAsText("name"));
         JsonNode work = ok("/api/v1/miners/{account}/hashrate", one + "/hashrate?coin=NMC");
@@ -221,20 +223,20 @@ class MergedHistoryTest {
     }
 
     @Test
-    void aMinerOfThePoolSeesWhatHeHasThere() throws Exception {
-        JsonNode coin = ok("/api/v1/miners/{account}/merged", "/api/v1/miners/" + OWN + "/merged")
+    void parentChainAccountShowsItsMergedCoinBalance() throws Exception {
+        JsonNode coin = ok("/api/v1/miners/{account}/merged", "/api/v1/miners/" + PARENT_ADDRESS + "/merged")
                 .get("items")
                 .get(0);
         assertThat(coin.get("ticker").textValue()).isEqualTo("NMC");
-        assertThat(coin.get("account").textValue()).isEqualTo(THERE);
+        assertThat(coin.get("account").textValue()).isEqualTo(MERGED_ADDRESS);
         assertThat(coin.get("balance"))
-                .isEqualTo(ok("/api/v1/miners/{account}", "/api/v1/miners/" + THERE + "?coin=NMC")
+                .isEqualTo(ok("/api/v1/miners/{account}", "/api/v1/miners/" + MERGED_ADDRESS + "?coin=NMC")
                         .get("balance"));
     }
 
     @Test
-    void aMinerIsToldWhenTheMergedCoinIsPaid() throws Exception {
-        JsonNode coin = items("/api/v1/miners/" + OWN + "/merged").get(0);
+    void showsNextPayoutOfTheMergedCoin() throws Exception {
+        JsonNode coin = items("/api/v1/miners/" + PARENT_ADDRESS + "/merged").get(0);
         assertThat(coin.at("/nextPayout/by").asText()).isEqualTo("WALLET");
         assertThat(coin.at("/nextPayout/missing").asLong())
                 .isEqualTo(Math.max(
@@ -246,7 +248,7 @@ class MergedHistoryTest {
     }
 
     @Test
-    void aCoinIsNeverPassedOver() throws Exception {
+    void noRouteSilentlyIgnoresTheCoinParameter() throws Exception {
         for (ApiRoute route : gateway.routes()) {
             if (!route.method().equals("GET")
                     || route.permission().isAdmin()
@@ -255,18 +257,18 @@ class MergedHistoryTest {
             }
             String path = route.path()
                     .replace("{hash}", "0".repeat(64))
-                    .replace("{account}", OWN)
-                    .replace("{address}", OWN)
-                    .replace("{name}", OWN + ".rig");
-            HttpResponse<String> answer = get(path + "?coin=NONE");
-            assertThat(answer.body())
+                    .replace("{account}", PARENT_ADDRESS)
+                    .replace("{address}", PARENT_ADDRESS)
+                    .replace("{name}", PARENT_ADDRESS + ".rig");
+            HttpResponse<String> response = get(path + "?coin=NONE");
+            assertThat(response.body())
                     .as(path)
                     .contains(
                             route.acceptsCoin()
                                     ? "No coin 'NONE' is merge-mined, only NMC; leave coin out for the pool's own"
                                     : "This route is not specific to a coin: leave coin out");
-            assertThat(answer.statusCode()).as(path).isEqualTo(route.acceptsCoin() ? 404 : 400);
-            assertThat(DOCUMENT.errors("GET " + route.path(), answer)).isEmpty();
+            assertThat(response.statusCode()).as(path).isEqualTo(route.acceptsCoin() ? 404 : 400);
+            assertThat(DOCUMENT.errors("GET " + route.path(), response)).isEmpty();
         }
         assertThat(get("/api/v1/merged?coin=BTC").statusCode())
                 .as("the pool's own")

@@ -43,7 +43,7 @@ class MinerPageRoutesTest {
 
     /** Waits until the gateway lists them: it may have cached a snapshot from before they were added. */
     private static void addWorkers(GatewayRig rig, List<WorkerSnapshot> workers) {
-        rig.source.more = workers;
+        rig.source.extraWorkers = workers;
         await().until(() -> GatewayRig.json(rig.admin("GET", "/api/v1/workers", null))
                 .findValuesAsText("name")
                 .contains(workers.get(0).name()));
@@ -100,7 +100,7 @@ class MinerPageRoutesTest {
     }
 
     @Test
-    void namesThatAreDotsAreReachable() {
+    void namesConsistingOfDotsAreReachable() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
             addWorkers(rig, List.of(worker(".", "", Duration.ZERO, "a"), worker("..", "", Duration.ZERO, "a")));
             for (String name : List.of(".", "..")) {
@@ -162,7 +162,7 @@ class MinerPageRoutesTest {
     }
 
     @Test
-    void theLogoIsServedByItsContentAndAnythingElseIsRejected(@TempDir Path directory) throws IOException {
+    void logoTypeIsDetectedFromContentAndNonImagesAreRejected(@TempDir Path directory) throws IOException {
         Path logo =
                 Files.copy(Path.of("src/main/resources/webroot/assets/icon.png"), directory.resolve("misnamed.jpg"));
         try (GatewayRig rig = GatewayRig.open(builder -> builder.logo(logo))) {
@@ -180,7 +180,7 @@ class MinerPageRoutesTest {
     }
 
     @Test
-    void theForecastIsWhatTheWindowWouldPay() {
+    void forecastMatchesThePayoutOfTheCurrentWindow() {
         RigPool pool = new RigPool(
                 false,
                 builder ->

@@ -50,29 +50,29 @@ final class OpenApiDocument {
     }
 
     /** Returns the operation's documented 2xx statuses. */
-    Set<String> goodStatuses(String operation) {
-        Set<String> good = new TreeSet<>();
+    Set<String> successStatuses(String operation) {
+        Set<String> statuses = new TreeSet<>();
         responses(operation).fieldNames().forEachRemaining(status -> {
             if (status.startsWith("2")) {
-                good.add(status);
+                statuses.add(status);
             }
         });
-        return good;
+        return statuses;
     }
 
-    private JsonNode described(String operation) {
+    private JsonNode operationNode(String operation) {
         String[] parts = operation.split(" ", 2);
         return document.get("paths").get(parts[1]).get(parts[0].toLowerCase(java.util.Locale.ROOT));
     }
 
     private JsonNode responses(String operation) {
-        return described(operation).get("responses");
+        return operationNode(operation).get("responses");
     }
 
     /** Returns the names of the operation's query parameters. */
     List<String> queryKeys(String operation) {
         List<String> names = new ArrayList<>();
-        described(operation).path("parameters").forEach(parameter -> {
+        operationNode(operation).path("parameters").forEach(parameter -> {
             if (parameter.path("in").asText().equals("query")) {
                 names.add(parameter.path("name").asText());
             }
@@ -83,7 +83,7 @@ final class OpenApiDocument {
     /** Returns the keys allowed in the operation's request body. */
     Set<String> bodyKeys(String operation) {
         Set<String> keys = new TreeSet<>();
-        String schema = described(operation)
+        String schema = operationNode(operation)
                 .at("/requestBody/content/application~1json/schema/$ref")
                 .asText();
         document.at(schema.replace("#", "") + "/properties").fieldNames().forEachRemaining(keys::add);
@@ -91,18 +91,18 @@ final class OpenApiDocument {
     }
 
     /** Returns the ways in which a response violates the document. */
-    List<String> errors(String operation, HttpResponse<String> answer) {
-        JsonNode response = responses(operation).get(String.valueOf(answer.statusCode()));
-        if (response == null) {
-            return List.of("the status " + answer.statusCode() + " is not described: " + answer.body());
+    List<String> errors(String operation, HttpResponse<String> httpResponse) {
+        JsonNode documented = responses(operation).get(String.valueOf(httpResponse.statusCode()));
+        if (documented == null) {
+            return List.of("the status " + httpResponse.statusCode() + " is not described: " + httpResponse.body());
         }
-        if (response.has("$ref")) {
-            response = document.at(response.get("$ref").textValue().substring(1));
+        if (documented.has("$ref")) {
+            documented = document.at(documented.get("$ref").textValue().substring(1));
         }
-        String type = answer.headers().firstValue("Content-Type").orElse("");
-        JsonNode content = response.get("content");
+        String type = httpResponse.headers().firstValue("Content-Type").orElse("");
+        JsonNode content = documented.get("content");
         if (content == null) {
-            return answer.body().isEmpty() ? List.of() : List.of("there should be no body");
+            return httpResponse.body().isEmpty() ? List.of() : List.of("there should be no body");
         }
         if (!content.has(type)) {
             return List.of("the type " + type + " is not described");
@@ -112,7 +112,7 @@ final class OpenApiDocument {
         }
         List<String> errors = new ArrayList<>();
         schema(content.get(type).get("schema"))
-                .validate(answer.body(), InputFormat.JSON)
+                .validate(httpResponse.body(), InputFormat.JSON)
                 .forEach(error -> errors.add(error.toString()));
         return errors;
     }

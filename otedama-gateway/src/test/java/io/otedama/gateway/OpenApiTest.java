@@ -48,14 +48,14 @@ class OpenApiTest {
         get(path, path, 200);
     }
 
-    private static void does(String method, String template, String path, @Nullable String body, int status) {
+    private static void addCase(String method, String template, String path, @Nullable String body, int status) {
         CASES.add(new Case(method + " " + template, path, body, status));
     }
 
     @BeforeAll
     static void open() {
         rig = GatewayRig.open(PublicAccess.MINERS);
-        publishOneOfEach();
+        publishEveryEventType();
         poolCases();
         minerCases();
         adminCases();
@@ -68,7 +68,7 @@ class OpenApiTest {
         rig.close();
     }
 
-    private static void publishOneOfEach() {
+    private static void publishEveryEventType() {
         Hash256 hash = rig.pool.mature;
         rig.source.publish(new PoolEvent.BlockFound(1, 9, hash, "alice", 50));
         rig.source.publish(new PoolEvent.BlockSubmitted(2, 9, hash, true, List.of("node: accepted")));
@@ -147,11 +147,11 @@ class OpenApiTest {
 
     private static void adminCases() {
         String admin = "/api/v1/admin/";
-        does("POST", admin + "bans", admin + "bans", "{\"network\":\"" + NETWORK + "\",\"seconds\":60}", 201);
-        does("POST", admin + "bans", admin + "bans", "{\"network\":\"everybody\",\"seconds\":60}", 400);
+        addCase("POST", admin + "bans", admin + "bans", "{\"network\":\"" + NETWORK + "\",\"seconds\":60}", 201);
+        addCase("POST", admin + "bans", admin + "bans", "{\"network\":\"everybody\",\"seconds\":60}", 400);
         get(admin + "bans");
-        does("DELETE", admin + "bans/{network}", admin + "bans/" + GatewayRig.encode(NETWORK), null, 204);
-        does("DELETE", admin + "bans/{network}", admin + "bans/" + GatewayRig.encode(NETWORK), null, 404);
+        addCase("DELETE", admin + "bans/{network}", admin + "bans/" + GatewayRig.encode(NETWORK), null, 204);
+        addCase("DELETE", admin + "bans/{network}", admin + "bans/" + GatewayRig.encode(NETWORK), null, 404);
         get(admin + "guard/{subject}", admin + "guard/" + RigControl.KNOWN, 200);
         get(admin + "guard/{subject}", admin + "guard/nobody", 404);
         get(admin + "alarms");
@@ -159,59 +159,59 @@ class OpenApiTest {
         get(admin + "earnings");
         String difficulty = admin + "workers/{name}/difficulty";
         String rigs = admin + "workers/" + GatewayRig.encode(RigPool.HOSTILE_RIG) + "/difficulty";
-        does("PUT", difficulty, rigs, "{\"difficulty\":\"0.5\"}", 200);
-        does("PUT", difficulty, rigs, "{\"difficulty\":0.5}", 200);
-        does("PUT", difficulty, rigs, "{\"difficulty\":\"-1\"}", 400);
-        does("PUT", difficulty, rigs, "{\"difficulty\":", 400);
-        does("PUT", difficulty, admin + "workers/nobody/difficulty", "{\"difficulty\":\"1\"}", 404);
-        does("DELETE", difficulty, rigs, null, 200);
+        addCase("PUT", difficulty, rigs, "{\"difficulty\":\"0.5\"}", 200);
+        addCase("PUT", difficulty, rigs, "{\"difficulty\":0.5}", 200);
+        addCase("PUT", difficulty, rigs, "{\"difficulty\":\"-1\"}", 400);
+        addCase("PUT", difficulty, rigs, "{\"difficulty\":", 400);
+        addCase("PUT", difficulty, admin + "workers/nobody/difficulty", "{\"difficulty\":\"1\"}", 404);
+        addCase("DELETE", difficulty, rigs, null, 200);
     }
 
     private static void payoutCases() {
         String admin = "/api/v1/admin/";
         get(admin + "payout");
         get(admin + "payout", admin + "payout?coin=NONE", 404);
-        for (String order : List.of("run", "approve", "release")) {
-            does("POST", admin + "payout/" + order, admin + "payout/" + order, null, 200);
+        for (String action : List.of("run", "approve", "release")) {
+            addCase("POST", admin + "payout/" + action, admin + "payout/" + action, null, 200);
         }
-        does("POST", admin + "payout/hold", admin + "payout/hold", "{\"reason\":\"to look at it\"}", 200);
-        does("POST", admin + "payout/release", admin + "payout/release", null, 200);
-        for (String order : List.of("raise", "cancel")) {
-            does("POST", admin + "payout/" + order, admin + "payout/" + order, "{\"payment\":99}", 409);
-            does("POST", admin + "payout/" + order, admin + "payout/" + order, "{\"payment\":\"x\"}", 400);
+        addCase("POST", admin + "payout/hold", admin + "payout/hold", "{\"reason\":\"to look at it\"}", 200);
+        addCase("POST", admin + "payout/release", admin + "payout/release", null, 200);
+        for (String action : List.of("raise", "cancel")) {
+            addCase("POST", admin + "payout/" + action, admin + "payout/" + action, "{\"payment\":99}", 409);
+            addCase("POST", admin + "payout/" + action, admin + "payout/" + action, "{\"payment\":\"x\"}", 400);
         }
-        does("POST", admin + "payout/book", admin + "payout/book", "{}", 200);
-        does("POST", admin + "payout/book", admin + "payout/book", "{\"txid\":\"ab\"}", 400);
-        does("POST", admin + "payout/ignore", admin + "payout/ignore", "{\"reason\":\"a present\"}", 200);
-        does("POST", admin + "payout/ignore", admin + "payout/ignore", "{}", 400);
+        addCase("POST", admin + "payout/book", admin + "payout/book", "{}", 200);
+        addCase("POST", admin + "payout/book", admin + "payout/book", "{\"txid\":\"ab\"}", 400);
+        addCase("POST", admin + "payout/ignore", admin + "payout/ignore", "{\"reason\":\"a present\"}", 200);
+        addCase("POST", admin + "payout/ignore", admin + "payout/ignore", "{}", 400);
         String toNobody = "{\"txid\":\"" + "1f".repeat(32) + "\",\"amounts\":{\"nobody\":1}}";
-        does("POST", admin + "payout/paid", admin + "payout/paid", toNobody, 409);
-        does("POST", admin + "drain", admin + "drain", null, 202);
+        addCase("POST", admin + "payout/paid", admin + "payout/paid", toNobody, 409);
+        addCase("POST", admin + "drain", admin + "drain", null, 202);
         String correct = admin + "ledger/correct";
-        does("POST", correct, correct, correction("pool:reserve", 5, true), 200);
-        does("POST", correct, correct, correction("pool:reserve", 5, false), 200);
-        does("POST", correct, correct, correction("pool:reserve", 0, false), 400);
-        does("POST", correct, correct + "?coin=DOGE", correction("pool:reserve", 5, true), 404);
-        does("POST", correct, correct, correction("pool:fee", 5, false), 409);
+        addCase("POST", correct, correct, correction("pool:reserve", 5, true), 200);
+        addCase("POST", correct, correct, correction("pool:reserve", 5, false), 200);
+        addCase("POST", correct, correct, correction("pool:reserve", 0, false), 400);
+        addCase("POST", correct, correct + "?coin=DOGE", correction("pool:reserve", 5, true), 404);
+        addCase("POST", correct, correct, correction("pool:fee", 5, false), 409);
         String withdraw = admin + "ledger/withdraw";
-        does("POST", withdraw, withdraw, "{\"amount\":5,\"reason\":\"no fees yet\"}", 409);
+        addCase("POST", withdraw, withdraw, "{\"amount\":5,\"reason\":\"no fees yet\"}", 409);
         String assign = admin + "ledger/assign";
-        does("POST", assign, assign, EarningsJournal.assignment(EarningsJournal.DAY, false), 409);
+        addCase("POST", assign, assign, EarningsJournal.assignment(EarningsJournal.DAY, false), 409);
         String writeOff = admin + "ledger/write-off";
-        does("POST", writeOff, writeOff, EarningsJournal.writeOff(EarningsJournal.DAY, false), 409);
+        addCase("POST", writeOff, writeOff, EarningsJournal.writeOff(EarningsJournal.DAY, false), 409);
         String reverse = admin + "ledger/reverse";
-        does("POST", reverse, reverse, "{\"block\":\"" + rig.pool.mature + "\",\"reason\":\"not lost\"}", 409);
+        addCase("POST", reverse, reverse, "{\"block\":\"" + rig.pool.mature + "\",\"reason\":\"not lost\"}", 409);
     }
 
     private static void credentialCases() {
         String admin = "/api/v1/admin/";
-        does("POST", admin + "keys", admin + "keys", "{\"name\":\"stats\",\"scopes\":[\"read\"]}", 201);
-        does("POST", admin + "keys", admin + "keys", "{\"name\":\"stats\",\"scopes\":[\"root\"]}", 400);
+        addCase("POST", admin + "keys", admin + "keys", "{\"name\":\"stats\",\"scopes\":[\"read\"]}", 201);
+        addCase("POST", admin + "keys", admin + "keys", "{\"name\":\"stats\",\"scopes\":[\"root\"]}", 400);
         get(admin + "keys");
         get(admin + "tokens");
-        does("DELETE", admin + "keys/{id}", admin + "keys/0123456789ab", null, 404);
-        does("POST", admin + "tokens", admin + "tokens", "{\"scopes\":[\"read\"],\"seconds\":60}", 201);
-        does("DELETE", admin + "tokens/{id}", admin + "tokens/some-id", null, 204);
+        addCase("DELETE", admin + "keys/{id}", admin + "keys/0123456789ab", null, 404);
+        addCase("POST", admin + "tokens", admin + "tokens", "{\"scopes\":[\"read\"],\"seconds\":60}", 201);
+        addCase("DELETE", admin + "tokens/{id}", admin + "tokens/some-id", null, 204);
     }
 
     private static String correction(String from, long amount, boolean dryRun) {
@@ -220,7 +220,7 @@ class OpenApiTest {
     }
 
     @Test
-    void everyAnswerIsAsDescribed() {
+    void everyResponseMatchesTheOpenApiDocument() {
         Map<String, Set<String>> seen = new TreeMap<>();
         for (Case c : CASES) {
             check(c.operation, c.path, c.body, c.status);
@@ -232,64 +232,65 @@ class OpenApiTest {
                 .textValue();
         check("DELETE " + keys + "/{id}", keys + "/" + id, null, 204);
         seen.computeIfAbsent("DELETE " + keys + "/{id}", o -> new TreeSet<>()).add("204");
-        ordersAboutAPayment(seen);
-        bookkeeping(seen);
+        checkPaymentActions(seen);
+        checkLedgerActions(seen);
         Set<String> operations = DOCUMENT.operations();
         operations.remove(LIVE);
         assertThat(seen.keySet()).as("operations with a case").isEqualTo(operations);
-        operations.forEach(operation ->
-                assertThat(seen.get(operation)).as(operation).containsAnyElementsOf(DOCUMENT.goodStatuses(operation)));
+        operations.forEach(operation -> assertThat(seen.get(operation))
+                .as(operation)
+                .containsAnyElementsOf(DOCUMENT.successStatuses(operation)));
     }
 
     /** Bumps the fee of a pending payment, then cancels it after its inputs have been spent elsewhere. */
-    private static void ordersAboutAPayment(Map<String, Set<String>> seen) {
-        RigPool own = new RigPool(true);
-        try (GatewayRig at = GatewayRig.over(own)) {
-            String orders = "/api/v1/admin/payout/";
-            List<TxOutPoint> coins = own.wallet.transactions().get(0).inputs();
-            check(at, "POST " + orders + "raise", orders + "raise", "{\"payment\":1}", 200);
-            own.wallet.raiseMempoolMinFee(Long.MAX_VALUE);
-            own.wallet.spendElsewhere(coins);
-            own.wallet.mine(PaymentPolicy.defaults().confirmations());
-            check(at, "POST " + orders + "cancel", orders + "cancel", "{\"payment\":1}", 200);
+    private static void checkPaymentActions(Map<String, Set<String>> seen) {
+        RigPool rigPool = new RigPool(true);
+        try (GatewayRig gatewayRig = GatewayRig.over(rigPool)) {
+            String actionsPath = "/api/v1/admin/payout/";
+            List<TxOutPoint> inputs = rigPool.wallet.transactions().get(0).inputs();
+            check(gatewayRig, "POST " + actionsPath + "raise", actionsPath + "raise", "{\"payment\":1}", 200);
+            rigPool.wallet.raiseMempoolMinFee(Long.MAX_VALUE);
+            rigPool.wallet.spendElsewhere(inputs);
+            rigPool.wallet.mine(PaymentPolicy.defaults().confirmations());
+            check(gatewayRig, "POST " + actionsPath + "cancel", actionsPath + "cancel", "{\"payment\":1}", 200);
             List.of("raise", "cancel")
-                    .forEach(order -> seen.computeIfAbsent("POST " + orders + order, o -> new TreeSet<>())
+                    .forEach(action -> seen.computeIfAbsent("POST " + actionsPath + action, o -> new TreeSet<>())
                             .add("200"));
         } finally {
-            own.pool.close();
+            rigPool.pool.close();
         }
     }
 
     /** These need a pool with fee income, a lost block and an unassigned upstream payment. */
-    private static void bookkeeping(Map<String, Set<String>> seen) {
-        RigPool own = new RigPool(
+    private static void checkLedgerActions(Map<String, Set<String>> seen) {
+        RigPool rigPool = new RigPool(
                 false,
                 builder -> builder.payout(PayoutTerms.parse("prop:fee=100")).journal(EarningsJournal.create()));
-        try (GatewayRig at = GatewayRig.over(own)) {
-            own.mineMature(RigPool.ALICE_RIG);
+        try (GatewayRig gatewayRig = GatewayRig.over(rigPool)) {
+            rigPool.mineMature(RigPool.ALICE_RIG);
             String paid = "/api/v1/admin/payout/paid";
             String payment = "{\"txid\":\"" + "1f".repeat(32) + "\",\"amounts\":{\"" + RigPool.ALICE + "\":1}";
-            check(at, "POST " + paid, paid, payment + ",\"dryRun\":true}", 200);
-            check(at, "POST " + paid, paid, payment + "}", 200);
-            check(at, "POST " + paid, paid, payment + "}", 409);
-            check(at, "POST " + paid, paid, payment + ",\"dryRun\":true}", 409);
-            check(at, "POST " + paid, paid, payment.replace(":1}", ":0.5}") + "}", 400);
+            check(gatewayRig, "POST " + paid, paid, payment + ",\"dryRun\":true}", 200);
+            check(gatewayRig, "POST " + paid, paid, payment + "}", 200);
+            check(gatewayRig, "POST " + paid, paid, payment + "}", 409);
+            check(gatewayRig, "POST " + paid, paid, payment + ",\"dryRun\":true}", 409);
+            check(gatewayRig, "POST " + paid, paid, payment.replace(":1}", ":0.5}") + "}", 400);
             seen.put("POST " + paid, Set.of("200"));
-            own.loseMature();
+            rigPool.loseMature();
             Map<String, String> bodies = new LinkedHashMap<>();
             bodies.put("withdraw", "{\"amount\":1,\"reason\":\"rent\"}");
-            bodies.put("reverse", "{\"block\":\"" + own.mature + "\",\"reason\":\"reorg\"}");
+            bodies.put("reverse", "{\"block\":\"" + rigPool.mature + "\",\"reason\":\"reorg\"}");
             bodies.put("write-off", EarningsJournal.writeOff(EarningsJournal.DAY, false));
             bodies.put("assign", EarningsJournal.assignment(EarningsJournal.DAY, false));
-            check(at, "GET /api/v1/admin/earnings", "/api/v1/admin/earnings", null, 200);
+            check(gatewayRig, "GET /api/v1/admin/earnings", "/api/v1/admin/earnings", null, 200);
             bodies.forEach((name, body) -> {
                 String path = "/api/v1/admin/ledger/" + name;
-                check(at, "POST " + path, path, body, 200);
-                check(at, "POST " + path, path, "{}", 400);
+                check(gatewayRig, "POST " + path, path, body, 200);
+                check(gatewayRig, "POST " + path, path, "{}", 400);
                 seen.put("POST " + path, Set.of("200"));
             });
         } finally {
-            own.pool.close();
+            rigPool.pool.close();
         }
     }
 
@@ -297,19 +298,19 @@ class OpenApiTest {
         check(rig, operation, path, body, status);
     }
 
-    private static void check(GatewayRig at, String operation, String path, @Nullable String body, int status) {
+    private static void check(GatewayRig gatewayRig, String operation, String path, @Nullable String body, int status) {
         String method = operation.substring(0, operation.indexOf(' '));
-        HttpResponse<String> answer = at.admin(method, path, body);
-        assertThat(answer.statusCode())
-                .as(operation + " " + path + ": " + answer.body())
+        HttpResponse<String> response = gatewayRig.admin(method, path, body);
+        assertThat(response.statusCode())
+                .as(operation + " " + path + ": " + response.body())
                 .isEqualTo(status);
-        assertThat(DOCUMENT.errors(operation, answer))
-                .as(operation + " " + answer.body())
+        assertThat(DOCUMENT.errors(operation, response))
+                .as(operation + " " + response.body())
                 .isEmpty();
     }
 
     @Test
-    void everyRouteIsDescribedAndEveryDescriptionHasARoute() {
+    void routesAndDocumentedOperationsMatch() {
         Set<String> routes = new TreeSet<>(Set.of(LIVE));
         for (ApiRoute route : rig.gateway.routes()) {
             assertThat(routes.add(route.method() + " " + route.path())).isTrue();
@@ -327,28 +328,28 @@ class OpenApiTest {
 
     /** Ignoring a misspelled key such as {@code --dry-run}, the command-line spelling, would really move the funds. */
     @Test
-    void aBodyWithAKeyThatMeansNothingIsRefused() {
-        Set<String> refused = new TreeSet<>();
+    void rejectsBodyWithUnknownKey() {
+        Set<String> rejected = new TreeSet<>();
         for (Case c : CASES) {
             if (c.body != null && c.status != 400) {
                 String more = c.body.equals("{}") ? "" : ",";
                 String body = c.body.substring(0, c.body.length() - 1) + more + "\"dry-run\":true}";
-                HttpResponse<String> answer = rig.admin(c.operation.split(" ", 2)[0], c.path, body);
-                assertThat(answer.statusCode()).as(c.operation).isEqualTo(400);
-                assertThat(GatewayRig.json(answer).get("detail").textValue())
+                HttpResponse<String> response = rig.admin(c.operation.split(" ", 2)[0], c.path, body);
+                assertThat(response.statusCode()).as(c.operation).isEqualTo(400);
+                assertThat(GatewayRig.json(response).get("detail").textValue())
                         .startsWith("The body has 'dry-run', which this route does not know. It takes ")
                         .contains(DOCUMENT.bodyKeys(c.operation));
-                refused.add(c.operation);
+                rejected.add(c.operation);
             }
         }
-        assertThat(refused)
+        assertThat(rejected)
                 .isEqualTo(DOCUMENT.operations().stream()
                         .filter(operation -> !DOCUMENT.bodyKeys(operation).isEmpty())
                         .collect(Collectors.toSet()));
     }
 
     @Test
-    void problemsOfThePathAreAsDescribed() {
+    void unknownPathAndWrongMethodReturnDocumentedErrors() {
         HttpResponse<String> nothing = rig.get("/api/v1/nothing");
         assertThat(nothing.statusCode()).isEqualTo(404);
         assertThat(GatewayRig.json(nothing).get("type").textValue()).isEqualTo("urn:otedama:problem:not-found");
@@ -359,7 +360,7 @@ class OpenApiTest {
     }
 
     @Test
-    void theSchemaOfAnAnswerIsClosed() {
+    void schemasForbidAdditionalProperties() {
         DOCUMENT.json()
                 .at("/components/schemas")
                 .properties()
@@ -369,7 +370,7 @@ class OpenApiTest {
     }
 
     @Test
-    void aDriftIsSeen() {
+    void validatorDetectsSchemaMismatch() {
         HttpResponse<String> pool = rig.get("/api/v1/pool");
         assertThat(DOCUMENT.errors("GET /api/v1/luck", pool)).isNotEmpty();
     }

@@ -18,36 +18,36 @@ import org.junit.jupiter.api.Test;
 class PictureCacheTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final RigSource source = new RigSource(RigPool.shared().pool);
-    private final PictureCache pictures = new PictureCache(source, clock, Duration.ofMinutes(1));
+    private final PictureCache cache = new PictureCache(source, clock, Duration.ofMinutes(1));
 
     @Test
-    void nobodyIsShownThePoolOfAnHourAgo() throws Exception {
-        PoolPicture old = pictures.current();
+    void expiredSnapshotIsNotServedDuringRefresh() throws Exception {
+        PoolPicture old = cache.current();
         clock.advance(Duration.ofHours(1));
-        assertThat(askedMeanwhile()).isNotSameAs(old);
+        assertThat(requestDuringRefresh()).isNotSameAs(old);
     }
 
     @Test
-    void whoHearsOfABlockIsShownIt() throws Exception {
-        PoolPicture old = pictures.current();
-        pictures.onEvent(new PoolEvent.BlockFound(1, 9, Hash256.ZERO, "alice", 50));
-        assertThat(askedMeanwhile()).isNotSameAs(old);
+    void snapshotFromBeforeABlockEventIsNotServed() throws Exception {
+        PoolPicture old = cache.current();
+        cache.onEvent(new PoolEvent.BlockFound(1, 9, Hash256.ZERO, "alice", 50));
+        assertThat(requestDuringRefresh()).isNotSameAs(old);
     }
 
-    private PoolPicture askedMeanwhile() throws Exception {
-        CompletableFuture<Void> looking = new CompletableFuture<>();
-        CompletableFuture<Void> answer = new CompletableFuture<>();
+    private PoolPicture requestDuringRefresh() throws Exception {
+        CompletableFuture<Void> refreshStarted = new CompletableFuture<>();
+        CompletableFuture<Void> finishRefresh = new CompletableFuture<>();
         source.beforeSnapshot = () -> {
-            looking.complete(null);
-            answer.join();
+            refreshStarted.complete(null);
+            finishRefresh.join();
         };
-        CompletableFuture<PoolPicture> first = CompletableFuture.supplyAsync(pictures::current);
-        looking.get(60, TimeUnit.SECONDS);
-        FutureTask<PoolPicture> second = new FutureTask<>(pictures::current);
+        CompletableFuture<PoolPicture> first = CompletableFuture.supplyAsync(cache::current);
+        refreshStarted.get(60, TimeUnit.SECONDS);
+        FutureTask<PoolPicture> second = new FutureTask<>(cache::current);
         Thread other = new Thread(second);
         other.start();
         await().until(() -> second.isDone() || other.getState() == Thread.State.TIMED_WAITING);
-        answer.complete(null);
+        finishRefresh.complete(null);
         first.get(60, TimeUnit.SECONDS);
         return second.get(60, TimeUnit.SECONDS);
     }

@@ -24,7 +24,7 @@ class PoolRoutesTest {
     @BeforeAll
     static void open() {
         rig = GatewayRig.open(PublicAccess.MINERS);
-        rig.source.more = RigSource.workers(3); // The first of these workers is disconnected.
+        rig.source.extraWorkers = RigSource.workers(3); // The first of these workers is disconnected.
     }
 
     @AfterAll
@@ -39,7 +39,7 @@ class PoolRoutesTest {
     }
 
     @Test
-    void thePool() {
+    void poolRouteReturnsTheSummary() {
         JsonNode pool = ok("/api/v1/pool");
         assertThat(pool.get("name").textValue()).isEqualTo("rig");
         assertThat(pool.get("state").textValue()).isEqualTo("RUNNING");
@@ -55,7 +55,7 @@ class PoolRoutesTest {
     }
 
     @Test
-    void appsOfOtherPoolsFindWhatTheyRead() {
+    void compatibilityRoutesServeAppsWrittenForOtherPools() {
         JsonNode user = ok("/users/" + RigPool.ALICE);
         assertThat(user.get("hashrate1hr").textValue()).matches("[0-9.]+[KMGTPEZY]?");
         assertThat(user.get("shares"))
@@ -74,16 +74,16 @@ class PoolRoutesTest {
     }
 
     @Test
-    void anAddressIsFoundInEverySpellingThatALoginTakes() {
-        String capitals = RigPool.BOB.toUpperCase(Locale.ROOT);
+    void findsAddressInEverySpellingAcceptedAtLogin() {
+        String upperCase = RigPool.BOB.toUpperCase(Locale.ROOT);
         for (String more : List.of("", "/workers", "/credits", "/payments")) {
-            assertThat(ok("/api/v1/miners/" + capitals + more)).isEqualTo(ok("/api/v1/miners/" + RigPool.BOB + more));
+            assertThat(ok("/api/v1/miners/" + upperCase + more)).isEqualTo(ok("/api/v1/miners/" + RigPool.BOB + more));
         }
         JsonNode worker =
                 ok("/api/v1/miners/" + RigPool.BOB + "/workers").get("items").get(0);
         String name = worker.get("name").textValue();
-        assertThat(ok("/api/v1/workers/" + capitals
-                                + URLEncoder.encode(name.substring(capitals.length()), StandardCharsets.UTF_8)
+        assertThat(ok("/api/v1/workers/" + upperCase
+                                + URLEncoder.encode(name.substring(upperCase.length()), StandardCharsets.UTF_8)
                                         .replace("+", "%20"))
                         .get("name")
                         .textValue())
@@ -91,7 +91,7 @@ class PoolRoutesTest {
     }
 
     @Test
-    void blocksAreNewestFirstAndKnowTheirFinder() {
+    void blocksAreListedNewestFirstWithTheirFinder() {
         JsonNode blocks = ok("/api/v1/blocks").get("items");
         assertThat(blocks).hasSize(2);
         assertThat(blocks.get(0).get("hash").textValue()).isEqualTo(rig.pool.found.toString());
@@ -107,7 +107,7 @@ class PoolRoutesTest {
     }
 
     @Test
-    void pagesOfBlocksFollowEachOther() {
+    void blocksArePaginatedByCursor() {
         JsonNode first = ok("/api/v1/blocks?limit=1");
         assertThat(first.get("items")).hasSize(1);
         JsonNode second =
@@ -117,7 +117,7 @@ class PoolRoutesTest {
     }
 
     @Test
-    void aBlockIsSharedOutInNumbersAndWords() {
+    void blockCreditsSumToTheRewardAndAreExplained() {
         JsonNode credits = ok("/api/v1/blocks/" + rig.pool.mature + "/credits");
         long sum = 0;
         for (JsonNode item : credits.get("items")) {
@@ -128,7 +128,7 @@ class PoolRoutesTest {
     }
 
     @Test
-    void aMinerSeesWhyHeGotWhatHeGot() {
+    void minerRoutesShowCreditsPaymentsAndBalance() {
         JsonNode credits = ok("/api/v1/miners/" + RigPool.ALICE + "/credits").get("items");
         assertThat(credits).hasSize(1);
         assertThat(credits.get(0).get("block").textValue()).isEqualTo(rig.pool.mature.toString());
@@ -144,7 +144,7 @@ class PoolRoutesTest {
     }
 
     @Test
-    void hostileNamesComeThroughAsTheyAreAndCanBeAskedFor() {
+    void hostileWorkerNamesAreReturnedVerbatimAndCanBeQueried() {
         JsonNode worker = ok("/api/v1/workers/" + GatewayRig.encode(RigPool.HOSTILE_RIG));
         assertThat(worker.get("name").textValue()).isEqualTo(RigPool.HOSTILE_RIG);
         assertThat(worker.get("account").textValue()).isEqualTo(RigPool.BOB);
@@ -152,7 +152,7 @@ class PoolRoutesTest {
     }
 
     @Test
-    void theHashrateSeriesCountsTheSharesOfAll() {
+    void hashrateSeriesCountsSharesPerPoolAndAccount() {
         long shares = 0;
         for (JsonNode point : ok("/api/v1/hashrate").get("items")) {
             shares += point.get("shares").longValue();
@@ -164,7 +164,7 @@ class PoolRoutesTest {
     }
 
     @Test
-    void aKnownAnswerIsNotSentAgain() {
+    void matchingEtagReturnsNotModified() {
         String path = "/api/v1/blocks/" + rig.pool.mature;
         String etag = rig.get(path).headers().firstValue("ETag").orElseThrow();
         HttpResponse<String> again = rig.get(path, "If-None-Match", etag);
@@ -189,7 +189,7 @@ class PoolRoutesTest {
     }
 
     @Test
-    void theDashboardsLibraryComesOutOfTheJar() {
+    void dashboardLibraryIsServedFromTheJar() {
         HttpResponse<String> script = rig.get("/assets/uplot.min.js");
         assertThat(script.statusCode()).isEqualTo(200);
         assertThat(script.body()).contains("uPlot");

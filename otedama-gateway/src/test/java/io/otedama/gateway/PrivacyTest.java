@@ -48,7 +48,7 @@ class PrivacyTest {
         long now = System.currentTimeMillis();
         WorkerStatistics statistics = new WorkerStatistics();
         statistics.loggedIn(DEVICE + " S19", now);
-        rig.source.more = List.of(new WorkerSnapshot(
+        rig.source.extraWorkers = List.of(new WorkerSnapshot(
                 77,
                 WORKER,
                 OWNER,
@@ -70,7 +70,7 @@ class PrivacyTest {
 
     private static String liveBlockEvent(GatewayRig rig, String host) throws IOException {
         try (RawLiveClient client = new RawLiveClient(rig.port(), host)) {
-            client.say("{\"subscribe\":[\"blocks\",\"pool\"]}");
+            client.send("{\"subscribe\":[\"blocks\",\"pool\"]}");
             client.awaitText("\"topic\":\"pool\"");
             rig.source.publish(blockOfAlice());
             client.awaitText("block-found");
@@ -79,7 +79,7 @@ class PrivacyTest {
     }
 
     @Test
-    void withoutTheLeaderboardNoRouteListsAddressesButEachMinerFindsItsOwn() throws IOException {
+    void disabledLeaderboardHidesAddressListsButNotMinerPages() throws IOException {
         try (GatewayRig rig = open(false, true)) {
             addWorkerWithDevice(rig);
             rig.source.publish(blockOfAlice());
@@ -117,7 +117,7 @@ class PrivacyTest {
     }
 
     @Test
-    void aWebSiteThatPointsItsNameAtAWildcardListenerLearnsNoAddress() throws IOException {
+    void dnsRebindingToAWildcardListenerRevealsNoAddress() throws IOException {
         try (GatewayRig rig = GatewayRig.open(
                 builder -> builder.listen(new InetSocketAddress(0)).origins(List.of("http://stats.example")))) {
             rig.source.publish(blockOfAlice());

@@ -56,7 +56,7 @@ final class RawLiveClient implements AutoCloseable {
     }
 
     /** Sends a short text message in one frame, masked with zeros. */
-    void say(String text) throws IOException {
+    void send(String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         byte[] frame = Arrays.copyOf(new byte[] {(byte) 0x81, (byte) (0x80 | bytes.length)}, 6 + bytes.length);
         System.arraycopy(bytes, 0, frame, 6, bytes.length);
@@ -73,7 +73,7 @@ final class RawLiveClient implements AutoCloseable {
     }
 
     /** Sends a CLOSE frame with code 1000, masked with zeros. */
-    void sayGoodbye() throws IOException {
+    void sendClose() throws IOException {
         out.write(new byte[] {(byte) 0x88, (byte) 0x82, 0, 0, 0, 0, 1_000 >> 8, (byte) (1_000 & 0xFF)});
     }
 
@@ -96,7 +96,7 @@ final class RawLiveClient implements AutoCloseable {
     }
 
     /** Returns whether the gateway has closed the connection, discarding any data that it sent before. */
-    boolean isEnded() {
+    boolean isClosedByServer() {
         try {
             while (in.read() >= 0) {
                 // Discard data sent before the close.

@@ -21,7 +21,7 @@ import org.openqa.selenium.logging.LoggingPreferences;
 
 /** Locates the browser for dashboard tests and starts it headless. */
 final class RealBrowser {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private RealBrowser() {}
 
@@ -36,12 +36,12 @@ final class RealBrowser {
          */
         Path requireOrSkip(Map<String, String> environment) {
             Optional<Path> found = locate(environment);
-            String absent = "no " + name + " found: install " + debianPackage + " (Debian: apt-get install "
+            String message = "no " + name + " found: install " + debianPackage + " (Debian: apt-get install "
                     + debianPackage + ") or set " + variable + " to its path";
             if (found.isEmpty() && "true".equals(environment.get("CI"))) {
-                Assertions.fail(absent);
+                Assertions.fail(message);
             }
-            Assumptions.assumeTrue(found.isPresent(), absent);
+            Assumptions.assumeTrue(found.isPresent(), message);
             return found.orElseThrow();
         }
 
@@ -50,9 +50,9 @@ final class RealBrowser {
          * skip.
          */
         private Optional<Path> locate(Map<String, String> environment) {
-            String named = environment.get(variable);
-            if (named != null && !named.isBlank()) {
-                Path path = Path.of(named);
+            String configuredPath = environment.get(variable);
+            if (configuredPath != null && !configuredPath.isBlank()) {
+                Path path = Path.of(configuredPath);
                 Assertions.assertTrue(Files.isExecutable(path), () -> variable + " names no executable: " + path);
                 return Optional.of(path);
             }
@@ -93,10 +93,10 @@ final class RealBrowser {
         ChromeDriverService service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(driver.toFile())
                 .usingAnyFreePort()
-                .withTimeout(PATIENCE)
+                .withTimeout(TIMEOUT)
                 .build();
         ChromeDriver started = new ChromeDriver(service, options);
-        started.manage().timeouts().scriptTimeout(PATIENCE).pageLoadTimeout(PATIENCE);
+        started.manage().timeouts().scriptTimeout(TIMEOUT).pageLoadTimeout(TIMEOUT);
         return started;
     }
 

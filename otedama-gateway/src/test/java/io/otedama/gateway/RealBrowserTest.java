@@ -18,7 +18,7 @@ class RealBrowserTest {
     Path directory;
 
     @Test
-    void isFoundOnThePathOrWhereItIsNamed() throws IOException {
+    void findsBrowserOnPathOrByEnvironmentVariable() throws IOException {
         Path program = Files.createFile(
                 directory.resolve("chromium"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -30,7 +30,7 @@ class RealBrowserTest {
     }
 
     @Test
-    void absenceSkipsAtHomeAndFailsInTheCheck() {
+    void missingProgramSkipsLocallyAndFailsInCi() {
         assertThatThrownBy(() -> Program.DRIVER.requireOrSkip(Map.of("PATH", directory.toString())))
                 .isInstanceOf(TestAbortedException.class)
                 .hasMessageContaining("install chromium-driver");
@@ -40,7 +40,7 @@ class RealBrowserTest {
     }
 
     @Test
-    void aWrongNameIsNotOverlooked() {
+    void invalidConfiguredPathFailsTheTest() {
         assertThatThrownBy(() -> Program.BROWSER.requireOrSkip(
                         Map.of("OTEDAMA_CHROMIUM", directory.resolve("nothing").toString())))
                 .isInstanceOf(AssertionError.class)

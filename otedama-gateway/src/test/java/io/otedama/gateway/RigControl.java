@@ -18,7 +18,7 @@ final class RigControl implements PoolControl {
     /** The only address that has a recorded standing. */
     static final String KNOWN = "203.0.113.9";
 
-    private final Supplier<PoolControl> real;
+    private final Supplier<PoolControl> delegate;
     private final Map<String, Ban> bans = new ConcurrentSkipListMap<>();
     final List<Alarm> alarms = new CopyOnWriteArrayList<>();
     volatile boolean drained;
@@ -26,8 +26,8 @@ final class RigControl implements PoolControl {
     /** Runs before the alarms are returned. */
     volatile Runnable beforeAlarms = () -> {};
 
-    RigControl(Supplier<PoolControl> real) {
-        this.real = real;
+    RigControl(Supplier<PoolControl> delegate) {
+        this.delegate = delegate;
         alarms.add(new Alarm(1_700_000_000_000L, "BLOCK_WITHHOLDING", RigPool.ALICE, "expected 9.1 blocks, found 0"));
     }
 
@@ -70,7 +70,7 @@ final class RigControl implements PoolControl {
 
     @Override
     public boolean fixDifficulty(String worker, @Nullable Difficulty difficulty) {
-        return real.get().fixDifficulty(worker, difficulty);
+        return delegate.get().fixDifficulty(worker, difficulty);
     }
 
     @Override

@@ -13,21 +13,24 @@ final class RigCorrections implements LedgerCorrections {
     static final long RECORD = 77;
 
     @Override
-    public CorrectionReport preview(Correction wish) {
-        return report(wish, 0);
+    public CorrectionReport preview(Correction correction) {
+        return report(correction, 0);
     }
 
     @Override
-    public CorrectionReport write(Correction wish) {
-        return report(wish, RECORD);
+    public CorrectionReport write(Correction correction) {
+        return report(correction, RECORD);
     }
 
-    private static CorrectionReport report(Correction wish, long record) {
-        if (!wish.from().equals("pool:reserve")) {
-            throw new PoolException(wish.from() + " has 0 base units that can be moved");
+    private static CorrectionReport report(Correction correction, long record) {
+        if (!correction.from().equals("pool:reserve")) {
+            throw new PoolException(correction.from() + " has 0 base units that can be moved");
         }
-        long amount = Objects.requireNonNullElse(wish.amount(), RESERVE);
+        long amount = Objects.requireNonNullElse(correction.amount(), RESERVE);
         return new CorrectionReport(
-                new Side(wish.from(), RESERVE, RESERVE - amount, 0), new Side(wish.to(), 0, amount, 0), amount, record);
+                new Side(correction.from(), RESERVE, RESERVE - amount, 0),
+                new Side(correction.to(), 0, amount, 0),
+                amount,
+                record);
     }
 }

@@ -80,7 +80,7 @@ final class RigPool {
         pool = settings.apply(builder).build();
         pool.start();
         if (withHistory) {
-            live();
+            createHistory();
         }
     }
 
@@ -93,7 +93,7 @@ final class RigPool {
         return Shared.POOL;
     }
 
-    private void live() {
+    private void createHistory() {
         for (int i = 0; i < 3; i++) {
             wallet.fund(10_000_000_000L);
         }

@@ -31,7 +31,7 @@ final class RigSource implements PoolSource {
     private final Pool pool;
     final RigControl control;
     private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
-    volatile List<WorkerSnapshot> more = List.of();
+    volatile List<WorkerSnapshot> extraWorkers = List.of();
     volatile List<SourceView> sources = List.of();
     volatile Map<String, List<AccountIssue>> issues = Map.of();
 
@@ -90,7 +90,7 @@ final class RigSource implements PoolSource {
         beforeSnapshot.run();
         PoolSnapshot s = pool.snapshot();
         List<WorkerSnapshot> workers = new ArrayList<>(s.workers());
-        workers.addAll(more);
+        workers.addAll(extraWorkers);
         return new PoolSnapshot(
                 s.state(),
                 s.network(),

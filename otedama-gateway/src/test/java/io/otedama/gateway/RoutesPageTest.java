@@ -23,7 +23,7 @@ class RoutesPageTest {
     private static final String LIVE = "GET /api/v1/live";
 
     @Test
-    void everyRouteIsListedWithWhatItNeeds() throws IOException {
+    void manualListsEveryRouteWithItsPermission() throws IOException {
         Map<String, String> listed = new TreeMap<>();
         Matcher row = ROW.matcher(Files.readString(Path.of("../docs/http.md")));
         while (row.find()) {
@@ -38,8 +38,8 @@ class RoutesPageTest {
         assertThat(listed).isEqualTo(served);
     }
 
-    private static String access(Permission need) {
-        return switch (need) {
+    private static String access(Permission permission) {
+        return switch (permission) {
             case OPEN -> "open";
             case POOL -> "pool";
             case MINERS, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> "miners";

@@ -56,28 +56,28 @@ final class ScriptedGateway implements AutoCloseable {
 
     final ScriptedPool pool;
     /** The messages received from WebSocket clients. */
-    final List<JsonObject> heard = new CopyOnWriteArrayList<>();
+    final List<JsonObject> received = new CopyOnWriteArrayList<>();
 
     /** The requested API URIs, including their query strings. */
-    final List<String> asked = new CopyOnWriteArrayList<>();
+    final List<String> requestedUris = new CopyOnWriteArrayList<>();
 
     private final Vertx vertx = Vertx.vertx();
     private final Set<ServerWebSocket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicLong ids = new AtomicLong(1);
     private final HttpServer server;
-    private volatile boolean refusesSockets;
-    private volatile int problem;
+    private volatile boolean rejectsSockets;
+    private volatile int failureStatus;
     private volatile boolean noStore;
-    private volatile String unknownOrder = "";
+    private volatile String unsupportedSort = "";
     private volatile String token = "";
-    private volatile long blocksMillis;
+    private volatile long blocksDelayMillis;
 
     ScriptedGateway(ScriptedPool pool) {
         this.pool = pool;
         this.server = vertx.createHttpServer(new HttpServerOptions().setCompressionSupported(true))
-                .webSocketHandshakeHandler(this::greet)
+                .webSocketHandshakeHandler(this::onHandshake)
                 .webSocketHandler(this::serve)
-                .requestHandler(this::answer);
+                .requestHandler(this::respond);
         await(server.listen(0, "127.0.0.1"));
     }
 
@@ -95,37 +95,37 @@ final class ScriptedGateway implements AutoCloseable {
 
     /** Makes every API request fail with this status; 0 restores normal responses. */
     void failWith(int status) {
-        problem = status;
+        failureStatus = status;
     }
 
     /** Makes the history routes respond like a pool without a store. */
-    void keepsNoStore() {
+    void disableStore() {
         noStore = true;
     }
 
     /** Rejects requests that sort by this key. */
-    void knowsNoOrder(String sort) {
-        unknownOrder = sort;
+    void rejectSort(String sort) {
+        unsupportedSort = sort;
     }
 
     /** Makes the API require this token; an empty string removes the requirement. */
-    void want(String value) {
+    void requireToken(String value) {
         token = value;
     }
 
     /** Delays responses of the blocks route by this long. */
-    void takesForBlocks(long millis) {
-        blocksMillis = millis;
+    void delayBlocks(long millis) {
+        blocksDelayMillis = millis;
     }
 
-    /** Closes every WebSocket connection and rejects new ones until {@link #takeSockets()} is called. */
-    void cutSockets() {
-        refusesSockets = true;
+    /** Closes every WebSocket connection and rejects new ones until {@link #acceptSockets()} is called. */
+    void dropSockets() {
+        rejectsSockets = true;
         sockets.forEach(ServerWebSocket::close);
     }
 
-    void takeSockets() {
-        refusesSockets = false;
+    void acceptSockets() {
+        rejectsSockets = false;
     }
 
     /** Returns the number of WebSocket connections that have received the pool's state. */
@@ -153,8 +153,8 @@ final class ScriptedGateway implements AutoCloseable {
         await(vertx.close());
     }
 
-    private void greet(ServerWebSocketHandshake handshake) {
-        if (refusesSockets || !handshake.path().equals("/api/v1/live")) {
+    private void onHandshake(ServerWebSocketHandshake handshake) {
+        if (rejectsSockets || !handshake.path().equals("/api/v1/live")) {
             handshake.reject(503);
         } else {
             handshake.accept();
@@ -162,10 +162,10 @@ final class ScriptedGateway implements AutoCloseable {
     }
 
     private void serve(ServerWebSocket socket) {
-        socket.closeHandler(ended -> sockets.remove(socket));
+        socket.closeHandler(closed -> sockets.remove(socket));
         socket.textMessageHandler(text -> {
             JsonObject message = new JsonObject(text);
-            heard.add(message);
+            received.add(message);
             if (message.getJsonArray("subscribe", new JsonArray()).contains("pool")) {
                 socket.writeTextMessage(new JsonObject()
                         .put("id", ids.get())
@@ -178,13 +178,13 @@ final class ScriptedGateway implements AutoCloseable {
         });
     }
 
-    private void answer(HttpServerRequest request) {
+    private void respond(HttpServerRequest request) {
         String path = request.path();
         HttpServerResponse response = request.response()
                 .putHeader("Content-Security-Policy", POLICY)
                 .putHeader("X-Content-Type-Options", "nosniff");
         if (path.startsWith("/api/v1/")) {
-            asked.add(request.uri());
+            requestedUris.add(request.uri());
             api(request, response, path.substring("/api/v1/".length()));
         } else if (path.equals("/health/live")) {
             response.putHeader("Content-Type", "application/json")
@@ -213,23 +213,23 @@ final class ScriptedGateway implements AutoCloseable {
     }
 
     private void api(HttpServerRequest request, HttpServerResponse response, String path) {
-        if (problem != 0) {
-            refuse(response, problem, "Not now", "The store is being opened.");
+        if (failureStatus != 0) {
+            reject(response, failureStatus, "Not now", "The store is being opened.");
         } else if (!token.isEmpty() && !("Bearer " + token).equals(request.getHeader("Authorization"))) {
-            refuse(response, 401, "No credential", "This needs a token.");
-        } else if (unknownOrder.equals(request.getParam("sort"))) {
-            refuse(response, 400, "Bad request", "No such order.");
+            reject(response, 401, "No credential", "This needs a token.");
+        } else if (unsupportedSort.equals(request.getParam("sort"))) {
+            reject(response, 400, "Bad request", "No such order.");
         } else if (noStore && path.matches("rounds|luck|payments|miners/[^/]+/(payments|credits|hashrate)")) {
-            refuse(response, 404, "urn:otedama:problem:no-store", "No store", "The pool keeps no store.");
+            reject(response, 404, "urn:otedama:problem:no-store", "No store", "The pool keeps no store.");
         } else {
             String[] parts = path.split("/");
-            JsonObject body = parts.length == 1 ? top(request, parts[0]) : below(request, parts);
+            JsonObject body = parts.length == 1 ? topLevelResource(request, parts[0]) : nestedResource(request, parts);
             if (body == null) {
-                refuse(response, 404, "Not found", "Nothing is known of " + decode(parts[parts.length - 1]) + ".");
+                reject(response, 404, "Not found", "Nothing is known of " + decode(parts[parts.length - 1]) + ".");
             } else {
                 response.putHeader("Content-Type", "application/json");
-                if (path.equals("blocks") && blocksMillis > 0) {
-                    vertx.setTimer(blocksMillis, late -> response.end(body.toBuffer()));
+                if (path.equals("blocks") && blocksDelayMillis > 0) {
+                    vertx.setTimer(blocksDelayMillis, late -> response.end(body.toBuffer()));
                 } else {
                     response.end(body.toBuffer());
                 }
@@ -237,11 +237,11 @@ final class ScriptedGateway implements AutoCloseable {
         }
     }
 
-    private static void refuse(HttpServerResponse response, int status, String title, String detail) {
-        refuse(response, status, "about:blank", title, detail);
+    private static void reject(HttpServerResponse response, int status, String title, String detail) {
+        reject(response, status, "about:blank", title, detail);
     }
 
-    private static void refuse(HttpServerResponse response, int status, String type, String title, String detail) {
+    private static void reject(HttpServerResponse response, int status, String type, String title, String detail) {
         JsonObject body = new JsonObject()
                 .put("type", type)
                 .put("title", title)
@@ -252,7 +252,7 @@ final class ScriptedGateway implements AutoCloseable {
                 .end(body.toBuffer());
     }
 
-    private JsonObject top(HttpServerRequest request, String name) {
+    private JsonObject topLevelResource(HttpServerRequest request, String name) {
         return switch (name) {
             case "pool" -> pool.pool();
             case "leaderboard" -> new JsonObject().put("items", pool.leaders());
@@ -299,7 +299,7 @@ final class ScriptedGateway implements AutoCloseable {
         return new JsonObject().put("items", new JsonArray(newest)).putNull("next");
     }
 
-    private JsonObject below(HttpServerRequest request, String[] parts) {
+    private JsonObject nestedResource(HttpServerRequest request, String[] parts) {
         String name = decode(parts[1]);
         if (parts[0].equals("workers") && parts.length > 2) {
             return pool.series(1e12);
@@ -363,9 +363,9 @@ final class ScriptedGateway implements AutoCloseable {
                 .put("next", to < all.size() ? Integer.toString(to) : null);
     }
 
-    private static String parameter(HttpServerRequest request, String name, String otherwise) {
+    private static String parameter(HttpServerRequest request, String name, String defaultValue) {
         String value = request.getParam(name);
-        return value == null ? otherwise : value;
+        return value == null ? defaultValue : value;
     }
 
     private static String decode(String segment) {

@@ -26,15 +26,15 @@ final class ScriptedHealth {
                         .put(
                                 "parts",
                                 new JsonArray()
-                                        .add(member("pool 1a2b3c4d", "UP", "linked, same block", "2931482"))
-                                        .add(member(
+                                        .add(peer("pool 1a2b3c4d", "UP", "linked, same block", "2931482"))
+                                        .add(peer(
                                                 "pool 77aa00ff",
                                                 "DEGRADED",
                                                 "no link with pool 77aa00ff: Connection refused",
                                                 "-1"))));
     }
 
-    private static JsonObject member(String name, String status, String detail, String height) {
+    private static JsonObject peer(String name, String status, String detail, String height) {
         JsonObject facts = new JsonObject().put("height", height);
         return component(name, status, detail)
                 .put("facts", height.equals("-1") ? facts : facts.put("block", "00ab".repeat(16)));

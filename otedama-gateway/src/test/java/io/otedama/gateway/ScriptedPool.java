@@ -39,7 +39,7 @@ final class ScriptedPool {
     private volatile double hashrate;
 
     /** Adds two merge-mined coins: one for which the miner has a payout address, and one for which it has none. */
-    void mineAlong() {
+    void addMergedCoins() {
         coins.add(coin("DOGE", 8)).add(coin("PEPE", 12));
         JsonObject balance = new JsonObject()
                 .put("immature", 1_000_000_000_000L)
@@ -190,18 +190,18 @@ final class ScriptedPool {
 
     private JsonObject block(int i) {
         String[] status = {"FOUND", "IN_CHAIN", "IN_CHAIN", "ORPHANED"};
-        String is = i < status.length ? status[i] : "MATURE";
+        String blockStatus = i < status.length ? status[i] : "MATURE";
         String finder = workers.isEmpty() ? "" : workers.get(i % workers.size()).getString("account");
         String hash =
                 String.format(Locale.ROOT, "%016x%032x%016x", 0, 0x5bd1e995L * (i + 3), 0xc2b2ae3d27d4eb4fL * (i + 1));
         return new JsonObject()
                 .put("hash", hash)
                 .put("height", 2_931_482 - i * 173)
-                .put("status", is)
+                .put("status", blockStatus)
                 .put("value", 6 * COIN + 25_000_000 + i * 1_234_567L)
                 .put("finder", finder)
                 .put("foundAt", now - i * (7 * 60 * MINUTE) - 3 * MINUTE)
-                .put("confirmations", is.equals("ORPHANED") || is.equals("FOUND") ? null : i * 173)
+                .put("confirmations", blockStatus.equals("ORPHANED") || blockStatus.equals("FOUND") ? null : i * 173)
                 .put("effortPercent", 41.5 + i * 53 % 190);
     }
 
@@ -239,7 +239,7 @@ final class ScriptedPool {
     }
 
     /** Adds a block-found event as the newest event. */
-    void found(String worker) {
+    void addBlockFoundEvent(String worker) {
         event(
                 System.currentTimeMillis(),
                 "block-found",
@@ -258,9 +258,9 @@ final class ScriptedPool {
     JsonObject pool() {
         long accepted =
                 workers.stream().mapToLong(w -> w.getLong("acceptedShares")).sum();
-        List<JsonObject> here =
+        List<JsonObject> connected =
                 workers.stream().filter(w -> w.getBoolean("connected")).toList();
-        boolean some = !blocks.isEmpty();
+        boolean hasBlocks = !blocks.isEmpty();
         return new JsonObject()
                 .put("name", "Juggler's pool")
                 .put("state", "RUNNING")
@@ -270,15 +270,15 @@ final class ScriptedPool {
                 .put("coins", coins)
                 .put("scheme", "pplns")
                 .put("site", new JsonObject().put("leaderboard", true).put("devices", true))
-                .put("height", some ? 2_931_483 : null)
-                .put("jobId", some ? "3f21" : null)
-                .put("jobAt", some ? now - 23_000 : null)
+                .put("height", hasBlocks ? 2_931_483 : null)
+                .put("jobId", hasBlocks ? "3f21" : null)
+                .put("jobAt", hasBlocks ? now - 23_000 : null)
                 .put("networkDifficulty", "38472615.22")
-                .put("connections", here.size())
+                .put("connections", connected.size())
                 .put("workers", workers.size())
-                .put("connectedWorkers", here.size())
+                .put("connectedWorkers", connected.size())
                 .put("miners", accounts(workers))
-                .put("connectedMiners", accounts(here))
+                .put("connectedMiners", accounts(connected))
                 .put("hashrate", windows(hashrate))
                 .put("acceptedShares", accepted)
                 .put("rejectedShares", accepted / 400)
@@ -286,7 +286,7 @@ final class ScriptedPool {
                 .put(
                         "earned",
                         blocks.stream().mapToLong(b -> b.getLong("value")).sum())
-                .put("luck", new JsonObject().put("blocks", some ? 8 : 0).put("percent", some ? 112.4 : null))
+                .put("luck", new JsonObject().put("blocks", hasBlocks ? 8 : 0).put("percent", hasBlocks ? 112.4 : null))
                 .put("payout", "PPLNS over 2 network difficulties, fee 1 %")
                 .put("startedAt", now - 3 * DAY)
                 .put("version", "0.1.0")
@@ -295,8 +295,9 @@ final class ScriptedPool {
                         new JsonArray().add("stratum+tcp://127.0.0.1:3333").add("stratum+ssl://127.0.0.1:3334"));
     }
 
-    private static int accounts(List<JsonObject> its) {
-        return (int) its.stream().map(w -> w.getString("account")).distinct().count();
+    private static int accounts(List<JsonObject> workers) {
+        return (int)
+                workers.stream().map(w -> w.getString("account")).distinct().count();
     }
 
     JsonObject series(double scale) {
@@ -318,7 +319,7 @@ final class ScriptedPool {
     }
 
     List<JsonObject> workers(String search, String sort, String order) {
-        Comparator<JsonObject> by = switch (sort) {
+        Comparator<JsonObject> primaryOrder = switch (sort) {
             case "hashrate" -> Comparator.comparingDouble(ScriptedPool::rate);
             case "accepted" -> Comparator.comparingLong(w -> number(w, "acceptedShares"));
             case "rejected" -> Comparator.comparingLong(w -> number(w, "rejectedShares"));
@@ -326,25 +327,30 @@ final class ScriptedPool {
             case "lastShare" -> Comparator.comparingLong(w -> number(w, "lastShareAt"));
             default -> Comparator.comparing(w -> "");
         };
-        Comparator<JsonObject> whole = by.thenComparing(w -> w.getString("name"));
+        Comparator<JsonObject> totalOrder = primaryOrder.thenComparing(w -> w.getString("name"));
         List<JsonObject> found = new ArrayList<>(workers.stream()
                 .filter(w -> w.getString("name").toLowerCase(Locale.ROOT).contains(search.toLowerCase(Locale.ROOT)))
                 .toList());
-        found.sort(order.equals("desc") ? whole.reversed() : whole);
+        found.sort(order.equals("desc") ? totalOrder.reversed() : totalOrder);
         return found;
     }
 
     JsonObject miner(String account) {
-        List<JsonObject> own = workersOf(account);
-        long accepted = own.stream().mapToLong(w -> w.getLong("acceptedShares")).sum();
+        List<JsonObject> accountWorkers = workersOf(account);
+        long accepted = accountWorkers.stream()
+                .mapToLong(w -> w.getLong("acceptedShares"))
+                .sum();
         return new JsonObject()
                 .put("account", account)
-                .put("workers", own.size())
-                .put("connected", (int)
-                        own.stream().filter(w -> w.getBoolean("connected")).count())
+                .put("workers", accountWorkers.size())
+                .put("connected", (int) accountWorkers.stream()
+                        .filter(w -> w.getBoolean("connected"))
+                        .count())
                 .put(
                         "hashrate",
-                        windows(own.stream().mapToDouble(ScriptedPool::rate).sum()))
+                        windows(accountWorkers.stream()
+                                .mapToDouble(ScriptedPool::rate)
+                                .sum()))
                 .put("acceptedShares", accepted)
                 .put("rejectedShares", accepted / 300)
                 .put("lastShareAt", now - 4_000)

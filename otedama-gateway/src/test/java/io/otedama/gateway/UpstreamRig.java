@@ -51,7 +51,7 @@ final class UpstreamRig {
         await().until(() ->
                 pool.pool.sources().stream().allMatch(source -> source.problem().isEmpty()));
         GatewayRig rig = GatewayRig.over(pool);
-        rig.source.more = List.of(new WorkerSnapshot(
+        rig.source.extraWorkers = List.of(new WorkerSnapshot(
                 77,
                 RigPool.ALICE + ".asic",
                 RigPool.ALICE,

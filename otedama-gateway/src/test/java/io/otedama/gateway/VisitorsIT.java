@@ -55,12 +55,12 @@ class VisitorsIT extends BrowserSession {
         pool.pool.close();
     }
 
-    private void open(String place) {
-        page.open(rig.uri("/").toString() + "#/" + place);
+    private void open(String route) {
+        page.open(rig.uri("/").toString() + "#/" + route);
     }
 
     /** Returns a pool that owes Alice a block reward and runs payouts twice a day. */
-    private static RigPool owing(FakeWallet wallet, PaymentPolicy policy) {
+    private static RigPool poolOwingAlice(FakeWallet wallet, PaymentPolicy policy) {
         wallet.fund(100 * COIN);
         RigPool pool = new RigPool(
                 false,
@@ -71,12 +71,12 @@ class VisitorsIT extends BrowserSession {
     }
 
     @Test
-    void aMinerFindsItsMoneyOnAPhoneWithAKeyboardAlone() {
-        serve(owing(
+    void minerFindsBalanceOnAPhoneUsingOnlyTheKeyboard() {
+        serve(poolOwingAlice(
                 new FakeWallet(),
                 PaymentPolicy.defaults().withThreshold(100 * COIN).withThresholds(Map.of(RigPool.ALICE, 60 * COIN))));
         long hoursAgo = System.currentTimeMillis() - Duration.ofMinutes(150).toMillis();
-        rig.source.more = List.of(new WorkerSnapshot(
+        rig.source.extraWorkers = List.of(new WorkerSnapshot(
                 99,
                 RigPool.ALICE + ".garage",
                 RigPool.ALICE,
@@ -87,22 +87,22 @@ class VisitorsIT extends BrowserSession {
                 0,
                 hoursAgo,
                 new HashrateSnapshot(0, 0, 0, 0)));
-        seeTheFirstScreenOfAPhone();
+        assertPhoneLandingPage();
 
         page.tabTo("#lookup");
         page.press(RigPool.ALICE_RIG, Keys.ENTER);
-        page.see(
+        page.awaitText(
                 ".hero",
                 text -> text.matches("(?s).*Unpaid balance\\s+50 BTC.*10 BTC to go\\s+Minimum payout 60 BTC.*"));
-        page.see("[data-coin=BTC]", text -> text.matches("(?s).*Next payout run: (\\d\\d:00, in |Now).*"));
+        page.awaitText("[data-coin=BTC]", text -> text.matches("(?s).*Next payout run: (\\d\\d:00, in |Now).*"));
         assertThat(page.text("[data-coin=BTC]")).doesNotContain("..");
-        page.see(".silent", "garage: offline, last share 2 hr. ago");
-        page.see("[data-tile=today]", text -> text.matches("\\d.*"));
-        page.photograph("visitor-miner-phone");
-        page.assertOnTheFirstScreen(".silent", ".hero");
-        assertThat(page.objections()).isEmpty();
+        page.awaitText(".silent", "garage: offline, last share 2 hr. ago");
+        page.awaitText("[data-tile=today]", text -> text.matches("\\d.*"));
+        page.screenshot("visitor-miner-phone");
+        page.assertVisibleWithoutScrolling(".silent", ".hero");
+        assertThat(page.accessibilityViolations()).isEmpty();
         page.phone(true);
-        assertThat(page.objectionsToColours()).isEmpty();
+        assertThat(page.colourViolations()).isEmpty();
 
         assertDoubledTextFits();
         assertThat(page.find("#lookup").getAttribute("value")).as("remembered").isEqualTo(RigPool.ALICE_RIG);
@@ -110,24 +110,24 @@ class VisitorsIT extends BrowserSession {
 
     @Test
     void aMinerSeesThatItsPayoutIsOverdue() {
-        serve(owing(new FakeWallet(), PaymentPolicy.defaults().withThreshold(100 * COIN)));
+        serve(poolOwingAlice(new FakeWallet(), PaymentPolicy.defaults().withThreshold(100 * COIN)));
         rig.source.issues =
                 Map.of(RigPool.ALICE, List.of(new AccountIssue(AccountIssue.Kind.OVERDUE, 50 * COIN, List.of())));
 
         open("miner/" + RigPool.ALICE);
 
-        page.see(".account-notices", "Your payout of 50 BTC is overdue");
+        page.awaitText(".account-notices", "Your payout of 50 BTC is overdue");
     }
 
-    private void seeTheFirstScreenOfAPhone() {
+    private void assertPhoneLandingPage() {
         page.phone(false);
         open("");
-        page.see(".connect", "stratum+tcp://127.0.0.1:3333");
+        page.awaitText(".connect", "stratum+tcp://127.0.0.1:3333");
         page.find("[aria-label=Port] button:last-child").click();
-        page.see(".connect", "stratum+ssl://pool.example:4443");
+        page.awaitText(".connect", "stratum+ssl://pool.example:4443");
         page.script("scrollTo(0, 0); document.querySelector('main').focus()");
-        page.photograph("visitor-overview-phone");
-        page.assertOnTheFirstScreen("#lookup", ".connect > :first-child");
+        page.screenshot("visitor-overview-phone");
+        page.assertVisibleWithoutScrolling("#lookup", ".connect > :first-child");
         assertThat(page.find("#links a").getAttribute("href")).isEqualTo("http://127.0.0.1:8081/");
         String scripts = "performance.getEntriesByType('resource').map(r => r.name).filter(url => url.endsWith('.js'))";
         assertThat(page.script("return " + scripts + ".filter((url, i, all) => all.indexOf(url) < i).join()"))
@@ -139,29 +139,29 @@ class VisitorsIT extends BrowserSession {
         page.textSize(200);
         page.assertFitsThePhone();
         page.script("location.hash = '#/'");
-        page.see("main", "Recent blocks");
+        page.awaitText("main", "Recent blocks");
         page.assertFitsThePhone();
         assertThat(page.script("return getComputedStyle(document.body).fontSize"))
                 .isEqualTo("30px");
     }
 
     @Test
-    void aNewAddressIsWelcomedAndAMistypedOneIsToldSo() {
+    void newAddressIsWelcomedAndMistypedAddressIsFlagged() {
         serve(new RigPool(false, builder -> builder.payout(PayoutTerms.of("solo"))));
         page.phone(false);
         open("miner/" + RigPool.BOB.replace("w508", "w509"));
-        page.see("main", text -> text.contains("mistyped") && text.contains("checksum"));
+        page.awaitText("main", text -> text.contains("mistyped") && text.contains("checksum"));
         page.assertFitsThePhone();
         String carol = FakeAddresses.of(7);
         page.type("#lookup", carol);
         page.press(Keys.ENTER);
-        page.see("main", text -> text.contains("Waiting for your first share") && text.contains(carol + ".rig1"));
+        page.awaitText("main", text -> text.contains("Waiting for your first share") && text.contains(carol + ".rig1"));
         assertThat(page.count(".notice")).isZero();
-        page.photograph("visitor-welcome-phone");
+        page.screenshot("visitor-welcome-phone");
         pool.connect(carol + ".rig1");
-        page.see("[data-tile=payout]", "When you find a block");
-        page.assertOnTheFirstScreen("[data-tile=miner-hashrate]", "[data-tile=best]", "[data-note=odds-year]");
-        page.see("td[data-label=Status]", "No shares yet");
+        page.awaitText("[data-tile=payout]", "When you find a block");
+        page.assertVisibleWithoutScrolling("[data-tile=miner-hashrate]", "[data-tile=best]", "[data-note=odds-year]");
+        page.awaitText("td[data-label=Status]", "No shares yet");
     }
 
     private void signIn() {
@@ -172,24 +172,24 @@ class VisitorsIT extends BrowserSession {
     }
 
     @Test
-    void aBalanceThatNoWalletOrCoinbaseIsSureToPayIsTheOperatorsToPay() {
+    void balanceWithoutAutomaticPayoutIsShownAsOwedByTheOperator() {
         serve(new RigPool(
                 false, builder -> builder.payout(PayoutTerms.of("tides")).store(new InMemoryQueryStore())));
         pool.mineMature(RigPool.ALICE_RIG); // The first block's job predates every share, so its coinbase pays nobody.
         await().until(() -> rig.get("/api/v1/miners/" + RigPool.ALICE).body().contains("OPERATOR"));
 
         open("miner/" + RigPool.ALICE);
-        page.see("[data-tile=payout]", "By the operator");
-        page.see("[data-coin=BTC]", "The operator must pay your unpaid balance");
-        page.photograph("visitor-miner-unpaid");
+        page.awaitText("[data-tile=payout]", "By the operator");
+        page.awaitText("[data-coin=BTC]", "The operator must pay your unpaid balance");
+        page.screenshot("visitor-miner-unpaid");
         signIn();
-        page.see("main", text -> text.contains("You must pay miners 50 BTC") && text.contains("payout paid"));
-        assertThat(page.objections()).isEmpty();
-        page.photograph("visitor-operator-unpaid");
+        page.awaitText("main", text -> text.contains("You must pay miners 50 BTC") && text.contains("payout paid"));
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshot("visitor-operator-unpaid");
     }
 
     @Test
-    void bothPagesAgreeWithHealthOnceTheSchemeIsRemoved() {
+    void minerAndOperatorPagesMatchHealthAfterTheSchemeIsRemoved() {
         FaultyJournal journal = new FaultyJournal();
         RigPool shared = new RigPool(
                 false, builder -> builder.payout(PayoutTerms.of("tides")).journal(journal));
@@ -199,111 +199,113 @@ class VisitorsIT extends BrowserSession {
         await().until(() -> rig.get("/api/v1/miners/" + RigPool.ALICE).body().contains("OPERATOR"));
 
         open("miner/" + RigPool.ALICE);
-        page.see("body", text -> text.contains("stopped paying miners") && text.contains("no wallet to pay balances"));
-        page.see("[data-coin=BTC]", "The operator must pay your unpaid balance");
+        page.awaitText(
+                "body", text -> text.contains("stopped paying miners") && text.contains("no wallet to pay balances"));
+        page.awaitText("[data-coin=BTC]", "The operator must pay your unpaid balance");
         signIn();
-        page.see("main", text -> text.contains("You must pay miners 50 BTC") && text.contains("needs payout"));
+        page.awaitText("main", text -> text.contains("You must pay miners 50 BTC") && text.contains("needs payout"));
     }
 
     @Test
-    void aPoolBehindUpstreamsPromisesNoBlocks() {
+    void poolMiningForUpstreamsShowsNoBlockForecast() {
         rig = UpstreamRig.sharing(UpstreamRig.paying("a"), UpstreamRig.paying("b"));
         pool = rig.pool;
         rig.source.sources = PoolSource.of(pool.pool).sources();
 
         open("");
-        page.see("main", "Upstream pools");
+        page.awaitText("main", "Upstream pools");
         assertThat(page.text(".hero")).doesNotContain("one block in", "Round effort");
         assertThat(page.count("td[data-label='Unsettled value']")).isOne();
-        page.photograph("visitor-overview-upstream");
+        page.screenshot("visitor-overview-upstream");
         open("miner/" + RigPool.ALICE);
-        page.see("[data-tile=unsettled]", "0.000763 BTC");
+        page.awaitText("[data-tile=unsettled]", "0.000763 BTC");
         assertThat(page.text("main")).doesNotContain("Share of the window", "Estimated per day", "in the block");
-        page.photograph("visitor-miner-upstream");
+        page.screenshot("visitor-miner-upstream");
     }
 
     @Test
-    void aProxysMinerIsShownNoOddsAndNoEarnings() {
+    void proxyMinerPageShowsNoOddsOrEarnings() {
         rig = UpstreamRig.withoutScheme(UpstreamRig.upstream("a"));
         pool = rig.pool;
 
         open("miner/" + RigPool.ALICE);
-        page.see("[data-tile=miner-hashrate]", "1.00");
+        page.awaitText("[data-tile=miner-hashrate]", "1.00");
         assertThat(page.text("main")).contains("upstream").doesNotContain("odds", "per day", "all at once");
-        page.photograph("visitor-miner-proxy");
+        page.screenshot("visitor-miner-proxy");
     }
 
     @Test
-    void privatePagesSaySoOnceAndOpenAfterSigningIn() {
+    void privatePagesShowOneNoticeAndOpenAfterSignIn() {
         pool = new RigPool(false);
         pool.connect(RigPool.ALICE_RIG);
         PoolSite unlisted = new PoolSite(null, null, false, true, false, Map.of(), true);
         rig = new GatewayRig(
                 pool, builder -> builder.card(CARD.withSite(unlisted)).access(PublicAccess.POOL));
 
-        for (String place : List.of("miner/" + RigPool.ALICE, "worker/" + RigPool.ALICE_RIG, "workers")) {
-            open(place);
-            page.see(LIVE, "Live");
-            page.see("main", "This pool does not publish");
-            assertThat(page.count(".notice")).as(place).isZero();
+        for (String route : List.of("miner/" + RigPool.ALICE, "worker/" + RigPool.ALICE_RIG, "workers")) {
+            open(route);
+            page.awaitText(LIVE, "Live");
+            page.awaitText("main", "This pool does not publish");
+            assertThat(page.count(".notice")).as(route).isZero();
             assertThat(page.text("main")).doesNotContain("Bearer");
         }
         assertThat(page.text("#nav")).doesNotContain("Workers");
-        page.photograph("visitor-private");
+        page.screenshot("visitor-private");
         page.find("main .primary").click();
         page.type("#token-input", rig.adminKey);
         page.press(Keys.ENTER);
-        page.see("td[data-label=Status]", "No shares yet");
-        page.see("#nav", "Workers");
+        page.awaitText("td[data-label=Status]", "No shares yet");
+        page.awaitText("#nav", "Workers");
     }
 
     @Test
     void theOperatorSeesALockedWalletAndApprovesAPayment() {
         FakeWallet wallet = new FakeWallet();
-        serve(owing(wallet, PaymentPolicy.defaults().withApproval(PaymentPolicy.Approval.HELD)));
+        serve(poolOwingAlice(wallet, PaymentPolicy.defaults().withApproval(PaymentPolicy.Approval.HELD)));
         pool.pool.addHealth(() -> ComponentHealth.up("replica", "")
                 .with(ComponentHealth.up("a", "").with("role", "leads"))
                 .with(ComponentHealth.up("b", "").with("role", "follows").with("lagEntries", 3)));
         open("miner/" + RigPool.ALICE);
-        page.see("[data-tile=payout]", "After operator approval");
+        page.awaitText("[data-tile=payout]", "After operator approval");
         signIn();
-        page.see(
+        page.awaitText(
                 "main",
                 text -> text.matches(
                         "(?s).*Owed to miners\\s+50 BTC.*Wallet balance\\s+100 BTC.*After operator approval.*"));
-        page.see(".group", text -> text.matches("(?s).*a\\s+Up\\s+leader\\s+b\\s+Up\\s+follower · 3 entries behind.*"));
+        page.awaitText(
+                ".group", text -> text.matches("(?s).*a\\s+Up\\s+leader\\s+b\\s+Up\\s+follower · 3 entries behind.*"));
 
         wallet.before = call -> {
             throw new WalletException(WalletException.Reason.LOCKED, "the wallet is encrypted");
         };
         page.find("[data-order=approve]").click();
         page.find(".ask .primary").click();
-        page.see(
+        page.awaitText(
                 "#troubles",
                 text -> text.contains("locked") && text.contains("passphrase") && text.contains("Started"));
-        page.see("main", "Next payout: Delayed");
-        assertThat(page.objections()).isEmpty();
-        page.photograph("visitor-operator");
+        page.awaitText("main", "Next payout: Delayed");
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshot("visitor-operator");
         assertThat(GatewayRig.json(rig.get("/api/v1/pool")).get("notices").findValuesAsText("text"))
                 .containsExactly("Payouts are delayed. Your balance is safe.");
         wallet.before = call -> {};
-        page.see("#troubles", text -> !text.contains("wallet"));
+        page.awaitText("#troubles", text -> !text.contains("wallet"));
         await().until(() -> wallet.transactions().size() == 1
                 && rig.get("/api/v1/payments").body().contains("BROADCAST"));
         open("operator");
         page.find("[data-order=cancel]").click();
         page.find(".ask .primary").click();
-        page.see(".ask .error", text -> !text.isEmpty());
+        page.awaitText(".ask .error", text -> !text.isEmpty());
         page.press(Keys.ESCAPE);
         page.find("[data-order=raise]").click();
         page.find(".ask .primary").click();
         await().until(() -> page.count(".ask") == 0);
         assertThat(page.count(".notice")).isZero();
-        seeAStatementAndItsCsv();
+        assertStatementAndCsv();
     }
 
     @Test
-    void theOperatorMakesEveryOtherDecisionOnAPhone() {
+    void operatorPerformsTheRemainingAdminActionsOnAPhone() {
         FakeWallet wallet = new FakeWallet();
         wallet.now = System::currentTimeMillis;
         wallet.fund(100 * COIN);
@@ -321,25 +323,25 @@ class VisitorsIT extends BrowserSession {
         signIn();
 
         decide("withdraw", Map.of("coins", "0.125", "reason", "rent"));
-        page.see("[data-tile=fees]", "0.375 BTC");
+        page.awaitText("[data-tile=fees]", "0.375 BTC");
         decide("hold", Map.of());
         decide("release", Map.of());
 
         sendOutsideThePool(wallet, 2 * COIN);
-        page.photograph("visitor-operator-phone");
+        page.screenshot("visitor-operator-phone");
         page.assertFitsThePhone();
         decide("book", Map.of());
-        page.see("[data-tile=owed]", "47.5 BTC");
+        page.awaitText("[data-tile=owed]", "47.5 BTC");
         sendOutsideThePool(wallet, 3 * COIN);
         decide("ignore", Map.of("reason", "a gift"));
         await().until(() -> pool.pool.payouts().orElseThrow().status().state() != PayoutStatus.State.HELD);
-        page.see("[data-tile=owed]", "47.5 BTC");
+        page.awaitText("[data-tile=owed]", "47.5 BTC");
 
         pool.loseMature();
         await().until(() -> rig.get("/api/v1/blocks").body().contains("LOST"));
         open("operator");
         decide("reverse", Map.of("reason", "deep reorg"));
-        page.see("[data-tile=owed]", text -> text.startsWith("0 BTC"));
+        page.awaitText("[data-tile=owed]", text -> text.startsWith("0 BTC"));
     }
 
     /** Pays Alice from the wallet without the ledger's knowledge, which puts payouts on hold. */
@@ -354,22 +356,22 @@ class VisitorsIT extends BrowserSession {
     }
 
     /** Clicks a decision's button, fills in its dialog and waits until the pool has accepted it. */
-    private void decide(String order, Map<String, String> fields) {
+    private void decide(String action, Map<String, String> fields) {
         await().ignoreException(StaleElementReferenceException.class).until(() -> {
-            page.find("[data-order=" + order + "]").sendKeys(Keys.ENTER);
+            page.find("[data-order=" + action + "]").sendKeys(Keys.ENTER);
             return true;
         });
         fields.forEach((name, value) -> page.type(".ask [name=" + name + "]", value));
         page.find(".ask .primary").click();
         await().until(() -> page.count(".ask") == 0 || !page.text(".ask .error").isEmpty());
-        assertThat(page.text(".ask .error")).as(order).isEmpty();
+        assertThat(page.text(".ask .error")).as(action).isEmpty();
     }
 
-    private void seeAStatementAndItsCsv() {
+    private void assertStatementAndCsv() {
         open("miner/" + RigPool.ALICE);
         page.find("a[href^='#/statement']").sendKeys(Keys.ENTER);
-        page.see("[data-tile=credits]", "50 BTC");
-        assertThat(page.objections()).isEmpty();
+        page.awaitText("[data-tile=credits]", "50 BTC");
+        assertThat(page.accessibilityViolations()).isEmpty();
         URI csv = URI.create(page.find(".csv").getAttribute("href"));
         assertThat(rig.get(csv.getRawPath() + "?" + csv.getRawQuery()).body()).contains("50.00000000");
         page.phone(false);
@@ -377,7 +379,7 @@ class VisitorsIT extends BrowserSession {
     }
 
     @Test
-    void aTabWhoseAddressHasAskedTooOftenFillsAllTheSame() {
+    void rateLimitedPageLoadsAfterRetry() {
         VirtualClock clock = new VirtualClock(1_700_000_000);
         pool = new RigPool(false);
         rig = new GatewayRig(pool, builder -> builder.clock(clock).limits(HttpLimits.DEFAULT.withRate(100, 20)));
@@ -385,9 +387,9 @@ class VisitorsIT extends BrowserSession {
                 .until(() -> rig.get("/api/v1/backups").statusCode() == 429);
         open("workers");
         await().until(() ->
-                page.complaints().stream().anyMatch(text -> text.contains("api/v1/pool") && text.contains("429")));
+                page.consoleErrors().stream().anyMatch(text -> text.contains("api/v1/pool") && text.contains("429")));
         clock.advance(Duration.ofSeconds(1));
-        page.see("main", "No workers yet.");
+        page.awaitText("main", "No workers yet.");
         assertThat(page.count(".notice")).isZero();
     }
 }

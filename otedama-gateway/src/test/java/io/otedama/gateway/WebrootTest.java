@@ -51,7 +51,7 @@ class WebrootTest {
         }
     }
 
-    private static int compressed(byte[] content) throws IOException {
+    private static int compressedSize(byte[] content) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
             gzip.write(content);
@@ -70,25 +70,25 @@ class WebrootTest {
     }
 
     @Test
-    void isSmall() throws IOException {
-        int sum = compressed(library("uPlot.iife.min.js")) + compressed(library("uPlot.min.css"));
+    void compressedDashboardStaysWithinTheSizeBudget() throws IOException {
+        int sum = compressedSize(library("uPlot.iife.min.js")) + compressedSize(library("uPlot.min.css"));
         for (String file : FILES.values()) {
-            sum += compressed(file.getBytes(StandardCharsets.UTF_8));
+            sum += compressedSize(file.getBytes(StandardCharsets.UTF_8));
         }
         assertThat(sum).as("compressed bytes of the whole page").isBetween(20_000, MAX_COMPRESSED_BYTES);
         assertThat(FILES.keySet()).filteredOn(name -> name.endsWith(".js")).hasSizeLessThanOrEqualTo(MAX_SCRIPTS);
     }
 
     @Test
-    void namesNoOtherPlace() {
+    void referencesNoExternalUrls() {
         assertThat(FILES).containsKeys("index.html", "assets/app.js", "assets/app.css", "assets/icon.svg");
         assertThat(occurrences("(?:https?:)?//[\\w-]+\\.[\\w.-]+|@import|\\burl\\("))
                 .containsOnly("assets/icon.svg: http://www.w3.org");
-        assertThat(new String(readable("uPlot.min.css"), StandardCharsets.UTF_8))
+        assertThat(new String(libraryUnchecked("uPlot.min.css"), StandardCharsets.UTF_8))
                 .doesNotContain("url(", "@import");
     }
 
-    private static byte[] readable(String name) {
+    private static byte[] libraryUnchecked(String name) {
         try {
             return library(name);
         } catch (IOException e) {
@@ -97,7 +97,7 @@ class WebrootTest {
     }
 
     @Test
-    void textNeverBecomesMarkupOrCode() {
+    void usesNoApiThatTurnsStringsIntoMarkupOrCode() {
         assertThat(occurrences("innerHTML|outerHTML|insertAdjacentHTML|document\\.write|\\beval\\b|new Function|srcdoc"
                         + "|DOMParser|createContextualFragment|setHTML|setTimeout\\(\\s*[\"'`]"))
                 .isEmpty();
@@ -113,9 +113,10 @@ class WebrootTest {
     }
 
     @Test
-    void everyFileThatIsNamedExists() {
-        Pattern named = Pattern.compile("(?:src|href)=\"(assets/[^\"]+)\"");
-        assertThat(named.matcher(Objects.requireNonNull(FILES.get("index.html")))
+    void everyReferencedFileExists() {
+        Pattern referenced = Pattern.compile("(?:src|href)=\"(assets/[^\"]+)\"");
+        assertThat(referenced
+                        .matcher(Objects.requireNonNull(FILES.get("index.html")))
                         .results()
                         .map(found -> found.group(1)))
                 .contains("assets/uplot.min.js", "assets/uplot.min.css")

@@ -27,19 +27,19 @@ class ApiKeysTest {
     @BeforeEach
     void open() {
         file = directory.resolve("keys.json");
-        keys = inFile();
+        keys = loadFromFile();
     }
 
-    private ApiKeys inFile() {
+    private ApiKeys loadFromFile() {
         return new ApiKeys(new CredentialStore(file, clock), clock, ApiKeys.MAX_KEYS);
     }
 
     @Test
-    void aKeyIsGoodAndStaysSoOverARestart() {
-        ApiKeys.CreatedKey made = keys.create("stats", Set.of(Scope.MINER), "alice", null, null);
-        assertThat(made.key()).matches("otk_[0-9a-f]{12}_[A-Za-z0-9_-]{43}");
-        for (ApiKeys each : new ApiKeys[] {keys, inFile()}) {
-            Caller caller = each.verify(made.key());
+    void keyIsValidAndSurvivesARestart() {
+        ApiKeys.CreatedKey created = keys.create("stats", Set.of(Scope.MINER), "alice", null, null);
+        assertThat(created.key()).matches("otk_[0-9a-f]{12}_[A-Za-z0-9_-]{43}");
+        for (ApiKeys each : new ApiKeys[] {keys, loadFromFile()}) {
+            Caller caller = each.verify(created.key());
             assertThat(caller.owns("alice")).isTrue();
             assertThat(caller.owns("bob")).isFalse();
             assertThat(caller.has(Scope.READ)).isFalse();
@@ -47,7 +47,7 @@ class ApiKeysTest {
     }
 
     @Test
-    void whatIsNotExactlyTheKeyIsRefused() {
+    void rejectsAnythingButTheExactKey() {
         String text = keys.create("stats", READ, null, null, null).key();
         String other = keys.create("other", READ, null, null, null).key();
         String crossed = text.substring(0, 17) + other.substring(17);
@@ -69,60 +69,60 @@ class ApiKeysTest {
     }
 
     @Test
-    void rule32_theDiskHoldsHashesOnlyAndOnlyItsOwnerReadsThem() throws Exception {
-        ApiKeys.CreatedKey made = keys.create("stats", READ, null, null, null);
-        String secret = made.key().substring(17);
+    void rule32_keyFileHoldsOnlyHashesAndIsOwnerOnly() throws Exception {
+        ApiKeys.CreatedKey created = keys.create("stats", READ, null, null, null);
+        String secret = created.key().substring(17);
         assertThat(Files.readString(file)).contains("stats").doesNotContain(secret);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
-        assertThat(made.toString()).doesNotContain(secret);
+        assertThat(created.toString()).doesNotContain(secret);
         assertThat(keys.list().toString()).doesNotContain(secret);
         assertThat(directory.toFile().list()).containsExactly("keys.json");
     }
 
     @Test
     void keysExpireAndAreDeleted() {
-        String brief = keys.create("brief", READ, null, clock.epochMillis() + 1_000, null)
+        String shortLived = keys.create("brief", READ, null, clock.epochMillis() + 1_000, null)
                 .key();
-        ApiKeys.CreatedKey lasting = keys.create("lasting", READ, null, null, null);
-        assertThat(keys.verify(brief).untilMillis()).isEqualTo(clock.epochMillis() + 1_000);
+        ApiKeys.CreatedKey permanent = keys.create("lasting", READ, null, null, null);
+        assertThat(keys.verify(shortLived).untilMillis()).isEqualTo(clock.epochMillis() + 1_000);
         clock.advance(Duration.ofSeconds(1));
-        assertThatThrownBy(() -> keys.verify(brief)).isInstanceOf(InvalidCredentialException.class);
-        assertThat(keys.delete(lasting.id(), "")).containsExactly(lasting.id());
-        assertThat(keys.delete(lasting.id(), "")).isEmpty();
-        assertThatThrownBy(() -> keys.verify(lasting.key())).isInstanceOf(InvalidCredentialException.class);
+        assertThatThrownBy(() -> keys.verify(shortLived)).isInstanceOf(InvalidCredentialException.class);
+        assertThat(keys.delete(permanent.id(), "")).containsExactly(permanent.id());
+        assertThat(keys.delete(permanent.id(), "")).isEmpty();
+        assertThatThrownBy(() -> keys.verify(permanent.key())).isInstanceOf(InvalidCredentialException.class);
     }
 
     @Test
-    void theLastUseIsKeptAMinuteLaterAtTheLatest() {
+    void lastUseIsPersistedWithinAMinute() {
         String text = keys.create("stats", READ, null, null, null).key();
         clock.advance(Duration.ofSeconds(59));
         keys.verify(text);
         keys.saveLastUsed();
-        assertThat(inFile().list().get(0).lastUsedAt()).isNull();
+        assertThat(loadFromFile().list().get(0).lastUsedAt()).isNull();
         clock.advance(Duration.ofSeconds(1));
         keys.saveLastUsed();
-        assertThat(inFile().list().get(0).lastUsedAt()).isEqualTo(clock.epochMillis() - 1_000);
+        assertThat(loadFromFile().list().get(0).lastUsedAt()).isEqualTo(clock.epochMillis() - 1_000);
         keys.verify(text);
         keys.close();
-        assertThat(inFile().list().get(0).lastUsedAt()).isEqualTo(clock.epochMillis());
+        assertThat(loadFromFile().list().get(0).lastUsedAt()).isEqualTo(clock.epochMillis());
     }
 
     @Test
-    void thereIsALimitAndTheExpiredDoNotCount() {
-        ApiKeys few = new ApiKeys(new CredentialStore(null, clock), clock, 2);
-        few.create("1", READ, null, clock.epochMillis() + 1_000, null);
-        few.create("2", READ, null, null, null);
-        assertThatThrownBy(() -> few.create("3", READ, null, null, null))
+    void keyCountIsLimitedAndExcludesExpiredKeys() {
+        ApiKeys limitedKeys = new ApiKeys(new CredentialStore(null, clock), clock, 2);
+        limitedKeys.create("1", READ, null, clock.epochMillis() + 1_000, null);
+        limitedKeys.create("2", READ, null, null, null);
+        assertThatThrownBy(() -> limitedKeys.create("3", READ, null, null, null))
                 .isInstanceOf(PoolException.class)
                 .hasMessageContaining("2 keys");
         clock.advance(Duration.ofSeconds(1));
-        few.create("3", READ, null, null, null);
-        assertThat(few.list()).extracting(ApiKey::name).containsExactlyInAnyOrder("2", "3");
+        limitedKeys.create("3", READ, null, null, null);
+        assertThat(limitedKeys.list()).extracting(ApiKey::name).containsExactlyInAnyOrder("2", "3");
     }
 
     @Test
-    void aKeyThatTheDiskDoesNotTakeDoesNotExist() throws Exception {
+    void keyIsNotCreatedIfItCannotBeSaved() throws Exception {
         Files.createDirectory(directory.resolve("keys.json.part"));
         Files.createFile(directory.resolve("keys.json.part").resolve("in the way"));
         assertThatThrownBy(() -> keys.create("x", READ, null, null, null)).isInstanceOf(PoolException.class);
@@ -130,22 +130,26 @@ class ApiKeysTest {
     }
 
     @Test
-    void aDamagedFileIsToldAndNotOverwritten() throws Exception {
+    void corruptKeyFileIsReportedAndNotOverwritten() throws Exception {
         Files.writeString(file, "{\"format\":1,\"keys\":[{]}");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        assertThatThrownBy(() -> inFile()).isInstanceOf(PoolException.class).hasMessageContaining("damaged");
+        assertThatThrownBy(() -> loadFromFile())
+                .isInstanceOf(PoolException.class)
+                .hasMessageContaining("damaged");
         assertThat(file).hasContent("{\"format\":1,\"keys\":[{]}");
     }
 
     @Test
-    void aFileThatOthersCanReadIsRefused() throws Exception {
+    void rejectsKeyFileReadableByOtherUsers() throws Exception {
         keys.create("x", READ, null, null, null);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        assertThatThrownBy(() -> inFile()).isInstanceOf(PoolException.class).hasMessageContaining("chmod 600");
+        assertThatThrownBy(() -> loadFromFile())
+                .isInstanceOf(PoolException.class)
+                .hasMessageContaining("chmod 600");
     }
 
     @Test
-    void theFirstAdminIsMadeOnceAndOnlyWhenThereIsNone() {
+    void firstAdminKeyIsCreatedOnlyWhenNoneExists() {
         Authenticator first = new Authenticator(directory, clock, "pool");
         StringBuilder shown = new StringBuilder();
         first.ensureAdmin(shown::append);

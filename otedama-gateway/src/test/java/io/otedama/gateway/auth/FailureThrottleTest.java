@@ -8,38 +8,40 @@ import org.junit.jupiter.api.Test;
 
 class FailureThrottleTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
-    private final FailureThrottle brake = new FailureThrottle(clock, 3);
+    private final FailureThrottle throttle = new FailureThrottle(clock, 3);
 
     private static InetAddress address(String text) throws Exception {
         return InetAddress.getByName(text);
     }
 
     @Test
-    void whoGuessesWaitsAndOthersDoNot() throws Exception {
+    void throttlesOnlyTheAddressThatFailed() throws Exception {
         InetAddress guesser = address("192.0.2.1");
         for (int i = 0; i < 3; i++) {
-            assertThat(brake.waitSeconds(guesser)).isZero();
-            brake.onRejected(guesser);
+            assertThat(throttle.waitSeconds(guesser)).isZero();
+            throttle.onRejected(guesser);
         }
-        assertThat(brake.waitSeconds(guesser)).isEqualTo(30);
-        assertThat(brake.waitSeconds(address("192.0.2.2"))).isZero();
+        assertThat(throttle.waitSeconds(guesser)).isEqualTo(30);
+        assertThat(throttle.waitSeconds(address("192.0.2.2"))).isZero();
         clock.advance(FailureThrottle.FAILURE_EXPIRY);
-        assertThat(brake.waitSeconds(guesser)).isZero();
-        brake.onRejected(guesser);
-        assertThat(brake.waitSeconds(guesser)).as("one is forgiven at a time").isPositive();
+        assertThat(throttle.waitSeconds(guesser)).isZero();
+        throttle.onRejected(guesser);
+        assertThat(throttle.waitSeconds(guesser))
+                .as("one is forgiven at a time")
+                .isPositive();
     }
 
     @Test
-    void aNetworkOfIpv6IsOneGuesser() throws Exception {
+    void addressesInOneIpv6PrefixAreThrottledTogether() throws Exception {
         for (int i = 1; i <= 3; i++) {
-            brake.onRejected(address("2001:db8::" + i));
+            throttle.onRejected(address("2001:db8::" + i));
         }
-        assertThat(brake.waitSeconds(address("2001:db8::ffff"))).isPositive();
-        assertThat(brake.waitSeconds(address("2001:db8:0:1::1"))).isZero();
+        assertThat(throttle.waitSeconds(address("2001:db8::ffff"))).isPositive();
+        assertThat(throttle.waitSeconds(address("2001:db8:0:1::1"))).isZero();
     }
 
     @Test
-    void theTableIsBoundedAndTheLongestUnseenLeaves() throws Exception {
+    void fullAddressTableEvictsTheLeastRecentlyUsedEntry() throws Exception {
         AddressTable<int[]> table = new AddressTable<>(2, () -> new int[1]);
         table.with(address("192.0.2.1"), count -> ++count[0]);
         table.with(address("192.0.2.2"), count -> ++count[0]);

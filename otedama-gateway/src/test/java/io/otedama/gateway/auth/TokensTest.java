@@ -43,7 +43,7 @@ class TokensTest {
 
     @BeforeEach
     void open() throws Exception {
-        tokens = inDirectory();
+        tokens = openTokens();
         key = ECKey.parse(Files.readString(directory.resolve("gateway-token-key.json")));
     }
 
@@ -52,11 +52,11 @@ class TokensTest {
                 .jwtID("an id")
                 .issuer(ISSUER)
                 .audience(AUDIENCE)
-                .expirationTime(in(60))
+                .expirationTime(secondsFromNow(60))
                 .claim("scope", "read admin:write");
     }
 
-    private Date in(long seconds) {
+    private Date secondsFromNow(long seconds) {
         return new Date(clock.epochMillis() + seconds * 1_000);
     }
 
@@ -70,17 +70,17 @@ class TokensTest {
         return token.serialize();
     }
 
-    private void refused(String token, String why) {
+    private void assertRejected(String token, String expectedMessage) {
         assertThatThrownBy(() -> tokens.verify(token))
                 .isInstanceOf(InvalidCredentialException.class)
-                .hasMessageContaining(why);
+                .hasMessageContaining(expectedMessage);
     }
 
     @Test
-    void aTokenIsGoodHereAndAfterARestart() {
+    void tokenIsValidAndSurvivesARestart() {
         String text = tokens.issue(Set.of(Scope.MINER), "alice", Duration.ofMinutes(5), "")
                 .token();
-        for (Tokens each : new Tokens[] {tokens, inDirectory()}) {
+        for (Tokens each : new Tokens[] {tokens, openTokens()}) {
             Caller caller = each.verify(text);
             assertThat(caller.owns("alice")).isTrue();
             assertThat(caller.scopes()).containsExactly(Scope.MINER);
@@ -88,40 +88,40 @@ class TokensTest {
     }
 
     @Test
-    void aTokenMadeByHandWithTheRightKeyIsGood() throws Exception {
+    void acceptsExternallyBuiltTokenSignedWithThePoolKey() throws Exception {
         assertThat(tokens.verify(sign(claims().build())).scopes())
                 .containsExactlyInAnyOrder(Scope.READ, Scope.ADMIN_WRITE);
     }
 
     @Test
-    void withoutASignatureItIsNone() {
-        refused(new PlainJWT(claims().build()).serialize(), "cannot be read");
+    void rejectsUnsignedToken() {
+        assertRejected(new PlainJWT(claims().build()).serialize(), "cannot be read");
         String signed = tokens.issue(Set.of(Scope.READ), null, Duration.ofMinutes(1), "")
                 .token();
         String none = Base64.getUrlEncoder()
                 .withoutPadding()
                 .encodeToString("{\"alg\":\"none\"}".getBytes(StandardCharsets.UTF_8));
         String[] parts = signed.split("\\.", -1);
-        refused(none + "." + parts[1] + ".", "");
-        refused(none + "." + parts[1] + "." + parts[2], "");
-        refused(parts[0] + "." + parts[1] + ".", "");
+        assertRejected(none + "." + parts[1] + ".", "");
+        assertRejected(none + "." + parts[1] + "." + parts[2], "");
+        assertRejected(parts[0] + "." + parts[1] + ".", "");
     }
 
     @Test
-    void thePublicKeyIsNoSecretToSignWith() throws Exception {
-        byte[] known = key.toPublicJWK().toJSONString().getBytes(StandardCharsets.UTF_8);
+    void rejectsHmacTokenSignedWithThePublicKey() throws Exception {
+        byte[] publicJwk = key.toPublicJWK().toJSONString().getBytes(StandardCharsets.UTF_8);
         byte[] encoded = key.toECPublicKey().getEncoded();
-        for (byte[] secret : new byte[][] {known, encoded}) {
-            refused(
+        for (byte[] secret : new byte[][] {publicJwk, encoded}) {
+            assertRejected(
                     sign(new JWSHeader.Builder(JWSAlgorithm.HS256), claims().build(), new MACSigner(secret)),
                     "not signed by this pool");
         }
     }
 
     @Test
-    void anotherKeyIsNotThisPoolsWhateverTheHeaderSays() throws Exception {
+    void rejectsTokenSignedWithAKeyEmbeddedInItsHeader() throws Exception {
         ECKey other = new ECKeyGenerator(Curve.P_256).generate();
-        refused(
+        assertRejected(
                 sign(
                         new JWSHeader.Builder(JWSAlgorithm.ES256)
                                 .keyID(key.getKeyID())
@@ -132,74 +132,77 @@ class TokensTest {
     }
 
     @Test
-    void aChangedTokenIsRefused() {
+    void rejectsTamperedToken() {
         String text = tokens.issue(Set.of(Scope.READ), null, Duration.ofMinutes(1), "")
                 .token();
         String[] parts = text.split("\\.", -1);
         String payload = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8);
-        String richer = Base64.getUrlEncoder()
+        String escalated = Base64.getUrlEncoder()
                 .withoutPadding()
                 .encodeToString(payload.replace("read", "admin:write").getBytes(StandardCharsets.UTF_8));
-        refused(parts[0] + "." + richer + "." + parts[2], "not signed by this pool");
-        refused("eyJ" + "A".repeat(Tokens.MAX_CHARS), "too long");
-        refused("", "cannot be read");
-        refused("a.b.c", "cannot be read");
+        assertRejected(parts[0] + "." + escalated + "." + parts[2], "not signed by this pool");
+        assertRejected("eyJ" + "A".repeat(Tokens.MAX_CHARS), "too long");
+        assertRejected("", "cannot be read");
+        assertRejected("a.b.c", "cannot be read");
     }
 
     @Test
-    void itIsForThisPoolOnly() throws Exception {
-        refused(sign(claims().audience("otedama-gateway:other").build()), "issuer or audience");
-        refused(sign(claims().audience((String) null).build()), "issuer or audience");
-        refused(sign(claims().issuer("otedama:other").build()), "issuer or audience");
+    void rejectsWrongIssuerOrAudience() throws Exception {
+        assertRejected(sign(claims().audience("otedama-gateway:other").build()), "issuer or audience");
+        assertRejected(sign(claims().audience((String) null).build()), "issuer or audience");
+        assertRejected(sign(claims().issuer("otedama:other").build()), "issuer or audience");
     }
 
     @Test
-    void aTokenEndsWhenItSaysAndMayBeginAMinuteEarly() throws Exception {
-        refused(sign(claims().expirationTime(null).build()), "expired");
-        assertThat(tokens.verify(sign(claims().expirationTime(in(1)).build())).id())
+    void enforcesExpiryAndAllowsOneMinuteOfClockSkewAtStart() throws Exception {
+        assertRejected(sign(claims().expirationTime(null).build()), "expired");
+        assertThat(tokens.verify(sign(claims().expirationTime(secondsFromNow(1)).build()))
+                        .id())
                 .isEqualTo("an id");
-        refused(sign(claims().expirationTime(in(0)).build()), "expired");
-        assertThat(tokens.verify(sign(claims().notBeforeTime(in(60)).build())).id())
+        assertRejected(sign(claims().expirationTime(secondsFromNow(0)).build()), "expired");
+        assertThat(tokens.verify(sign(claims().notBeforeTime(secondsFromNow(60)).build()))
+                        .id())
                 .isEqualTo("an id");
-        refused(sign(claims().notBeforeTime(in(61)).build()), "not valid yet");
-        refused(sign(claims().issueTime(in(61)).build()), "not valid yet");
+        assertRejected(sign(claims().notBeforeTime(secondsFromNow(61)).build()), "not valid yet");
+        assertRejected(sign(claims().issueTime(secondsFromNow(61)).build()), "not valid yet");
     }
 
     @Test
     void aRevokedTokenStaysRevokedUntilItWouldHaveExpired() throws Exception {
-        Tokens.IssuedToken made = tokens.issue(Set.of(Scope.READ), null, Duration.ofDays(1), "");
-        tokens.revoke(made.id());
-        refused(made.token(), "revoked");
-        Tokens again = inDirectory();
-        assertThatThrownBy(() -> again.verify(made.token())).isInstanceOf(InvalidCredentialException.class);
-        refused(sign(claims().jwtID(null).build()), "revoked");
+        Tokens.IssuedToken created = tokens.issue(Set.of(Scope.READ), null, Duration.ofDays(1), "");
+        tokens.revoke(created.id());
+        assertRejected(created.token(), "revoked");
+        Tokens again = openTokens();
+        assertThatThrownBy(() -> again.verify(created.token())).isInstanceOf(InvalidCredentialException.class);
+        assertRejected(sign(claims().jwtID(null).build()), "revoked");
         clock.advance(Tokens.MAX_LIFETIME.plus(Duration.ofMinutes(2)));
         again.revoke("another");
         assertThat(Files.readString(directory.resolve("gateway-revoked.json")))
                 .contains("another")
-                .doesNotContain(made.id());
+                .doesNotContain(created.id());
     }
 
     /** Versions that kept no token list issued tokens without a {@code maker} claim. */
     @Test
-    void anOlderVersionsTokenIsGoodUntilItIsRevoked() throws Exception {
-        String older = sign(claims().expirationTime(in(3_600)).build());
+    void legacyTokenIsValidUntilRevoked() throws Exception {
+        String older = sign(claims().expirationTime(secondsFromNow(3_600)).build());
         tokens.verify(older);
         assertThat(tokens.list()).extracting(ApiKey::id).containsExactly("an id");
         tokens.revoke("an id");
-        refused(older, "revoked");
-        refused(
+        assertRejected(older, "revoked");
+        assertRejected(
                 sign(claims().jwtID("x").claim("maker", "a key that has ended").build()),
                 "that created it was deleted");
-        Tokens again = inDirectory();
+        Tokens again = openTokens();
         assertThatThrownBy(() -> again.verify(older)).isInstanceOf(InvalidCredentialException.class);
     }
 
     @Test
-    void thereIsALimitAndTheExpiredDoNotCount() {
+    void tokenCountIsLimitedAndExcludesExpiredTokens() {
         CredentialStore store = new CredentialStore(null, clock);
-        ApiKey brief = new ApiKey("1", "", Set.of(Scope.READ), null, 0, clock.epochMillis() + 1_000, null, "maker");
-        store.add(new CredentialStore.Entry(brief, null), 1);
+        ApiKey shortLived =
+                new ApiKey("1", "", Set.of(Scope.READ), null, 0, clock.epochMillis() + 1_000, null, "maker");
+        store.add(new CredentialStore.Entry(shortLived, null), 1);
         ApiKey next = new ApiKey("2", "", Set.of(Scope.READ), null, 0, clock.epochMillis() + 90_000, null, "maker");
         assertThatThrownBy(() -> store.add(new CredentialStore.Entry(next, null), 1))
                 .isInstanceOf(PoolException.class)
@@ -211,24 +214,25 @@ class TokensTest {
 
     @Test
     void theListOfRevokedTokensHasALimit() {
-        RevokedTokens two = new RevokedTokens(null, clock, 2);
-        two.add("1", clock.epochMillis() + 1_000);
-        two.add("2", clock.epochMillis() + 5_000);
-        two.add("2", clock.epochMillis() + 5_000);
-        assertThatThrownBy(() -> two.add("3", clock.epochMillis() + 5_000)).isInstanceOf(PoolException.class);
-        assertThat(two.contains("3")).isFalse();
+        RevokedTokens revokedTokens = new RevokedTokens(null, clock, 2);
+        revokedTokens.add("1", clock.epochMillis() + 1_000);
+        revokedTokens.add("2", clock.epochMillis() + 5_000);
+        revokedTokens.add("2", clock.epochMillis() + 5_000);
+        assertThatThrownBy(() -> revokedTokens.add("3", clock.epochMillis() + 5_000))
+                .isInstanceOf(PoolException.class);
+        assertThat(revokedTokens.contains("3")).isFalse();
         clock.advance(Duration.ofSeconds(2));
-        two.add("3", clock.epochMillis() + 5_000);
-        assertThat(two.published()).hasSize(2);
+        revokedTokens.add("3", clock.epochMillis() + 5_000);
+        assertThat(revokedTokens.published()).hasSize(2);
     }
 
-    private Tokens inDirectory() {
+    private Tokens openTokens() {
         return Tokens.open(
                 new CredentialStore(Authenticator.keyFile(directory), clock), directory, clock, ISSUER, AUDIENCE);
     }
 
     @Test
-    void noTokenLivesForEver() {
+    void rejectsZeroOrExcessiveTokenLifetime() {
         assertThatThrownBy(() -> tokens.issue(Set.of(), null, Tokens.MAX_LIFETIME.plusSeconds(1), ""))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> tokens.issue(Set.of(), null, Duration.ZERO, ""))
@@ -236,15 +240,15 @@ class TokensTest {
     }
 
     @Test
-    void rule32_theKeyIsItsOwnersAndNobodyTellsIt() throws Exception {
+    void rule32_signingKeyIsOwnerOnlyAndNeverDisclosed() throws Exception {
         assertThat(PosixFilePermissions.toString(
                         Files.getPosixFilePermissions(directory.resolve("gateway-token-key.json"))))
                 .isEqualTo("rw-------");
         String secret = key.getD().toString();
-        Tokens.IssuedToken made = tokens.issue(Set.of(Scope.READ), null, Duration.ofMinutes(1), "");
-        assertThat(tokens.toString() + made).doesNotContain(secret).doesNotContain(made.token());
+        Tokens.IssuedToken created = tokens.issue(Set.of(Scope.READ), null, Duration.ofMinutes(1), "");
+        assertThat(tokens.toString() + created).doesNotContain(secret).doesNotContain(created.token());
         Files.writeString(directory.resolve("gateway-token-key.json"), "{\"kty\":\"EC\",\"d\":\"" + secret + "\"}");
-        assertThatThrownBy(() -> inDirectory())
+        assertThatThrownBy(() -> openTokens())
                 .isInstanceOf(PoolException.class)
                 .satisfies(e -> assertThat(String.valueOf(e.getMessage()) + e.getCause())
                         .doesNotContain(secret));

@@ -33,7 +33,7 @@ class HostRuleTest {
                 "pool.home.arpa",
                 "POOL.example"
             })
-    void namesThatNobodyElseCanHaveAreGood(String host) {
+    void acceptsHostNamesThatAnAttackerCannotControl(String host) {
         assertThat(local.isTrusted(host)).isTrue();
     }
 
@@ -47,7 +47,7 @@ class HostRuleTest {
                 "local.evil.example",
                 "evil.example."
             })
-    void aSiteWhoseNamePointsHereIsRefused(String host) {
+    void rejectsForeignHostNames(String host) {
         assertThat(local.isTrusted(host)).isFalse();
     }
 
@@ -62,8 +62,8 @@ class HostRuleTest {
         "10.0.0.2, 8080, 8080, false", // A trusted proxy.
         "127.0.0.1, -1, 8080, false" // An unlisted proxy on port 80 or 443.
     })
-    void onlyABrowserOnAPrivateNetworkCanBeRebound(String peer, int hostPort, int listenPort, boolean isDirect)
-            throws UnknownHostException {
+    void onlyDirectPrivateNetworkClientsAreExposedToDnsRebinding(
+            String peer, int hostPort, int listenPort, boolean isDirect) throws UnknownHostException {
         assertThat(local.isDirect(InetAddress.getByName(peer), hostPort, listenPort))
                 .isEqualTo(isDirect);
     }

@@ -36,11 +36,11 @@ class MicrometerMetricsTest extends MetricsSinkContract {
 
     @Override
     protected long countOf(String name) {
-        MeterName named = MeterName.of(name, Tags.empty());
+        MeterName meterName = MeterName.of(name, Tags.empty());
         return (long) exposition
                 .registry()
-                .get(named.name())
-                .tags(named.tags())
+                .get(meterName.name())
+                .tags(meterName.tags())
                 .counter()
                 .count();
     }
@@ -72,7 +72,7 @@ class MicrometerMetricsTest extends MetricsSinkContract {
     }
 
     @Test
-    void aFamilyBecomesALabel() {
+    void metricNameSuffixBecomesALabel() {
         metrics.counter("stratum.shares.accepted", "").increment();
         metrics.counter("stratum.shares.low_difficulty", "").add(2);
         assertThat(exposition
@@ -116,15 +116,15 @@ class MicrometerMetricsTest extends MetricsSinkContract {
         MetricsSink.Counter counter = metrics.counter("stratum.shares.accepted", "");
         MetricsSink.LatencyRecorder latency = metrics.latency("share.latency", "");
         ThreadMXBean threads = (ThreadMXBean) Objects.requireNonNull(ManagementFactory.getThreadMXBean());
-        double least = Double.MAX_VALUE;
+        double minBytes = Double.MAX_VALUE;
         for (int round = 0; round < 6; round++) { // The first rounds are warm-up.
             long before = threads.getCurrentThreadAllocatedBytes();
             for (int i = 0; i < UPDATES; i++) {
                 counter.increment();
                 latency.record(i * 100L);
             }
-            least = Math.min(least, (threads.getCurrentThreadAllocatedBytes() - before) / (double) UPDATES);
+            minBytes = Math.min(minBytes, (threads.getCurrentThreadAllocatedBytes() - before) / (double) UPDATES);
         }
-        assertThat(least).as("bytes per update").isLessThan(1);
+        assertThat(minBytes).as("bytes per update").isLessThan(1);
     }
 }

@@ -61,7 +61,7 @@ class PrometheusExpositionTest {
     }
 
     @Test
-    void aScrapeParsesAndHoldsPoolHealthAndMachine() throws Exception {
+    void scrapeParsesAndContainsPoolHealthAndJvmMetrics() throws Exception {
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         try (Pool pool = pool(frontEnd)) {
             pool.start();
@@ -108,7 +108,7 @@ class PrometheusExpositionTest {
     }
 
     @Test
-    void tenThousandWorkersMakeNotOneSeriesMore() throws Exception {
+    void tenThousandWorkersAddNoSeries() throws Exception {
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         try (Pool pool = pool(frontEnd)) {
             pool.start();
@@ -123,10 +123,10 @@ class PrometheusExpositionTest {
             String scrape = exposition.scrape();
             assertThat(value(parse(scrape), "otedama_workers_known", Map.of())).isEqualTo(WORKERS);
             assertThat(scrape).doesNotContain("worker.1");
-            Set<String> more = new HashSet<>(names(scrape));
-            more.removeAll(before);
-            more.removeIf(name -> name.startsWith("jvm_gc"));
-            assertThat(more).isEmpty();
+            Set<String> added = new HashSet<>(names(scrape));
+            added.removeAll(before);
+            added.removeIf(name -> name.startsWith("jvm_gc"));
+            assertThat(added).isEmpty();
             assertThat(series(scrape)).isLessThanOrEqualTo(PrometheusExposition.MAX_SERIES);
         }
     }
@@ -138,7 +138,7 @@ class PrometheusExpositionTest {
     }
 
     @Test
-    void manyPoolsOfAFederationHideNoOtherComponent() throws Exception {
+    void manyFederationPeersDoNotCrowdOutOtherComponents() throws Exception {
         ComponentHealth federation = ComponentHealth.up("federation", "all linked");
         for (int i = 0; i < PrometheusExposition.MAX_COMPONENTS; i++) {
             federation = federation.with(ComponentHealth.up("pool " + i, "linked"));
@@ -150,7 +150,7 @@ class PrometheusExpositionTest {
     }
 
     @Test
-    void theNextPoolTakesThePlaceOfTheFormer() {
+    void watchingANewPoolReplacesThePreviousPoolsSeries() {
         exposition.watch(() -> health(ComponentHealth.down("former", "away")));
         assertThat(exposition.scrape()).contains("otedama_component_status{component=\"former\"} 0.0");
         exposition.watch(() -> health(ComponentHealth.up("next", "well")));

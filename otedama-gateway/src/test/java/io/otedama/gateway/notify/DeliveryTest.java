@@ -62,14 +62,14 @@ class DeliveryTest {
         return new NotifyTarget(form, to, secret, server, "pool@pool.example", List.of(), Duration.ZERO);
     }
 
-    private Post sent(Form form, String to, String secret) throws Exception {
+    private Post deliver(Form form, String to, String secret) throws Exception {
         new HttpDelivery(target(form, to, secret, receiver.url()), PoolClock.system()).send(FOUND);
         return receiver.posts().get(0);
     }
 
     @Test
     void aWebHookGetsSignedJson() throws Exception {
-        Post post = sent(Form.WEBHOOK, receiver.url() + "/hook?a=b", "s3cret");
+        Post post = deliver(Form.WEBHOOK, receiver.url() + "/hook?a=b", "s3cret");
 
         assertThat(post.path()).isEqualTo("/hook?a=b");
         assertThat(post.header(HttpDelivery.SIGNATURE_HEADER))
@@ -78,22 +78,22 @@ class DeliveryTest {
         JsonNode json = JSON.readTree(post.body());
         assertThat(json.get("kind").asText()).isEqualTo("block-found");
         assertThat(json.get("count").asInt()).isOne();
-        JsonNode news = json.get("newest").get(0);
-        assertThat(news.get("time").asText()).isEqualTo("2023-11-14T22:13:20Z");
-        assertThat(news.get("worker").asText()).isEqualTo(WORKER);
-        assertThat(news.get("height").asInt()).isEqualTo(7);
+        JsonNode notification = json.get("newest").get(0);
+        assertThat(notification.get("time").asText()).isEqualTo("2023-11-14T22:13:20Z");
+        assertThat(notification.get("worker").asText()).isEqualTo(WORKER);
+        assertThat(notification.get("height").asInt()).isEqualTo(7);
     }
 
     /** The example of RFC 4231, test case 2. */
     @Test
-    void signsAsOthersDo() {
+    void signatureMatchesRfc4231Vector() {
         assertThat(HttpDelivery.signature("Jefe", "what do ya want for nothing?".getBytes(StandardCharsets.US_ASCII)))
                 .isEqualTo("5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
     }
 
     @Test
-    void discordShowsTextAsText() throws Exception {
-        JsonNode json = JSON.readTree(sent(Form.DISCORD, receiver.url(), "").body());
+    void discordMessageEscapesMarkupAndMentions() throws Exception {
+        JsonNode json = JSON.readTree(deliver(Form.DISCORD, receiver.url(), "").body());
 
         assertThat(json.get("content").asText())
                 .startsWith("**block found**\n")
@@ -104,7 +104,7 @@ class DeliveryTest {
 
     @Test
     void telegramGetsPlainTextForAChat() throws Exception {
-        Post post = sent(Form.TELEGRAM, "-100123", "12:token");
+        Post post = deliver(Form.TELEGRAM, "-100123", "12:token");
 
         assertThat(post.path()).isEqualTo("/bot12:token/sendMessage");
         JsonNode json = JSON.readTree(post.body());
@@ -115,7 +115,7 @@ class DeliveryTest {
 
     @Test
     void ntfyGetsATitleAndAText() throws Exception {
-        Post post = sent(Form.NTFY, receiver.url() + "/topic", "tk_1");
+        Post post = deliver(Form.NTFY, receiver.url() + "/topic", "tk_1");
 
         assertThat(post.header("Title")).isEqualTo("block found");
         assertThat(post.header("Authorization")).isEqualTo("Bearer tk_1");
@@ -123,7 +123,7 @@ class DeliveryTest {
     }
 
     @Test
-    void anEMailHasNoFurtherReceivers() throws Exception {
+    void workerNameCannotInjectEmailRecipients() throws Exception {
         GreenMail mail = new GreenMail(ServerSetup.SMTP.dynamicPort());
         mail.start();
         try {
@@ -157,29 +157,29 @@ class DeliveryTest {
     }
 
     @Test
-    void aMailIsDeliveredWithTheAnswerToItsTextWhateverBecomesOfTheConnection() throws Exception {
+    void mailCountsAsDeliveredOnceDataIsAcceptedEvenIfTheConnectionBreaks() throws Exception {
         try (ScriptedMailServer mail = new ScriptedMailServer(false)) {
             new MailDelivery(target(Form.EMAIL, "me@home.example", "", mail.url())).send(FOUND);
 
-            assertThat(mail.heard).containsOnlyOnce(".");
+            assertThat(mail.received).containsOnlyOnce(".");
         }
     }
 
     @Test
-    void aCertificateThatNobodyVouchesForGetsMailsAndNoPassword() throws Exception {
+    void untrustedCertificateIsAcceptedOnlyWithoutAPassword() throws Exception {
         try (ScriptedMailServer mail = new ScriptedMailServer(true)) {
             MailDelivery withPassword = new MailDelivery(target(Form.EMAIL, "me@home.example", "word", mail.url()));
             assertThatThrownBy(() -> withPassword.send(FOUND)).hasMessageContaining("TLS");
-            assertThat(mail.heard).noneMatch(line -> line.startsWith("AUTH"));
+            assertThat(mail.received).noneMatch(line -> line.startsWith("AUTH"));
 
             new MailDelivery(target(Form.EMAIL, "me@home.example", "", mail.url())).send(FOUND);
 
-            assertThat(mail.heard).containsSubsequence("STARTTLS", "STARTTLS", "DATA", ".");
+            assertThat(mail.received).containsSubsequence("STARTTLS", "STARTTLS", "DATA", ".");
         }
     }
 
     @Test
-    void aServerMayScanAMailForLongerThanItMayTakeToGreet() throws Exception {
+    void responseToMailDataMayTakeLongerThanTheGreetingTimeout() throws Exception {
         int greetingMs = 1_000;
         try (ScriptedMailServer mail = new ScriptedMailServer(true)) {
             mail.afterData = () -> CompletableFuture.supplyAsync(
@@ -194,12 +194,12 @@ class DeliveryTest {
                     .ignoreExceptions()
                     .untilAsserted(() -> delivery.send(FOUND));
 
-            assertThat(mail.heard).containsOnlyOnce(".");
+            assertThat(mail.received).containsOnlyOnce(".");
         }
     }
 
     @Test
-    void aMailServerMayKnowThePoolByAnotherNameThanTheSender() throws Exception {
+    void smtpUsernameMayDifferFromTheSenderAddress() throws Exception {
         SSLContext before = SSLContext.getDefault();
         try (ScriptedMailServer mail = new ScriptedMailServer(true)) {
             SSLContext.setDefault(mail.certificate.clientContext());
@@ -216,7 +216,7 @@ class DeliveryTest {
                     .send(FOUND);
 
             String signIn = Base64.getEncoder().encodeToString("apikey\0apikey\0word".getBytes(StandardCharsets.UTF_8));
-            assertThat(mail.heard)
+            assertThat(mail.received)
                     .containsSubsequence("STARTTLS", "AUTH PLAIN " + signIn, "MAIL FROM:<pool@pool.example>");
         } finally {
             SSLContext.setDefault(before);
@@ -224,7 +224,7 @@ class DeliveryTest {
     }
 
     @Test
-    void smtpsNeverSpeaksInTheClear() throws Exception {
+    void smtpsNeverFallsBackToPlaintext() throws Exception {
         try (ScriptedMailServer mail = new ScriptedMailServer(false)) {
             Delivery delivery = new MailDelivery(
                     target(Form.EMAIL, "me@home.example", "", mail.url().replace("smtp", "smtps")));
@@ -234,20 +234,20 @@ class DeliveryTest {
     }
 
     @Test
-    void discordIsAskedToSaveTheMessageBeforeItAnswers() throws Exception {
-        Post post = sent(Form.DISCORD, receiver.url() + "/hook?thread_id=7", "");
+    void discordRequestWaitsUntilTheMessageIsSaved() throws Exception {
+        Post post = deliver(Form.DISCORD, receiver.url() + "/hook?thread_id=7", "");
 
         assertThat(post.path()).isEqualTo("/hook?thread_id=7&wait=true");
         assertThat(post.header("User-Agent")).matches("DiscordBot \\(\\S+, \\S+\\)");
     }
 
     @Test
-    void aGroupOfTelegramIsFollowedToItsNewNumber() throws Exception {
+    void followsTelegramGroupMigrationToTheNewChatId() throws Exception {
         String moved = "{\"ok\":false,\"error_code\":400,\"parameters\":{\"migrate_to_chat_id\":-1001234567890}}";
         receiver.respondWith(post ->
                 post.body().contains("\"-5\"") ? new Response(400, Map.of(), moved) : new Response(200, Map.of(), ""));
 
-        sent(Form.TELEGRAM, "-5", "12:token");
+        deliver(Form.TELEGRAM, "-5", "12:token");
 
         assertThat(receiver.posts())
                 .last()
@@ -255,29 +255,29 @@ class DeliveryTest {
     }
 
     @Test
-    void aReceiverThatIsAwayIsToldInWords() {
+    void unreachableReceiverGivesAReadableError() {
         receiver.close();
 
-        assertThatThrownBy(() -> sent(Form.WEBHOOK, receiver.url() + "/hook", ""))
+        assertThatThrownBy(() -> deliver(Form.WEBHOOK, receiver.url() + "/hook", ""))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("cannot be reached");
     }
 
     @Test
-    void onlyTheOperatorSaysWhereNewsGo() {
+    void doesNotFollowRedirects() {
         receiver.respondWith(307);
 
-        assertThatThrownBy(() -> sent(Form.WEBHOOK, receiver.url() + "/hook", ""))
+        assertThatThrownBy(() -> deliver(Form.WEBHOOK, receiver.url() + "/hook", ""))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("307");
         assertThat(receiver.posts()).hasSize(1);
     }
 
     @Test
-    void whoeverSaysYesHasTakenTheMessageHoweverLongItGoesOnTalking() throws Exception {
+    void successStatusCountsAsDeliveredEvenIfTheBodyNeverEnds() throws Exception {
         CountDownLatch end = new CountDownLatch(1);
-        HttpServer talker = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        talker.createContext("/", exchange -> {
+        HttpServer streamingServer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        streamingServer.createContext("/", exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write('x');
             exchange.getResponseBody().flush();
@@ -287,24 +287,24 @@ class DeliveryTest {
                 Thread.currentThread().interrupt();
             }
         });
-        talker.start();
+        streamingServer.start();
         try {
-            String url = "http://127.0.0.1:" + talker.getAddress().getPort();
+            String url = "http://127.0.0.1:" + streamingServer.getAddress().getPort();
             new HttpDelivery(target(Form.WEBHOOK, url, "", ""), PoolClock.system()).send(FOUND);
         } finally {
             end.countDown();
-            talker.stop(0);
+            streamingServer.stop(0);
         }
     }
 
     /** Simple servers end a response by closing the connection. They must not receive the same notifications again. */
     @Test
-    void aYesMayEndWithItsConnection() throws Exception {
+    void acceptsSuccessResponseTerminatedByConnectionClose() throws Exception {
         byte[] answer = "HTTP/1.0 200 OK\r\n\r\n{\"ok\":true}".getBytes(StandardCharsets.US_ASCII);
-        int times = 20;
+        int messageCount = 20;
         try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Void> served = CompletableFuture.runAsync(() -> {
-                for (int i = 0; i < times; i++) {
+                for (int i = 0; i < messageCount; i++) {
                     try (Socket socket = server.accept()) {
                         socket.getInputStream().read(new byte[10_000]);
                         socket.getOutputStream().write(answer);
@@ -315,7 +315,7 @@ class DeliveryTest {
             });
             Delivery delivery = new HttpDelivery(
                     target(Form.WEBHOOK, "http://127.0.0.1:" + server.getLocalPort(), "", ""), PoolClock.system());
-            for (int i = 0; i < times; i++) {
+            for (int i = 0; i < messageCount; i++) {
                 delivery.send(FOUND);
             }
             assertThat(served).succeedsWithin(Duration.ofMinutes(1));
@@ -323,7 +323,7 @@ class DeliveryTest {
     }
 
     @Test
-    void aTextIsNotCutWithinASign() throws Exception {
+    void truncationDoesNotSplitASurrogatePair() throws Exception {
         String emoji = "x" + "\ud83d\ude00".repeat(3_000);
         new HttpDelivery(target(Form.NTFY, receiver.url(), "", ""), PoolClock.system())
                 .send(Digest.of(new Notification(Kind.ALARM, 1, emoji, Map.of())));
@@ -333,7 +333,7 @@ class DeliveryTest {
 
     /** The HTTP client's exceptions contain URLs and headers, and end up in the log. */
     @Test
-    void noSecretIsShown() {
+    void targetNamesAndErrorsContainNoSecrets() {
         assertThat(NotifyTarget.webhook("https://me:secret@a.example/secret", "")
                         .name())
                 .isEqualTo("webhook https://a.example");

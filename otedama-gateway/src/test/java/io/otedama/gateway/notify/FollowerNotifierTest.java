@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @SuppressWarnings("removal")
 class FollowerNotifierTest {
-    private static final PoolHealth TROUBLED = new PoolHealth(
+    private static final PoolHealth DEGRADED_HEALTH = new PoolHealth(
             PoolState.NEW,
             true,
             true,
@@ -31,31 +31,32 @@ class FollowerNotifierTest {
     @TempDir
     Path directory;
 
-    private static NotifyTarget hook(String url) {
+    private static NotifyTarget webhook(String url) {
         return new NotifyTarget(Form.WEBHOOK, url, "", "", "", List.of(), Duration.ZERO);
     }
 
-    private FollowerNotifier open(boolean follows, NotifyTarget target) {
-        return new FollowerNotifier(() -> TROUBLED, () -> follows, journal, List.of(target), directory.resolve("n"));
+    private FollowerNotifier open(boolean hasLeader, NotifyTarget target) {
+        return new FollowerNotifier(
+                () -> DEGRADED_HEALTH, () -> hasLeader, journal, List.of(target), directory.resolve("n"));
     }
 
     private Outbox outbox(NotifyTarget target) {
         return new Outbox(directory.resolve("n"), List.of(target), journal.durableSequence());
     }
 
-    private void passAMinuteWithABlock(FollowerNotifier notifier) {
+    private void advanceOneMinuteWithABlock(FollowerNotifier notifier) {
         long now = System.currentTimeMillis();
         notifier.poll(now);
-        journal.append(JournalNewsTest.block(Status.FOUND, 1));
+        journal.append(JournalNotificationsTest.block(Status.FOUND, 1));
         notifier.poll(now + 60_000);
     }
 
     @Test
-    void whileNobodyLeadsItTellsThatAndLeavesTheJournalToTheNextPool() throws Exception {
+    void reportsMissingLeaderAndLeavesJournalEventsToTheNextLeader() throws Exception {
         try (HttpReceiver receiver = new HttpReceiver()) {
-            NotifyTarget target = hook(receiver.url());
+            NotifyTarget target = webhook(receiver.url());
             try (FollowerNotifier notifier = open(false, target)) {
-                passAMinuteWithABlock(notifier);
+                advanceOneMinuteWithABlock(notifier);
                 notifier.start();
                 await().until(() -> !receiver.posts().isEmpty());
             }
@@ -65,10 +66,10 @@ class FollowerNotifierTest {
     }
 
     @Test
-    void whatTheLeaderTellsIsToldNeitherNowNorWhenThisMachineLeadsAgain() {
-        NotifyTarget target = hook("http://127.0.0.1:1/never-called");
+    void eventsReportedByTheLeaderAreNeverRepeatedByAFollower() {
+        NotifyTarget target = webhook("http://127.0.0.1:1/never-called");
         try (FollowerNotifier notifier = open(true, target)) {
-            passAMinuteWithABlock(notifier);
+            advanceOneMinuteWithABlock(notifier);
         }
         assertThat(outbox(target).next(target, kind -> true)).isEmpty();
         assertThat(outbox(target).sequence()).isEqualTo(1);

@@ -23,11 +23,11 @@ class OutboxTest {
     @TempDir
     Path directory;
 
-    private static NotifyTarget target(String to, List<String> only, int silence) {
-        return new NotifyTarget(Form.WEBHOOK, to, "", "", "", only, Duration.ofSeconds(silence));
+    private static NotifyTarget target(String to, List<String> only, int silenceSeconds) {
+        return new NotifyTarget(Form.WEBHOOK, to, "", "", "", only, Duration.ofSeconds(silenceSeconds));
     }
 
-    private static Notification news(Kind kind, int number) {
+    private static Notification notification(Kind kind, int number) {
         return new Notification(kind, number, "text " + number, Map.of());
     }
 
@@ -36,15 +36,15 @@ class OutboxTest {
     }
 
     @Test
-    void aStormIsOneMessageAndARestartLosesNothing() {
+    void burstIsMergedIntoOneDigestThatSurvivesARestart() {
         Outbox first = open(10);
         for (int i = 0; i < 10_000; i += 100) {
-            List<Notification> storm = IntStream.range(i, i + 100)
-                    .mapToObj(n -> news(Kind.ALARM, n))
+            List<Notification> burst = IntStream.range(i, i + 100)
+                    .mapToObj(n -> notification(Kind.ALARM, n))
                     .toList();
-            first.add(storm, 11 + i, Set.of());
+            first.add(burst, 11 + i, Set.of());
         }
-        first.add(List.of(news(Kind.BLOCK_FOUND, 7)), 10_011, Set.of());
+        first.add(List.of(notification(Kind.BLOCK_FOUND, 7)), 10_011, Set.of());
 
         Outbox second = open(20_000);
         assertThat(second.sequence()).isEqualTo(10_011);
@@ -56,12 +56,12 @@ class OutboxTest {
     }
 
     @Test
-    void whatComesWhileAMessageIsUnderWayIsTheNextOne() {
+    void notificationsAddedDuringDeliveryGoIntoTheNextDigest() {
         Outbox outbox = open(0);
-        outbox.add(List.of(news(Kind.BLOCK_FOUND, 1)), 1, Set.of());
-        Digest underWay = outbox.next(ALL, kind -> true).orElseThrow();
-        outbox.add(List.of(news(Kind.BLOCK_FOUND, 2), news(Kind.BLOCK_FOUND, 3)), 2, Set.of());
-        outbox.delivered(ALL, underWay);
+        outbox.add(List.of(notification(Kind.BLOCK_FOUND, 1)), 1, Set.of());
+        Digest inFlight = outbox.next(ALL, kind -> true).orElseThrow();
+        outbox.add(List.of(notification(Kind.BLOCK_FOUND, 2), notification(Kind.BLOCK_FOUND, 3)), 2, Set.of());
+        outbox.delivered(ALL, inFlight);
 
         Digest next = outbox.next(ALL, kind -> true).orElseThrow();
         assertThat(next.title()).isEqualTo("2 blocks found");
@@ -72,7 +72,7 @@ class OutboxTest {
     }
 
     @Test
-    void ofAWorkerHearsWhoAskedForThatSilence() {
+    void offlineWorkerIsReportedOnlyToTargetsWithThatThreshold() {
         Outbox outbox = open(0);
         for (long seconds : new long[] {300, 600}) {
             Notification silent = new Notification(
@@ -85,14 +85,14 @@ class OutboxTest {
     }
 
     @Test
-    void afterAnOlderJournalWasRestoredItsEndIsTheBegin() {
-        open(0).add(List.of(news(Kind.ALARM, 1)), 500, Set.of());
+    void resumesAtTheJournalEndAfterAnOlderJournalIsRestored() {
+        open(0).add(List.of(notification(Kind.ALARM, 1)), 500, Set.of());
 
         assertThat(open(400).sequence()).isEqualTo(400);
     }
 
     @Test
-    void aPoolThatIsKilledBeforeItsFirstNewsGoesOnFromItsStart() {
+    void resumesAtTheInitialSequenceAfterACrashBeforeAnyNotification() {
         open(10);
 
         assertThat(open(20).sequence()).isEqualTo(10);
@@ -100,7 +100,7 @@ class OutboxTest {
 
     /** The file format as written by commit 8b8e9d66. */
     @Test
-    void whatAnOlderVersionHasKeptIsStillToBeSent() throws IOException {
+    void loadsPendingNotificationsSavedByAnOlderVersion() throws IOException {
         Files.writeString(directory.resolve("notify.json"), """
                 {"sequence":42,"waiting":{"WEBHOOK-32fa2b5c":[{"kind":"COMPONENT_DOWN","count":1,
                 "newest":[{"kind":"COMPONENT_DOWN","epochMillis":5,"text":"node: away","facts":{"component":"node"}}]}]},
@@ -115,11 +115,11 @@ class OutboxTest {
     }
 
     @Test
-    void oneAddressMayStandThereForSeveralTopics() {
+    void sameAddressCanBeListedForSeveralTopics() {
         NotifyTarget payments = target("https://b.example", List.of("payments"), 0);
         List<NotifyTarget> targets = List.of(BLOCKS, payments);
         Outbox outbox = new Outbox(directory.resolve("notify.json"), targets, 0);
-        outbox.add(List.of(news(Kind.BLOCK_FOUND, 1)), 1, Set.of());
+        outbox.add(List.of(notification(Kind.BLOCK_FOUND, 1)), 1, Set.of());
 
         assertThat(outbox.next(BLOCKS, kind -> true)).isPresent();
         assertThat(outbox.next(payments, kind -> true)).isEmpty();

@@ -20,7 +20,7 @@ final class ScriptedMailServer implements AutoCloseable {
     /** A self-signed certificate. */
     final TestCertificate certificate = TestCertificate.of("EC", "localhost", Duration.ofDays(1));
 
-    final List<String> heard = new CopyOnWriteArrayList<>();
+    final List<String> received = new CopyOnWriteArrayList<>();
     volatile Supplier<String> afterData = () -> "250 queued";
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final boolean offersTls;
@@ -40,37 +40,37 @@ final class ScriptedMailServer implements AutoCloseable {
         while (!server.isClosed()) {
             try (Socket socket = server.accept()) {
                 socket.setSoLinger(true, 0);
-                say(socket, "220 ready");
-                talk(socket);
+                reply(socket, "220 ready");
+                handleSession(socket);
             } catch (IOException | GeneralSecurityException e) {
-                heard.add(e.toString());
+                received.add(e.toString());
             }
         }
     }
 
-    private void talk(Socket socket) throws IOException, GeneralSecurityException {
+    private void handleSession(Socket socket) throws IOException, GeneralSecurityException {
         BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
-        boolean isText = false;
+        boolean inData = false;
         for (String line = in.readLine(); line != null && !line.equals("QUIT"); line = in.readLine()) {
-            heard.add(line);
+            received.add(line);
             if (line.equals("STARTTLS")) {
-                say(socket, "220 go on");
+                reply(socket, "220 go on");
                 SSLSocket secured = (SSLSocket)
                         certificate.serverContext().getSocketFactory().createSocket(socket, null, true);
-                talk(secured);
+                handleSession(secured);
                 return;
             } else if (line.equals("DATA") || line.equals(".")) {
-                isText = line.equals("DATA");
-                say(socket, isText ? "354 go on" : afterData.get());
+                inData = line.equals("DATA");
+                reply(socket, inData ? "354 go on" : afterData.get());
             } else if (line.startsWith("EHLO")) {
-                say(socket, "250-here\r\n" + (offersTls ? "250-STARTTLS\r\n" : "") + "250 AUTH PLAIN");
-            } else if (!isText) {
-                say(socket, line.startsWith("AUTH") ? "235 welcome" : "250 ok");
+                reply(socket, "250-here\r\n" + (offersTls ? "250-STARTTLS\r\n" : "") + "250 AUTH PLAIN");
+            } else if (!inData) {
+                reply(socket, line.startsWith("AUTH") ? "235 welcome" : "250 ok");
             }
         }
     }
 
-    private static void say(Socket socket, String line) throws IOException {
+    private static void reply(Socket socket, String line) throws IOException {
         socket.getOutputStream().write((line + "\r\n").getBytes(StandardCharsets.US_ASCII));
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests what happens to notifications that a receiver does not accept. The servers are real; only the clock is virtual.
  */
 class TargetQueueTest {
-    private static final Response YES = new Response(200, Map.of(), "");
+    private static final Response OK = new Response(200, Map.of(), "");
 
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final HttpReceiver receiver;
@@ -56,7 +56,7 @@ class TargetQueueTest {
         queue = new TargetQueue(target, outbox, clock);
     }
 
-    private void pass(int seconds) {
+    private void advanceSeconds(int seconds) {
         for (int i = 0; i < seconds; i++) {
             queue.sendNext();
             clock.advance(Duration.ofSeconds(1));
@@ -73,45 +73,45 @@ class TargetQueueTest {
 
     @ParameterizedTest
     @CsvSource({"400,true", "413,true", "422,true", "401,false", "403,false", "404,false", "500,false"})
-    void aRefusedMessageHoldsUpNoOther(int status, boolean isPutAside) {
-        receiver.respondWith(post -> post.body().contains("poison") ? new Response(status, Map.of(), "no") : YES);
+    void rejectedMessageDoesNotBlockOthers(int status, boolean isDropped) {
+        receiver.respondWith(post -> post.body().contains("poison") ? new Response(status, Map.of(), "no") : OK);
         open(Form.WEBHOOK, receiver.url() + "/secret", "");
 
-        pass(2);
+        advanceSeconds(2);
         assertThat(posts("fire")).isOne();
-        pass(60);
+        advanceSeconds(60);
 
-        assertThat(isEmpty()).isEqualTo(isPutAside);
+        assertThat(isEmpty()).isEqualTo(isDropped);
         assertThat(queue.health().status()).isEqualTo(Status.DEGRADED);
         assertThat(queue.health().detail()).contains("responded with " + status).doesNotContain("secret");
     }
 
     @Test
-    void aMessageThatWasPutAsideIsATroubleUntilOthersHaveArrivedForAWhile() {
+    void droppedMessageDegradesHealthUntilLaterDeliveriesSucceed() {
         receiver.respondWith(400);
         open(Form.WEBHOOK, receiver.url(), "");
-        pass(3_600);
+        advanceSeconds(3_600);
         assertThat(posts("poison")).isEqualTo(TargetQueue.MAX_REJECTIONS);
         assertThat(queue.health().detail()).contains("was dropped");
 
         receiver.respondWith(200);
         outbox.add(List.of(new Notification(Kind.PAYMENT_SENT, 3, "paid", Map.of())));
-        pass(1);
+        advanceSeconds(1);
 
         assertThat(queue.health().status()).isEqualTo(Status.UP);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {408, 429, 503})
-    void aReceiverThatIsAwayGetsEverythingLaterAndInOrder(int status) {
+    void unavailableReceiverGetsEverythingLaterInOrder(int status) {
         receiver.respondWith(status);
         open(Form.WEBHOOK, receiver.url(), "");
-        pass(3_600);
+        advanceSeconds(3_600);
         assertThat(posts("fire")).isZero();
         assertThat(queue.health().status()).isEqualTo(Status.DEGRADED);
 
         receiver.respondWith(200);
-        pass(1_000);
+        advanceSeconds(1_000);
 
         assertThat(isEmpty()).isTrue();
         assertThat(queue.health().status()).isEqualTo(Status.UP);
@@ -124,23 +124,23 @@ class TargetQueueTest {
             DISCORD  |                               | {"message":"slow down","retry_after":69.5}
             TELEGRAM |                               | {"ok":false,"parameters":{"retry_after":70}}
             """)
-    void theWaitThatAReceiverAsksForIsKept(Form form, String header, String body) {
+    void honoursTheReceiversRetryDelay(Form form, String header, String body) {
         Map<String, String> headers = header == null ? Map.of() : Map.of("Retry-After", header);
         receiver.respondWith(post -> new Response(429, headers, body == null ? "" : body));
         open(form, form == Form.TELEGRAM ? "5" : receiver.url(), receiver.url());
 
-        pass(70);
+        advanceSeconds(70);
         assertThat(receiver.posts()).hasSize(1);
-        pass(1);
+        advanceSeconds(1);
         assertThat(receiver.posts()).hasSize(2);
     }
 
     @Test
-    void aDeletedHookOfDiscordIsNotCalledAgain() {
+    void deletedDiscordWebhookIsNotRetried() {
         receiver.respondWith(404);
         open(Form.DISCORD, receiver.url(), "");
 
-        pass(10_000);
+        advanceSeconds(10_000);
 
         assertThat(receiver.posts()).hasSize(1);
         assertThat(isEmpty()).isFalse();
@@ -149,17 +149,17 @@ class TargetQueueTest {
 
     @ParameterizedTest
     @CsvSource({"554 spam,true", "451 later,false"})
-    void onlyAMailThatIsRejectedForGoodIsPutAside(String answer, boolean isPutAside) throws IOException {
+    void onlyPermanentlyRejectedMailIsDropped(String response, boolean isDropped) throws IOException {
         try (ScriptedMailServer mail = new ScriptedMailServer(false)) {
             mail.afterData =
-                    () -> mail.heard.lastIndexOf("poison") > mail.heard.lastIndexOf("fire") ? answer : "250 ok";
+                    () -> mail.received.lastIndexOf("poison") > mail.received.lastIndexOf("fire") ? response : "250 ok";
             open(Form.EMAIL, "me@home.example", mail.url());
 
-            pass(60);
+            advanceSeconds(60);
 
-            assertThat(mail.heard).containsOnlyOnce("fire");
-            assertThat(isEmpty()).isEqualTo(isPutAside);
-            assertThat(queue.health().detail()).contains(answer);
+            assertThat(mail.received).containsOnlyOnce("fire");
+            assertThat(isEmpty()).isEqualTo(isDropped);
+            assertThat(queue.health().detail()).contains(response);
         }
     }
 }

@@ -27,7 +27,7 @@ class ReportFormatTest {
 
     /** Gateways need not be updated together with the pool. */
     @Test
-    void whatOnlyANewerPoolSaysIsPassedOver() throws IOException {
+    void unknownContentFromANewerPoolIsIgnored() throws IOException {
         PoolEvent[] events = ReportFormat.read(
                 zipped(
                         "[{'@c':'.PoolEvent$Earthquake','epochMillis':1},{'@c':'.PoolEvent$StateChanged','epochMillis':2,'state':'RUNNING','more':3}]"
@@ -37,7 +37,7 @@ class ReportFormatTest {
     }
 
     @Test
-    void aBlockKeepsBothItsTimesAndThatOfAnOlderPoolHasOne() throws IOException {
+    void blockTimestampsRoundTripAndOlderFormatIsReadable() throws IOException {
         Entry block = new Entry(Hash256.ZERO, 7, Status.MATURE, 1, new BlockBook.Origin(2, 3), 100, 200, 50);
         byte[] older = ReportFormat.write(
                 Map.of("hash", Hash256.ZERO, "status", "MATURE", "jobNumber", 2, "foundMillis", 200));
@@ -48,7 +48,7 @@ class ReportFormatTest {
     }
 
     @Test
-    void whatAnOlderPoolSaysOfAComponentHasNoCauseAndNoRemedy() throws IOException {
+    void componentHealthFromAnOlderPoolHasNoCauseOrRemedy() throws IOException {
         byte[] older = ReportFormat.write(
                 Map.of("component", "node", "status", "DOWN", "detail", "away", "facts", Map.of(), "parts", List.of()));
 

@@ -11,7 +11,7 @@ class EventRingTest {
     private static final long START = 1_700_000_000_000L;
 
     @Test
-    void bansAndTheirEndsAreNotForEverybody() {
+    void banEventsAndAlarmsAreNotPublic() {
         EventRing ring = new EventRing(START);
         ring.attach(event -> {});
         ring.onEvent(new PoolEvent.Banned(1, "203.0.113.7", 2, "garbage"));
@@ -23,7 +23,7 @@ class EventRingTest {
     }
 
     @Test
-    void aBlockOfAChainThatIsMinedAlongIsAboutThatChainAlone() {
+    void mergedBlockEventBelongsToItsOwnChain() {
         EventRing ring = new EventRing(START);
         Hash256 hash = Hash256.ofInternal(new byte[Hash256.BYTES]);
         ring.onEvent(new PoolEvent.MergedBlock(1, "dogecoin", 5, hash, "FOUND", 50));
@@ -44,7 +44,7 @@ class EventRingTest {
     }
 
     @Test
-    void jobsLeaveAFullRingBeforeAnythingElse() {
+    void fullRingEvictsJobEventsFirst() {
         EventRing ring = ringWith(1);
         for (int i = 0; i < 2 * EventRing.CAPACITY; i++) {
             ring.onEvent(new PoolEvent.JobIssued(i, "a1", 10, false));
@@ -60,7 +60,7 @@ class EventRingTest {
     }
 
     @Test
-    void aNumberOfTheRunBeforeMeansThatSomethingMayHaveHappenedInBetween() {
+    void idFromAPreviousRunReportsPossibleEventLoss() {
         EventRing ring = ringWith(2);
         long beforeTheFirst = ring.lastId() - 2;
         assertThat(ring.after(beforeTheFirst).lost()).as("of this run").isZero();
@@ -72,7 +72,7 @@ class EventRingTest {
     }
 
     @Test
-    void aNumberThatWasNotGivenYetIsOfARunWhoseClockWasAhead() {
+    void futureIdIsTreatedAsComingFromAnotherRun() {
         EventRing ring = ringWith(2);
         for (long after : new long[] {ring.lastId() + 1, Long.MAX_VALUE}) {
             assertThat(ring.after(after).events())

@@ -10,7 +10,7 @@ class HashrateSamplesTest {
     private static final long MINUTE = HashrateSamples.INTERVAL_MILLIS;
 
     @Test
-    void theyGoOnWhenTheClockIsSetBack() {
+    void samplingContinuesAfterTheClockIsSetBack() {
         HashrateSamples samples = new HashrateSamples();
         for (int i = 1; i <= 60; i++) {
             samples.sample(i * MINUTE, 5, i);

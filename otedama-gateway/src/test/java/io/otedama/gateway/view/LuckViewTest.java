@@ -37,7 +37,7 @@ class LuckViewTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0", "31, 31", "128, 128", "129, 128"})
-    void itLooksBackAtMost128Rounds(int rounds, int covered) {
+    void luckCoversAtMost128Rounds(int rounds, int covered) {
         assertThat(LuckView.longest(Collections.nCopies(rounds, round(100))).blocks())
                 .isEqualTo(covered);
     }

@@ -53,7 +53,7 @@ class SampledHistoryTest {
     }
 
     @Test
-    void downtimeIsAGapAndNotYesterdaysSamples() {
+    void downtimeShowsAsAGapInsteadOfStaleSamples() {
         SampledHistory history = new SampledHistory(null);
         long later = fill(history) + 2 * DAY;
         assertThat(series(history, ChartRange.DAY, later).items()).isEmpty();
@@ -62,7 +62,7 @@ class SampledHistoryTest {
     }
 
     @Test
-    void aDamagedFileCostsOnlyTheCharts() throws IOException {
+    void corruptFileOnlyResetsTheChartHistory() throws IOException {
         Files.write(directory.resolve(SampledHistory.FILE), new byte[] {0, 0, 0, 1, 9});
         SampledHistory history = new SampledHistory(directory);
         history.sample(START, Map.of("a.rig", RATE));

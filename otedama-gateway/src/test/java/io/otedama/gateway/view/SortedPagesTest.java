@@ -40,7 +40,8 @@ class SortedPagesTest {
                 .toList();
     }
 
-    private static List<WorkerView> walk(List<WorkerSnapshot> all, WorkerOrder order, boolean descending, int limit) {
+    private static List<WorkerView> readAllPages(
+            List<WorkerSnapshot> all, WorkerOrder order, boolean descending, int limit) {
         List<WorkerView> seen = new ArrayList<>();
         @Nullable String cursor = null;
         do {
@@ -62,11 +63,12 @@ class SortedPagesTest {
         "REJECTED,true",
         "DIFFICULTY,true"
     })
-    void pagesShowEverybodyOnceInOrder(WorkerOrder order, boolean descending) {
+    void pagesListEveryWorkerOnceInOrder(WorkerOrder order, boolean descending) {
         List<WorkerSnapshot> all = sorted(order, MANY);
         List<String> expected = all.stream().map(WorkerSnapshot::name).toList();
-        List<String> seen =
-                walk(all, order, descending, 500).stream().map(WorkerView::name).toList();
+        List<String> seen = readAllPages(all, order, descending, 500).stream()
+                .map(WorkerView::name)
+                .toList();
         if (descending) {
             List<String> backwards = new ArrayList<>(expected);
             java.util.Collections.reverse(backwards);
@@ -76,7 +78,7 @@ class SortedPagesTest {
     }
 
     @Test
-    void aCursorHoldsItsPlaceWhileWorkersComeAndGo() {
+    void cursorKeepsItsPositionWhenWorkersAreAddedOrRemoved() {
         List<WorkerSnapshot> all = new ArrayList<>(sorted(WorkerOrder.NAME, 100));
         Page<WorkerView> first = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", null, 10, NOW);
         WorkerSnapshot next = all.get(10);
@@ -90,7 +92,7 @@ class SortedPagesTest {
     }
 
     @Test
-    void aSearchFindsPartsOfNamesInAnyCase() {
+    void searchMatchesSubstringsCaseInsensitively() {
         List<WorkerSnapshot> all = sorted(WorkerOrder.NAME, MANY);
         Page<WorkerView> found = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "FARM07.w0", null, 500, NOW);
         assertThat(found.items()).hasSize(20).allMatch(w -> w.name().startsWith("farm07.w0"));
@@ -98,7 +100,7 @@ class SortedPagesTest {
     }
 
     @Test
-    void aCursorOfAnotherOrderIsRefused() {
+    void rejectsCursorOfAnotherSortOrder() {
         List<WorkerSnapshot> all = sorted(WorkerOrder.NAME, 100);
         @Nullable
         String cursor = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", null, 10, NOW)

@@ -61,7 +61,7 @@ class StatementCsvTest {
     }
 
     @Test
-    void aSemicolonLocaleFindsNoFormulaEither() {
+    void escapesFormulaAfterASemicolonSeparator() {
         assertThat(rows("a;=1+1").get(2).getField(1)).isEqualTo("a;'=1+1");
     }
 }

@@ -17,7 +17,7 @@ class UnpaidNoticeTest {
         "unpaid balances, no wallet to pay balances",
         "unpaid balances DOGE, no wallet to pay DOGE balances"
     })
-    void minersLearnThatNothingPaysThem(String component, String notice) {
+    void minersAreNotifiedWhenNoPayoutMechanismIsConfigured(String component, String notice) {
         PoolHealth health = new PoolHealth(
                 PoolState.RUNNING, true, true, true, List.of(), List.of(ComponentHealth.degraded(component, "unpaid")));
 

@@ -26,7 +26,7 @@ class FrameGuardTest {
     }
 
     @Test
-    void pingsCountAsMessagesDoAndTooManyEndTheConnection() {
+    void pingsCountTowardsTheFrameLimitAndExcessClosesTheConnection() {
         assertThat(ping(FrameGuard.FRAME_BURST)).isEqualTo(FrameGuard.FRAME_BURST);
         clock.advance(Duration.ofSeconds(1));
         channel.writeInbound(new TextWebSocketFrame("x"));
@@ -37,7 +37,7 @@ class FrameGuardTest {
     }
 
     @Test
-    void aPingThatCannotBeAnsweredNowIsNotAnswered() {
+    void dropsPingWhileTheChannelIsNotWritable() {
         channel.config().setWriteBufferHighWaterMark(70_000).setWriteBufferLowWaterMark(1);
         channel.write(Unpooled.wrappedBuffer(new byte[100_000]));
         assertThat(channel.isWritable()).isFalse();

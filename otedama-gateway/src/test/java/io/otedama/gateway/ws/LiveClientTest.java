@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class LiveClientTest {
     private static final String MINER = "miner:alice";
 
-    private final PipeEnd socket = new PipeEnd();
+    private final FakeLiveSocket socket = new FakeLiveSocket();
     private final LiveClient client = new LiveClient(socket, 0, caller -> true);
     private final EventRing ring = new EventRing(1_700_000_000_000L);
 
@@ -25,23 +25,23 @@ class LiveClientTest {
         client.follow(ring);
     }
 
-    private void block(int height) {
+    private void publishBlock(int height) {
         ring.onEvent(new PoolEvent.BlockFound(1, height, Hash256.ZERO, "alice", 50));
     }
 
-    private void reads(int messages) {
-        socket.room = messages;
+    private void allowMessages(int messages) {
+        socket.remainingCapacity = messages;
         client.onWritable();
     }
 
     @Test
-    void theNewestStateIsAllThatWaitsAndTheClientIsToldOfTheRest() {
-        socket.room = 0;
+    void slowClientGetsOnlyTheLatestStateAndALagNotice() {
+        socket.remainingCapacity = 0;
         for (int i = 1; i <= 5; i++) {
             client.offerState(LiveTopic.POOL, "pool " + i);
         }
         client.offerState(MINER, "miner 1");
-        reads(100);
+        allowMessages(100);
         assertThat(socket.sent)
                 .containsExactly("{\"type\":\"lagged\",\"topic\":\"pool\",\"lost\":4}", "pool 5", "miner 1");
         client.offerState(LiveTopic.POOL, "pool 6");
@@ -49,36 +49,36 @@ class LiveClientTest {
     }
 
     @Test
-    void eventsWaitInOrderAndTheOldestAreLostBeyondTheLimit() {
-        socket.room = 0;
+    void eventsQueueInOrderAndTheOldestAreDroppedAboveTheLimit() {
+        socket.remainingCapacity = 0;
         for (int height = 1; height <= LiveClient.MAX_QUEUED_EVENTS; height++) {
-            block(height);
+            publishBlock(height);
         }
-        reads(0);
+        allowMessages(0);
         assertThat(socket.sent).isEmpty();
-        block(LiveClient.MAX_QUEUED_EVENTS + 1);
-        reads(2);
+        publishBlock(LiveClient.MAX_QUEUED_EVENTS + 1);
+        allowMessages(2);
         assertThat(socket.sent.get(0)).isEqualTo("{\"type\":\"lagged\",\"topic\":\"blocks\",\"lost\":1}");
         assertThat(socket.sent.get(1)).contains("\"height\":2,");
-        block(LiveClient.MAX_QUEUED_EVENTS + 2); // A new event must not overtake the queued ones.
-        reads(1_000);
+        publishBlock(LiveClient.MAX_QUEUED_EVENTS + 2); // A new event must not overtake the queued ones.
+        allowMessages(1_000);
         assertThat(socket.sent).hasSize(LiveClient.MAX_QUEUED_EVENTS + 2);
         assertThat(socket.sent.get(socket.sent.size() - 1))
                 .contains("\"height\":" + (LiveClient.MAX_QUEUED_EVENTS + 2) + ",");
     }
 
     @Test
-    void whoComesBackGetsWhatHeMissedOnce() {
-        block(1);
+    void reconnectingClientReceivesMissedEventsOnce() {
+        publishBlock(1);
         long seen = ring.lastId();
-        block(2);
-        block(3);
-        LiveClient again = new LiveClient(socket, 0, caller -> false);
+        publishBlock(2);
+        publishBlock(3);
+        LiveClient reconnected = new LiveClient(socket, 0, caller -> false);
         socket.sent.clear();
-        again.subscribe(LiveTopic.BLOCKS);
-        again.resume(ring, seen);
-        ring.attach(again::onEvent);
-        block(4);
+        reconnected.subscribe(LiveTopic.BLOCKS);
+        reconnected.resume(ring, seen);
+        ring.attach(reconnected::onEvent);
+        publishBlock(4);
         assertThat(socket.sent).hasSize(4);
         assertThat(socket.sent.get(0)).contains("\"height\":2,").doesNotContain("alice");
         assertThat(socket.sent.get(1)).contains("\"height\":3,");
@@ -87,7 +87,7 @@ class LiveClientTest {
     }
 
     @Test
-    void whatTheRingNoLongerHasIsCountedAsLost() {
+    void eventsEvictedFromTheRingCountAsLost() {
         long seen = ring.lastId();
         for (int height = 1; height <= EventRing.CAPACITY + 10; height++) {
             ring.onEvent(new PoolEvent.StateChanged(1, "RUNNING"));
@@ -99,16 +99,16 @@ class LiveClientTest {
     }
 
     @Test
-    void whoComesBackFromAnotherRunIsToldAndHearsWhatComes() {
+    void clientResumingFromAnotherRunGetsALossNoticeAndNewEvents() {
         ring.attach(event -> {});
-        block(1);
+        publishBlock(1);
         for (long after : new long[] {5, ring.lastId() + 1_000_000}) {
             socket.sent.clear();
-            LiveClient again = new LiveClient(socket, 0, caller -> false);
-            again.subscribe(LiveTopic.BLOCKS);
-            again.resume(ring, after);
-            ring.attach(again::onEvent);
-            block(2);
+            LiveClient reconnected = new LiveClient(socket, 0, caller -> false);
+            reconnected.subscribe(LiveTopic.BLOCKS);
+            reconnected.resume(ring, after);
+            ring.attach(reconnected::onEvent);
+            publishBlock(2);
             assertThat(socket.sent.get(0)).contains("\"height\":1,");
             assertThat(socket.sent).contains("{\"type\":\"resumed\",\"after\":" + after + ",\"lost\":1}");
             assertThat(socket.sent.get(socket.sent.size() - 1)).contains("\"height\":2,");
@@ -116,16 +116,16 @@ class LiveClientTest {
     }
 
     @Test
-    void whoComesBackToARunInWhichNothingHappenedYetHearsTheFirstEvent() {
+    void clientResumingOnAnEmptyRingReceivesTheFirstEvent() {
         client.resume(ring, ring.lastId() + 1_000_000);
-        block(1);
+        publishBlock(1);
         assertThat(socket.sent).hasSize(2);
         assertThat(socket.sent.get(0)).endsWith("\"lost\":1}");
         assertThat(socket.sent.get(1)).contains("\"height\":1,");
     }
 
     @Test
-    void topicsAreLimitedAndThoseLeftAreSilent() {
+    void topicCountIsLimitedAndUnsubscribedTopicsSendNothing() {
         for (int i = 3; i < LiveClient.MAX_TOPICS; i++) {
             assertThat(client.subscribe("miner:" + i)).isTrue();
         }
@@ -134,18 +134,18 @@ class LiveClientTest {
         client.unsubscribe(MINER);
         client.unsubscribe(LiveTopic.BLOCKS);
         client.offerState(MINER, "miner 1");
-        block(1);
+        publishBlock(1);
         assertThat(socket.sent).isEmpty();
     }
 
     @Test
-    void whoAsksAndDoesNotReadIsEnded() {
-        socket.room = 0;
+    void closesClientThatSendsRequestsWithoutReading() {
+        socket.remainingCapacity = 0;
         assertThat(client.stalledNs(1_000)).isZero();
         assertThat(client.stalledNs(5_000)).isEqualTo(4_000);
         client.respond(LiveMessage.error("no such topic"));
-        assertThat(socket.closedWith).isEqualTo(LiveHub.TRY_AGAIN_LATER);
-        socket.room = 5;
+        assertThat(socket.closeCode).isEqualTo(LiveHub.TRY_AGAIN_LATER);
+        socket.remainingCapacity = 5;
         assertThat(client.stalledNs(9_000)).isZero();
     }
 }

@@ -39,7 +39,7 @@ class LiveHubTest {
     private final RequestPools pools = new RequestPools(1);
     private final Authenticator authenticator = new Authenticator(null, clock, "test");
     private final EventRing ring = new EventRing(clock.epochMillis());
-    private final SilentPool pool = new SilentPool();
+    private final UnavailablePool pool = new UnavailablePool();
     private final FailureThrottle throttle = new FailureThrottle(clock, 10);
     private PoolSite site = PoolSite.DEFAULT;
     private final AccessRule rule = rule(PublicAccess.POOL);
@@ -50,9 +50,9 @@ class LiveHubTest {
     }
 
     private LiveHub hub() {
-        EventTimes memory = new EventTimes();
-        CoinList coins = new CoinList(pool, new PictureCache(pool, clock), memory, clock);
-        ApiContext terms = new ApiContext(
+        EventTimes eventTimes = new EventTimes();
+        CoinList coins = new CoinList(pool, new PictureCache(pool, clock), eventTimes, clock);
+        ApiContext context = new ApiContext(
                 coins,
                 rule,
                 authenticator,
@@ -62,8 +62,8 @@ class LiveHubTest {
                 new Addresses(List.of()),
                 pools);
         PoolViews views = new PoolViews(
-                coins, memory, () -> new PoolSource.About(PoolCard.of("test"), clock.epochMillis(), "", null));
-        return new LiveHub(terms, views, ring, clock, 10);
+                coins, eventTimes, () -> new PoolSource.About(PoolCard.of("test"), clock.epochMillis(), "", null));
+        return new LiveHub(context, views, ring, clock, 10);
     }
 
     @AfterEach
@@ -71,62 +71,62 @@ class LiveHubTest {
         pools.close();
     }
 
-    private LiveClient join(PipeEnd socket, String json) {
+    private LiveClient join(FakeLiveSocket socket, String json) {
         assertThat(hub.tryAcquireSlot()).isTrue();
         LiveClient client = hub.add(socket, rule);
-        say(client, json);
+        send(client, json);
         return client;
     }
 
-    private void say(LiveClient client, String json) {
+    private void send(LiveClient client, String json) {
         hub.onMessage(client, InetAddress.getLoopbackAddress(), json);
     }
 
-    private void block(int height) {
+    private void publishBlock(int height) {
         ring.onEvent(new PoolEvent.BlockFound(1, height, Hash256.ZERO, "alice", 50));
     }
 
     @Test
-    void aBrokenClientIsEndedAndTheOthersHearEverything() {
+    void brokenClientIsClosedWithoutAffectingOthers() {
         String all = "{\"subscribe\":[\"pool\",\"blocks\"]}";
-        List<PipeEnd> sockets = List.of(new PipeEnd(), new PipeEnd(), new PipeEnd());
+        List<FakeLiveSocket> sockets = List.of(new FakeLiveSocket(), new FakeLiveSocket(), new FakeLiveSocket());
         sockets.forEach(socket -> join(socket, all));
         // Breaks each client in turn, because the hub's iteration order is unspecified.
-        for (PipeEnd broken : sockets) {
+        for (FakeLiveSocket broken : sockets) {
             broken.broken = true;
             sockets.forEach(socket -> socket.sent.clear());
-            block(1);
-            assertThat(broken.closedWith).isEqualTo(LiveHub.INTERNAL_ERROR);
-            broken.closedWith = 0;
+            publishBlock(1);
+            assertThat(broken.closeCode).isEqualTo(LiveHub.INTERNAL_ERROR);
+            broken.closeCode = 0;
             clock.advance(Duration.ofMillis(LiveHub.HEARTBEAT_MILLIS));
             hub.tick();
-            assertThat(broken.closedWith).isEqualTo(LiveHub.INTERNAL_ERROR);
-            for (PipeEnd socket : sockets) {
+            assertThat(broken.closeCode).isEqualTo(LiveHub.INTERNAL_ERROR);
+            for (FakeLiveSocket socket : sockets) {
                 if (socket != broken) {
-                    assertThat(socket.closedWith).isZero();
+                    assertThat(socket.closeCode).isZero();
                     assertThat(socket.sent).hasSize(2);
                     assertThat(socket.sent.get(0)).contains("\"height\":1,");
                     assertThat(socket.sent.get(1)).contains("heartbeat");
                 }
             }
             broken.broken = false;
-            broken.closedWith = 0;
+            broken.closeCode = 0;
         }
         sockets.get(1).broken = true;
         hub.close();
-        assertThat(sockets.get(0).closedWith).isEqualTo(LiveHub.GOING_AWAY);
-        assertThat(sockets.get(2).closedWith).isEqualTo(LiveHub.GOING_AWAY);
+        assertThat(sockets.get(0).closeCode).isEqualTo(LiveHub.GOING_AWAY);
+        assertThat(sockets.get(2).closeCode).isEqualTo(LiveHub.GOING_AWAY);
     }
 
     @Test
-    void whatCannotBeToldNowIsNoFaultOfTheClient() {
-        PipeEnd socket = new PipeEnd();
-        pool.trouble = new UnsupportedOperationException("the pool is broken");
+    void poolFailureDoesNotCloseTheClient() {
+        FakeLiveSocket socket = new FakeLiveSocket();
+        pool.failure = new UnsupportedOperationException("the pool is broken");
         join(socket, "{\"subscribe\":[\"pool\",\"blocks\"]}");
         clock.advance(Duration.ofMillis(LiveHub.HEARTBEAT_MILLIS));
         hub.tick();
-        assertThat(pool.looks).isPositive();
-        assertThat(socket.closedWith).isZero();
+        assertThat(pool.snapshotCalls).isPositive();
+        assertThat(socket.closeCode).isZero();
         assertThat(socket.sent).singleElement().asString().contains("heartbeat");
     }
 
@@ -139,31 +139,32 @@ class LiveHubTest {
     }
 
     @Test
-    void aCredentialThatIsNotGoodAnyMoreEndsItsConnectionsAndNoOthers() {
+    void invalidatedCredentialClosesOnlyItsOwnConnections() {
         ApiKeys.CreatedKey key = authenticator.keys().create("x", Set.of(Scope.READ), null, null, null);
-        Tokens.IssuedToken made = authenticator.tokens().issue(Set.of(Scope.READ), null, Duration.ofHours(1), "");
-        PipeEnd withKey = new PipeEnd();
-        PipeEnd withToken = new PipeEnd();
-        PipeEnd withOther = new PipeEnd();
-        PipeEnd withNothing = new PipeEnd();
+        Tokens.IssuedToken createdToken =
+                authenticator.tokens().issue(Set.of(Scope.READ), null, Duration.ofHours(1), "");
+        FakeLiveSocket withKey = new FakeLiveSocket();
+        FakeLiveSocket withToken = new FakeLiveSocket();
+        FakeLiveSocket withOther = new FakeLiveSocket();
+        FakeLiveSocket anonymous = new FakeLiveSocket();
         join(withKey, token(key.key()));
-        join(withToken, token(made.token()));
+        join(withToken, token(createdToken.token()));
         join(withOther, token(key(Scope.READ)));
-        join(withNothing, "{\"subscribe\":[\"pool\"]}");
+        join(anonymous, "{\"subscribe\":[\"pool\"]}");
         hub.tick();
-        assertThat(List.of(withKey, withToken, withOther, withNothing)).allMatch(socket -> socket.closedWith == 0);
+        assertThat(List.of(withKey, withToken, withOther, anonymous)).allMatch(socket -> socket.closeCode == 0);
         authenticator.keys().delete(key.id(), "");
         hub.tick();
-        assertThat(withKey.closedWith).isEqualTo(LiveHub.POLICY_VIOLATION);
-        assertThat(List.of(withToken, withOther, withNothing)).allMatch(socket -> socket.closedWith == 0);
-        authenticator.tokens().revoke(made.id());
+        assertThat(withKey.closeCode).isEqualTo(LiveHub.POLICY_VIOLATION);
+        assertThat(List.of(withToken, withOther, anonymous)).allMatch(socket -> socket.closeCode == 0);
+        authenticator.tokens().revoke(createdToken.id());
         hub.tick();
-        assertThat(withToken.closedWith).isEqualTo(LiveHub.POLICY_VIOLATION);
-        assertThat(List.of(withOther, withNothing)).allMatch(socket -> socket.closedWith == 0);
+        assertThat(withToken.closeCode).isEqualTo(LiveHub.POLICY_VIOLATION);
+        assertThat(List.of(withOther, anonymous)).allMatch(socket -> socket.closeCode == 0);
     }
 
     @Test
-    void whatHasExpiredIsNoGuess() {
+    void expiredCredentialDoesNotCountAsAFailedGuess() {
         String token = authenticator
                 .tokens()
                 .issue(Set.of(Scope.READ), null, Duration.ofSeconds(1), "")
@@ -174,43 +175,43 @@ class LiveHubTest {
                 .key();
         clock.advance(Duration.ofHours(1));
         key(Scope.READ);
-        PipeEnd socket = new PipeEnd();
+        FakeLiveSocket socket = new FakeLiveSocket();
         LiveClient client = join(socket, "{}");
         for (int i = 0; i < 10; i++) {
-            say(client, token(token));
-            say(client, token(key));
+            send(client, token(token));
+            send(client, token(key));
         }
         assertThat(socket.sent).hasSize(20).allMatch(text -> text.contains("has expired"));
         assertThat(throttle.waitSeconds(InetAddress.getLoopbackAddress())).isZero();
         for (int i = 0; i < 10; i++) {
-            say(client, token("otk_000000000000_guess"));
+            send(client, token("otk_000000000000_guess"));
         }
         assertThat(throttle.waitSeconds(InetAddress.getLoopbackAddress())).isPositive();
     }
 
     @Test
-    void aWeakerTokenTakesTopicsAndNamesAway() {
-        PipeEnd socket = new PipeEnd();
+    void switchingToAWeakerTokenRemovesTopicsAndHidesNames() {
+        FakeLiveSocket socket = new FakeLiveSocket();
         LiveClient client = join(socket, token(key(Scope.READ)));
-        say(client, "{\"subscribe\":[\"miner:alice\",\"miner:bob\",\"blocks\"]}");
-        block(1);
+        send(client, "{\"subscribe\":[\"miner:alice\",\"miner:bob\",\"blocks\"]}");
+        publishBlock(1);
         assertThat(socket.sent).singleElement().asString().contains("alice");
-        socket.room = 0;
+        socket.remainingCapacity = 0;
         client.offerState("miner:alice", "alice's");
         client.offerState("miner:bob", "bob's");
-        block(2);
+        publishBlock(2);
         assertThat(socket.sent).hasSize(1);
         String bob = authenticator
                 .keys()
                 .create("x", Set.of(Scope.MINER), "bob", null, null)
                 .key();
         socket.sent.clear();
-        socket.room = 100;
-        say(client, token(bob));
+        socket.remainingCapacity = 100;
+        send(client, token(bob));
         client.onWritable();
         client.offerState("miner:alice", "alice's again");
         client.offerState("miner:bob", "bob's again");
-        block(3);
+        publishBlock(3);
         assertThat(client.topics()).containsExactlyInAnyOrder("miner:bob", "blocks");
         assertThat(socket.sent).noneMatch(text -> text.contains("alice"));
         assertThat(socket.sent.get(0)).contains("needs a token");
@@ -219,24 +220,24 @@ class LiveHubTest {
     }
 
     @Test
-    void aTokenThatOpensAsMuchTakesNothingAway() {
-        PipeEnd socket = new PipeEnd();
+    void switchingToAnEquivalentTokenKeepsSubscriptions() {
+        FakeLiveSocket socket = new FakeLiveSocket();
         LiveClient client = join(socket, token(key(Scope.READ)));
-        say(client, "{\"subscribe\":[\"miner:alice\",\"blocks\"]}");
-        say(client, token(key(Scope.READ)));
-        block(1);
+        send(client, "{\"subscribe\":[\"miner:alice\",\"blocks\"]}");
+        send(client, token(key(Scope.READ)));
+        publishBlock(1);
         client.offerState("miner:alice", "alice's");
         assertThat(socket.sent).hasSize(2).allMatch(text -> text.contains("alice"));
     }
 
     @Test
-    void aConnectedClientLosesTheNamesWhenThePoolTurnsItsLeaderboardOff() {
-        PipeEnd socket = new PipeEnd();
+    void disablingTheLeaderboardHidesNamesFromConnectedClients() {
+        FakeLiveSocket socket = new FakeLiveSocket();
         assertThat(hub.tryAcquireSlot()).isTrue();
-        say(hub.add(socket, rule(PublicAccess.MINERS)), "{\"subscribe\":[\"blocks\"]}");
-        block(1);
+        send(hub.add(socket, rule(PublicAccess.MINERS)), "{\"subscribe\":[\"blocks\"]}");
+        publishBlock(1);
         site = new PoolSite(null, null, false, true, false, Map.of(), true);
-        block(2);
+        publishBlock(2);
 
         assertThat(socket.sent).hasSize(2);
         assertThat(socket.sent.get(0)).contains("alice");

@@ -36,7 +36,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tests starting, closing and mounting the gateway, and pools that lack optional components. */
-class GatewayLifeTest {
+class GatewayLifecycleTest {
     private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
 
     private static Gateway gateway(InetSocketAddress listen) {
@@ -59,7 +59,7 @@ class GatewayLifeTest {
         Set<String> seen = new HashSet<>();
         RigPool.shared();
         CompletableFuture<ComponentHealth> last = new CompletableFuture<>();
-        Thread life = new Thread(group, () -> {
+        Thread lifecycleThread = new Thread(group, () -> {
             Gateway gateway = gateway(ANY_PORT);
             gateway.start();
             get("http://127.0.0.1:" + gateway.localAddress().getPort() + "/api/v1/pool");
@@ -68,9 +68,9 @@ class GatewayLifeTest {
             gateway.close();
             last.complete(gateway.health());
         });
-        life.start();
+        lifecycleThread.start();
         assertThat(last.get(60, TimeUnit.SECONDS).status()).isEqualTo(ComponentHealth.Status.DOWN);
-        life.join();
+        lifecycleThread.join();
         assertThat(seen).anyMatch(name -> name.startsWith("vert.x")).anyMatch(name -> name.startsWith("otedama"));
         await().untilAsserted(() -> assertThat(threads(group)).isEmpty());
     }
@@ -87,7 +87,7 @@ class GatewayLifeTest {
     }
 
     @Test
-    void aBusyPortIsASettingThatIsWrong() {
+    void portInUseIsAConfigurationError() {
         Gateway first = gateway(ANY_PORT);
         first.start();
         Gateway second = gateway(first.localAddress());
@@ -108,7 +108,7 @@ class GatewayLifeTest {
     }
 
     @Test
-    void everyWrongSettingIsListedAtOnce() {
+    void allInvalidSettingsAreReportedTogether() {
         GatewayBuilder builder = Gateway.builder()
                 .pool(RigPool.shared().pool)
                 .dataDirectory(Path.of("no such directory"))
@@ -131,7 +131,7 @@ class GatewayLifeTest {
     }
 
     @Test
-    void aHostMountsTheRoutesOnItsOwnServer() throws Exception {
+    void applicationCanMountTheRoutesOnItsOwnServer() throws Exception {
         Vertx vertx = Vertx.vertx();
         try {
             Router router = Router.router(vertx);
@@ -160,23 +160,23 @@ class GatewayLifeTest {
     }
 
     @Test
-    void aPoolWithAStoreIsLookedAtOnlyForWorkerHistoryWhenNobodyAsks() throws Exception {
-        AtomicInteger looks = new AtomicInteger();
+    void idleGatewayWithAStoreTakesSnapshotsOnlyForWorkerHistory() throws Exception {
+        AtomicInteger snapshots = new AtomicInteger();
         CountDownLatch rounds = new CountDownLatch(3);
         VirtualClock clock = new VirtualClock(1_700_000_000);
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock))) {
-            rig.source.beforeSnapshot = looks::incrementAndGet;
+            rig.source.beforeSnapshot = snapshots::incrementAndGet;
             rig.source.control.beforeAlarms = () -> {
                 clock.advance(Duration.ofSeconds(2));
                 rounds.countDown();
             };
             assertThat(rounds.await(60, TimeUnit.SECONDS)).isTrue();
-            assertThat(looks).hasValueLessThanOrEqualTo(1);
+            assertThat(snapshots).hasValueLessThanOrEqualTo(1);
         }
     }
 
     @Test
-    void aPoolWithoutAStoreShowsWhatItKnows() {
+    void poolWithoutAStoreServesItsInMemoryState() {
         RigPool fresh = new RigPool(false);
         try (GatewayRig rig = GatewayRig.over(fresh)) {
             fresh.mine(fresh.connect(RigPool.ALICE_RIG), 1);
@@ -191,9 +191,9 @@ class GatewayLifeTest {
             assertThat(ok(rig, "/api/v1/pool").at("/luck/percent").isNull()).isTrue();
             OpenApiDocument document = new OpenApiDocument();
             for (String path : List.of("/api/v1/rounds", "/api/v1/luck", "/api/v1/payments")) {
-                HttpResponse<String> answer = rig.get(path);
-                assertThat(GatewayRig.json(answer).get("type").textValue()).isEqualTo("urn:otedama:problem:no-store");
-                assertThat(document.errors("GET " + path, answer)).isEmpty();
+                HttpResponse<String> response = rig.get(path);
+                assertThat(GatewayRig.json(response).get("type").textValue()).isEqualTo("urn:otedama:problem:no-store");
+                assertThat(document.errors("GET " + path, response)).isEmpty();
             }
             HttpResponse<String> payout = rig.admin("GET", "/api/v1/admin/payout", null);
             assertThat(GatewayRig.json(payout).get("type").textValue()).isEqualTo("urn:otedama:problem:no-wallet");
@@ -203,13 +203,13 @@ class GatewayLifeTest {
     }
 
     private static JsonNode ok(GatewayRig rig, String path) {
-        HttpResponse<String> answer = rig.get(path);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return GatewayRig.json(answer);
+        HttpResponse<String> response = rig.get(path);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return GatewayRig.json(response);
     }
 
     @Test
-    void aStoreThatIsAwayIsAMatterOfTime() {
+    void unavailableStoreYields503WithRetryAfter() {
         RigPool shared = RigPool.shared();
         try (GatewayRig rig = GatewayRig.over(shared)) {
             shared.store.setUnavailable(true);
@@ -229,7 +229,7 @@ class GatewayLifeTest {
     }
 
     @Test
-    void aPoolThatHasNotStartedIsToldApartFromADeadOne() {
+    void healthDistinguishesUnstartedPoolFromStoppedPool() {
         Pool pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), new FakeFrontEnd())
                 .build();
         Gateway gateway = Gateway.builder().pool(pool).listen(ANY_PORT).build();
@@ -253,7 +253,7 @@ class GatewayLifeTest {
     @Test
     void fiveThousandWorkersAreSortedSearchedAndPaged() {
         try (GatewayRig rig = GatewayRig.over(RigPool.shared())) {
-            rig.source.more = RigSource.workers(5_000);
+            rig.source.extraWorkers = RigSource.workers(5_000);
             Set<String> names = new HashSet<>();
             String cursor = "";
             double last = Double.MAX_VALUE;

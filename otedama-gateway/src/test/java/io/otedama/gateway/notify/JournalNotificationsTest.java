@@ -25,9 +25,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class JournalNewsTest {
+class JournalNotificationsTest {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
-    private static final String THERE = Address.ofScript(Hex.decode("0014" + "11".repeat(20)), NAMECOIN)
+    private static final String MERGED_ADDRESS = Address.ofScript(Hex.decode("0014" + "11".repeat(20)), NAMECOIN)
             .orElseThrow()
             .canonical();
 
@@ -37,7 +37,7 @@ class JournalNewsTest {
     @BeforeEach
     void start() {
         pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), new FakeFrontEnd())
-                .merge(MergedCoin.of(NAMECOIN, new FakeMergedNode(1, FakeNode.HARD_BITS), THERE))
+                .merge(MergedCoin.of(NAMECOIN, new FakeMergedNode(1, FakeNode.HARD_BITS), MERGED_ADDRESS))
                 .build();
         pool.start();
     }
@@ -71,12 +71,12 @@ class JournalNewsTest {
         return Hash256.ofInternal(Hex.decode(("0" + number).repeat(32)));
     }
 
-    private List<String> read(JournalNotifications news) {
-        return news.read().stream().map(Notification::text).toList();
+    private List<String> read(JournalNotifications notifications) {
+        return notifications.read().stream().map(Notification::text).toList();
     }
 
     @Test
-    void aBlockIsToldOnceInEachStateWithItsOwnCoin() {
+    void notifiesOncePerBlockStatusWithTheRightCoin() {
         for (Status status : new Status[] {
             Status.FOUND,
             Status.FOUND,
@@ -90,8 +90,8 @@ class JournalNewsTest {
         }
         journal.append(MergedRecord.of("dogecoin", block(Status.FOUND, 2)));
 
-        try (JournalNotifications news = new JournalNotifications(pool, journal, 0, Set.of())) {
-            assertThat(read(news))
+        try (JournalNotifications notifications = new JournalNotifications(pool, journal, 0, Set.of())) {
+            assertThat(read(notifications))
                     .containsExactly(
                             "found namecoin block 7, worth 0.05000000 NMC",
                             "namecoin block 7 was orphaned: the network chose another block",
@@ -101,7 +101,7 @@ class JournalNewsTest {
     }
 
     @Test
-    void aPaymentWhoseFeeIsRaisedAfterARestartIsToldOnce() {
+    void paymentBumpedAfterARestartIsReportedOnce() {
         journal.append(payment(PaymentStatusRecord.Status.BROADCAST, 1));
         JournalNotifications before = new JournalNotifications(pool, journal, 0, Set.of());
         assertThat(read(before)).hasSize(1);

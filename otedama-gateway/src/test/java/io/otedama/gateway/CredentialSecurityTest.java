@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Tests the throttling of credential guessing, and that credentials do not leak. */
-class GuessingTest {
+class CredentialSecurityTest {
     /** Behind a reverse proxy, all requests come from the proxy's address, including the operator's. */
     @Test
-    void whoGuessesHasToWaitAndWhoHasAGoodCredentialNever() {
+    void throttlesGuessingButNeverAValidCredential() {
         // The clock is frozen so that no failure expires during the test.
         VirtualClock clock = new VirtualClock(1_700_000_000);
         HttpLimits limits = HttpLimits.DEFAULT.withRate(1, 2 * FailureThrottle.MAX_FAILURES);
@@ -37,9 +37,9 @@ class GuessingTest {
                                 .statusCode())
                         .isEqualTo(401);
             }
-            HttpResponse<String> answer = rig.getAs("otk_000000000000_guess", "/api/v1/pool");
-            assertThat(answer.statusCode()).isEqualTo(429);
-            assertThat(answer.headers().firstValue("Retry-After")).contains("30");
+            HttpResponse<String> response = rig.getAs("otk_000000000000_guess", "/api/v1/pool");
+            assertThat(response.statusCode()).isEqualTo(429);
+            assertThat(response.headers().firstValue("Retry-After")).contains("30");
             assertThat(rig.getAs(rig.adminKey + "x", "/api/v1/pool").statusCode())
                     .isEqualTo(429);
             // More requests than the anonymous rate limit allows.
@@ -54,7 +54,7 @@ class GuessingTest {
     }
 
     @Test
-    void visitorsOfANamedProxyCountEachForThemselves() {
+    void clientsBehindATrustedProxyAreRateLimitedIndividually() {
         VirtualClock clock = new VirtualClock(1_700_000_000);
         HttpLimits limits = HttpLimits.DEFAULT.withRate(1, 2);
         String[] first = {"X-Forwarded-For", "203.0.113.1, 198.51.100.7"};
@@ -73,7 +73,7 @@ class GuessingTest {
     }
 
     @Test
-    void rule32_noCredentialIsInALogOrAnAnswerThatDidNotMakeIt() {
+    void rule32_credentialsAppearOnlyInTheResponseThatCreatesThem() {
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
         Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
@@ -83,16 +83,16 @@ class GuessingTest {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
             String secret = rig.adminKey.substring(17);
             String keys = "/api/v1/admin/keys";
-            HttpResponse<String> made = rig.admin("POST", keys, "{\"name\":\"x\",\"scopes\":[\"read\"]}");
-            String second = GatewayRig.json(made).get("key").textValue().substring(17);
-            String answers = rig.admin("GET", keys, null).body()
+            HttpResponse<String> created = rig.admin("POST", keys, "{\"name\":\"x\",\"scopes\":[\"read\"]}");
+            String second = GatewayRig.json(created).get("key").textValue().substring(17);
+            String responses = rig.admin("GET", keys, null).body()
                     + rig.admin("POST", keys, "{\"name\":\"" + rig.adminKey + "\",\"scopes\":1}")
                             .body()
                     + rig.admin("POST", keys, "{\"name\":" + rig.adminKey).body()
                     + rig.getAs(rig.adminKey + "x", "/api/v1/pool").body()
                     + rig.get("/api/v1/pool", "Authorization", "Basic " + rig.adminKey)
                             .body();
-            assertThat(answers).doesNotContain(secret).doesNotContain(second);
+            assertThat(responses).doesNotContain(secret).doesNotContain(second);
             List<ILoggingEvent> lines;
             synchronized (log) { // Other threads are still appending to the log.
                 lines = List.copyOf(log.list);
@@ -111,7 +111,7 @@ class GuessingTest {
     }
 
     @Test
-    void anotherSitesPageChangesNothing() {
+    void crossOriginRequestsCannotChangeState() {
         try (GatewayRig rig = GatewayRig.open(builder -> builder.origins(List.of("https://stats.example.org")))) {
             String drain = "/api/v1/admin/drain";
             assertThat(rig.send("POST", drain, rig.adminKey, null, "Origin", "https://evil.example")
@@ -137,21 +137,21 @@ class GuessingTest {
     }
 
     @Test
-    void everyAnswerTellsBrowsersToBeCareful() {
+    void everyResponseHasSecurityHeaders() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
             for (String path : new String[] {"/", "/api/v1/pool", "/api/v1/nothing", "/assets/uplot.min.js"}) {
-                HttpResponse<String> answer = rig.get(path);
-                assertThat(answer.headers()
+                HttpResponse<String> response = rig.get(path);
+                assertThat(response.headers()
                                 .firstValue("Content-Security-Policy")
                                 .orElse(""))
                         .as(path)
                         .contains("default-src 'self'", "frame-ancestors 'none'")
                         .doesNotContain("unsafe");
-                assertThat(answer.headers().firstValue("X-Content-Type-Options"))
+                assertThat(response.headers().firstValue("X-Content-Type-Options"))
                         .contains("nosniff");
-                assertThat(answer.headers().firstValue("X-Frame-Options")).contains("DENY");
-                assertThat(answer.headers().firstValue("Referrer-Policy")).contains("no-referrer");
-                assertThat(answer.headers().firstValue("Access-Control-Allow-Origin"))
+                assertThat(response.headers().firstValue("X-Frame-Options")).contains("DENY");
+                assertThat(response.headers().firstValue("Referrer-Policy")).contains("no-referrer");
+                assertThat(response.headers().firstValue("Access-Control-Allow-Origin"))
                         .isEmpty();
             }
             assertThat(rig.admin("GET", "/api/v1/admin/keys", null).headers().firstValue("Cache-Control"))
@@ -162,7 +162,7 @@ class GuessingTest {
     }
 
     @Test
-    void whereMinersArePrivateNothingPublicNamesOneAndAlarmsAreTheOperators() {
+    void publicRoutesHidePrivateMinersAndAlarms() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.POOL)) {
             rig.source.publish(new PoolEvent.BlockFound(1, 9, Hash256.ZERO, RigPool.ALICE_RIG, 50));
             String admin = rig.admin("GET", "/api/v1/events?limit=500", null).body();
@@ -173,9 +173,12 @@ class GuessingTest {
             assertThat(admin).contains(RigPool.ALICE_RIG);
             for (String path :
                     new String[] {"events?limit=500", "blocks", "blocks/" + rig.pool.mature, "pool", "payments"}) {
-                HttpResponse<String> answer = rig.get("/api/v1/" + path);
-                assertThat(answer.statusCode()).isEqualTo(200);
-                assertThat(answer.body()).as(path).doesNotContain(RigPool.ALICE).doesNotContain("BLOCK_WITHHOLDING");
+                HttpResponse<String> response = rig.get("/api/v1/" + path);
+                assertThat(response.statusCode()).isEqualTo(200);
+                assertThat(response.body())
+                        .as(path)
+                        .doesNotContain(RigPool.ALICE)
+                        .doesNotContain("BLOCK_WITHHOLDING");
             }
         }
     }

@@ -23,9 +23,9 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /** Tests an address that was entered in upper case while the pool had no payout scheme. */
-class SpellingsTest {
+class AddressCaseTest {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
-    private static final String TYPED = ADDRESS.toUpperCase(Locale.ROOT);
+    private static final String UPPER_CASE_ADDRESS = ADDRESS.toUpperCase(Locale.ROOT);
 
     private final FaultyJournal journal = new FaultyJournal();
     private final FakeFrontEnd frontEnd = new FakeFrontEnd();
@@ -44,10 +44,10 @@ class SpellingsTest {
     }
 
     @Test
-    void bothAreTheSameMinerOnceThereArePayouts() throws Exception {
+    void bothSpellingsAreOneAccountOncePayoutsAreEnabled() throws Exception {
         try (Pool before = pool().build()) {
             before.start();
-            FakeMiner miner = new FakeMiner(frontEnd, TYPED, "x");
+            FakeMiner miner = new FakeMiner(frontEnd, UPPER_CASE_ADDRESS, "x");
             MiningJob job = frontEnd.ingress().currentJob();
             miner.session.assign(job);
             assertThat(miner.submit(
@@ -63,7 +63,7 @@ class SpellingsTest {
             gateway.start();
             JsonNode miner = miner(gateway, ADDRESS);
             assertThat(miner.get("acceptedShares").longValue()).isEqualTo(1);
-            assertThat(miner(gateway, TYPED)).isEqualTo(miner);
+            assertThat(miner(gateway, UPPER_CASE_ADDRESS)).isEqualTo(miner);
         }
     }
 }

@@ -18,40 +18,40 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * as build output.
  */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
-class DashboardLookIT extends BrowserSession {
+class DashboardAppearanceIT extends BrowserSession {
     private static final String LTC = "{ticker: 'LTC', decimals: 8}";
 
     /** The pages to check in the dark theme. Together they use every colour. */
-    private static final List<String> IN_THE_DARK = List.of("overview", "blocks", "miner");
+    private static final List<String> DARK_THEME_PAGES = List.of("overview", "blocks", "miner");
 
     @Test
-    void aPoolThatNobodyKnowsYet() {
+    void newPoolShowsEmptyStates() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.empty())) {
             page.open(gateway.url());
-            page.see(LIVE, "Live");
-            page.see("[data-tile=hashrate]", text -> text.matches("0[ \u202f]H/s"));
-            page.see(
+            page.awaitText(LIVE, "Live");
+            page.awaitText("[data-tile=hashrate]", text -> text.matches("0[ \u202f]H/s"));
+            page.awaitText(
                     "main",
                     text -> text.contains("No blocks found yet.")
                             && text.contains("No hashrate in this period.")
                             && text.contains("no work yet"));
-            assertThat(page.objections()).isEmpty();
-            page.photograph("empty-light");
+            assertThat(page.accessibilityViolations()).isEmpty();
+            page.screenshot("empty-light");
             gateway.pool.hashrate(3e12);
             gateway.push("pool", "pool", gateway.pool.pool());
-            page.see("[data-tile=hashrate]", "3.00");
+            page.awaitText("[data-tile=hashrate]", "3.00");
             page.find(".chart canvas");
-            page.photograph("first-share-light");
-            for (String[] emptiness : new String[][] {
+            page.screenshot("first-share-light");
+            for (String[] emptyState : new String[][] {
                 {"workers", "No workers yet."},
                 {"blocks", "No blocks found yet."},
                 {"payments", "No payments yet."},
                 {"events", "No events yet."}
             }) {
-                page.open(gateway.url() + "#/" + emptiness[0]);
-                page.see("main", emptiness[1]);
+                page.open(gateway.url() + "#/" + emptyState[0]);
+                page.awaitText("main", emptyState[1]);
             }
-            assertThat(page.complaints()).isEmpty();
+            assertThat(page.consoleErrors()).isEmpty();
         }
     }
 
@@ -108,21 +108,21 @@ class DashboardLookIT extends BrowserSession {
     }
 
     @Test
-    void aPoolWithoutAStoreIsNoFailure() {
+    void poolWithoutAStoreShowsAnExplanationInsteadOfAnError() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
-            gateway.keepsNoStore();
+            gateway.disableStore();
             for (String one : List.of("blocks", "payments", "miner/" + ScriptedPool.address(1))) {
                 page.open(gateway.url() + "#/" + one);
-                page.see("main", "without a data directory");
+                page.awaitText("main", "without a data directory");
                 assertThat(page.count(".notice")).as(one).isZero();
             }
-            page.see("[data-tile=payable]", "–");
-            page.seeRows(10);
+            page.awaitText("[data-tile=payable]", "–");
+            page.awaitRows(10);
         }
     }
 
     @Test
-    void aMergedCoinWhoseDaemonIsAwayIsDown() {
+    void mergedCoinWithUnreachableDaemonIsShownAsDown() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(1))) {
             JsonObject coin = new JsonObject()
                     .put("chain", "dogecoin")
@@ -133,13 +133,13 @@ class DashboardLookIT extends BrowserSession {
                     .put("blocks", 1)
                     .put("lastBlock", new JsonObject().put("height", 5_000_000).put("status", "MATURE"))
                     .put("lastError", "127.0.0.1:22555 does not answer");
-            gateway.pool.mineAlong();
+            gateway.pool.addMergedCoins();
             gateway.pool.merged.add(coin);
             page.open(gateway.url());
-            page.see("main", text -> text.matches("(?s).*dogecoin\\s+Down\\s.*"));
+            page.awaitText("main", text -> text.matches("(?s).*dogecoin\\s+Down\\s.*"));
             coin.put("height", 5_000_001);
             page.open(gateway.url());
-            page.see("main", text -> text.matches("(?s).*dogecoin\\s+Mining\\s.*"));
+            page.awaitText("main", text -> text.matches("(?s).*dogecoin\\s+Mining\\s.*"));
         }
     }
 
@@ -147,33 +147,33 @@ class DashboardLookIT extends BrowserSession {
     void themeIsChosenAndRemembered() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
             page.open(gateway.url());
-            page.see(LIVE, "Live");
+            page.awaitText(LIVE, "Live");
             page.find("#theme").click();
-            page.see("#theme", "dark");
-            String dark = ground();
+            page.awaitText("#theme", "dark");
+            String dark = backgroundColour();
             page.open(gateway.url());
-            page.see("#theme", "dark");
-            assertThat(ground()).isEqualTo(dark);
+            page.awaitText("#theme", "dark");
+            assertThat(backgroundColour()).isEqualTo(dark);
             page.find("#theme").click();
-            page.see("#theme", "light");
-            assertThat(ground()).isNotEqualTo(dark);
+            page.awaitText("#theme", "light");
+            assertThat(backgroundColour()).isNotEqualTo(dark);
             page.find("#theme").click();
             page.desktop(true);
-            page.see("#theme", "auto");
-            assertThat(ground()).isEqualTo(dark);
+            page.awaitText("#theme", "auto");
+            assertThat(backgroundColour()).isEqualTo(dark);
         }
     }
 
-    private String ground() {
+    private String backgroundColour() {
         return page.script("return getComputedStyle(document.body).backgroundColor")
                 .toString();
     }
 
     @Test
-    void everyPageCanBeUsedByEveryoneOnEveryScreen() {
+    void everyPageIsAccessibleOnDesktopAndPhone() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(5_000))) {
-            gateway.pool.mineAlong();
-            Set<String> dark = inTheDark();
+            gateway.pool.addMergedCoins();
+            Set<String> dark = darkThemePages();
             String miner = "miner/" + ScriptedPool.address(7);
             for (String[] one : new String[][] {
                 {"", "overview"},
@@ -186,38 +186,38 @@ class DashboardLookIT extends BrowserSession {
             }) {
                 page.desktop(false);
                 page.open(gateway.url() + "#/" + one[0]);
-                page.see(LIVE, "Live");
+                page.awaitText(LIVE, "Live");
                 page.find("main h1");
                 Awaitility.await(one[1]).until(() -> !page.text("main").contains("Loading"));
-                judge(one[1] + "-light");
+                assertAccessible(one[1] + "-light");
                 if (dark.contains(one[1])) {
                     page.desktop(true);
-                    judge(one[1] + "-dark");
+                    assertAccessible(one[1] + "-dark");
                 }
                 page.phone(false);
                 page.assertFitsThePhone();
                 if (dark.contains(one[1])) {
-                    page.photograph(one[1] + "-phone");
+                    page.screenshot(one[1] + "-phone");
                 }
             }
-            assertThat(page.complaints()).isEmpty();
+            assertThat(page.consoleErrors()).isEmpty();
         }
     }
 
     /** Returns one random page in a normal build, and all of them with the {@code long-runs} profile. */
-    private static Set<String> inTheDark() {
-        List<String> pages = new ArrayList<>(IN_THE_DARK);
-        Collections.shuffle(pages, SeededRandom.forTest(DashboardLookIT.class));
+    private static Set<String> darkThemePages() {
+        List<String> pages = new ArrayList<>(DARK_THEME_PAGES);
+        Collections.shuffle(pages, SeededRandom.forTest(DashboardAppearanceIT.class));
         return Set.copyOf(pages.subList(0, SeededRandom.rounds(1, pages.size())));
     }
 
-    private void judge(String picture) {
-        page.photograph(picture);
-        assertThat(picture.endsWith("-dark") ? page.objectionsToColours() : page.objections())
-                .as(picture)
+    private void assertAccessible(String screenshotName) {
+        page.screenshot(screenshotName);
+        assertThat(screenshotName.endsWith("-dark") ? page.colourViolations() : page.accessibilityViolations())
+                .as(screenshotName)
                 .isEmpty();
         // A notice about a slow response disappears with the next response.
-        Awaitility.await(picture).until(() -> page.count(".notice") == 0);
+        Awaitility.await(screenshotName).until(() -> page.count(".notice") == 0);
         assertThat(page.count("h1")).isEqualTo(1);
         assertThat(page.count("main")).isEqualTo(1);
         assertThat(page.count("table:not(:has(caption))")).isZero();

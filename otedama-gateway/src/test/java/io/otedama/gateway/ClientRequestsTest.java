@@ -15,8 +15,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The API tolerates common client conventions and explains client mistakes. */
-class ClientHabitsTest {
-    private static final String ORDERS = "/api/v1/admin/payout/";
+class ClientRequestsTest {
+    private static final String PAYOUT_ACTIONS = "/api/v1/admin/payout/";
     private static GatewayRig rig;
 
     @BeforeAll
@@ -29,26 +29,29 @@ class ClientHabitsTest {
         rig.close();
     }
 
-    private static String detail(HttpResponse<String> answer) {
-        return GatewayRig.json(answer).get("detail").textValue();
+    private static String detail(HttpResponse<String> response) {
+        return GatewayRig.json(response).get("detail").textValue();
     }
 
     @Test
-    void anOrderWithoutWordsTakesAnEmptyObjectAndNothingElse() {
-        assertThat(rig.admin("POST", ORDERS + "run", null).statusCode()).isEqualTo(200);
-        assertThat(rig.admin("POST", ORDERS + "run", "").statusCode()).isEqualTo(200);
-        assertThat(rig.admin("POST", ORDERS + "run", " {}\n").statusCode()).isEqualTo(200);
+    void parameterlessActionAcceptsOnlyAnEmptyBodyOrObject() {
+        assertThat(rig.admin("POST", PAYOUT_ACTIONS + "run", null).statusCode()).isEqualTo(200);
+        assertThat(rig.admin("POST", PAYOUT_ACTIONS + "run", "").statusCode()).isEqualTo(200);
+        assertThat(rig.admin("POST", PAYOUT_ACTIONS + "run", " {}\n").statusCode())
+                .isEqualTo(200);
         assertThat(rig.admin("DELETE", "/api/v1/admin/tokens/some-id", "{}").statusCode())
                 .isEqualTo(204);
-        HttpResponse<String> more = rig.admin("POST", ORDERS + "run", "{\"amount\":5}");
+        HttpResponse<String> more = rig.admin("POST", PAYOUT_ACTIONS + "run", "{\"amount\":5}");
         assertThat(more.statusCode()).isEqualTo(400);
         assertThat(detail(more)).isEqualTo("This route takes no request body: omit it, or send {}");
-        assertThat(rig.admin("POST", ORDERS + "run", "now").statusCode()).isEqualTo(400);
+        assertThat(rig.admin("POST", PAYOUT_ACTIONS + "run", "now").statusCode())
+                .isEqualTo(400);
     }
 
     @Test
-    void aBodyThatMayBeEmptyMayBeLeftOut() {
-        assertThat(rig.admin("POST", ORDERS + "book", null).statusCode()).isEqualTo(200);
+    void bodyMayBeOmittedWhenAllFieldsAreOptional() {
+        assertThat(rig.admin("POST", PAYOUT_ACTIONS + "book", null).statusCode())
+                .isEqualTo(200);
         HttpResponse<String> nameless = rig.admin("POST", "/api/v1/admin/keys", null);
         assertThat(nameless.statusCode()).isEqualTo(400);
         assertThat(detail(nameless)).isEqualTo("the body needs a string 'name'");
@@ -56,37 +59,37 @@ class ClientHabitsTest {
 
     /** A request must not be executed in part: the ignored field may be the one that was meant to limit it. */
     @Test
-    void whatIsNotUnderstoodIsNamedBeforeAnythingMoves() {
+    void rejectsUnknownOrDuplicateFieldsBeforeMovingFunds() {
         long before = rig.pool.pool.payouts().orElseThrow().status().completedRuns();
         String correct = "/api/v1/admin/ledger/correct";
         String order = "{\"from\":\"pool:reserve\",\"to\":\"" + RigPool.BOB + "\",\"reason\":\"a test\"";
-        refused(ORDERS + "approve?coin=", null, "'coin' is empty");
-        refused(ORDERS + "approve?coin=%20", null, "'coin' is empty");
-        refused(ORDERS + "approve?coin=a&coin=b", null, "'coin' is in the query twice");
-        refused(ORDERS + "release?Coin=NMC", null, "Did you mean 'coin'?");
-        refused(ORDERS + "run?dryRun=true", null, "The query has 'dryRun'");
-        refused(ORDERS + "run", "{\"coin\":\"NMC\"}", "'coin' belongs in the query");
-        refused(ORDERS + "book", "{\"txid\":null}", "'txid' is null");
-        refused(
+        assertRejected(PAYOUT_ACTIONS + "approve?coin=", null, "'coin' is empty");
+        assertRejected(PAYOUT_ACTIONS + "approve?coin=%20", null, "'coin' is empty");
+        assertRejected(PAYOUT_ACTIONS + "approve?coin=a&coin=b", null, "'coin' is in the query twice");
+        assertRejected(PAYOUT_ACTIONS + "release?Coin=NMC", null, "Did you mean 'coin'?");
+        assertRejected(PAYOUT_ACTIONS + "run?dryRun=true", null, "The query has 'dryRun'");
+        assertRejected(PAYOUT_ACTIONS + "run", "{\"coin\":\"NMC\"}", "'coin' belongs in the query");
+        assertRejected(PAYOUT_ACTIONS + "book", "{\"txid\":null}", "'txid' is null");
+        assertRejected(
                 correct + "?dryRun=true",
                 order + ",\"amount\":1}",
                 "'dryRun' is in the query, but belongs in the body");
-        refused(correct, order + ",\"amount\":1,\"dryRun\":null}", "'dryRun' is null");
-        refused(correct, order + ",\"amount\":null}", "'amount' is null");
-        refused(correct, order + ",\"amount\":1,\"amount\":2}", "duplicate key");
-        refused(correct, order + ",\"dryrun\":true}", "Did you mean 'dryRun'?");
+        assertRejected(correct, order + ",\"amount\":1,\"dryRun\":null}", "'dryRun' is null");
+        assertRejected(correct, order + ",\"amount\":null}", "'amount' is null");
+        assertRejected(correct, order + ",\"amount\":1,\"amount\":2}", "duplicate key");
+        assertRejected(correct, order + ",\"dryrun\":true}", "Did you mean 'dryRun'?");
         assertThat(rig.pool.pool.payouts().orElseThrow().status().completedRuns())
                 .isEqualTo(before);
     }
 
-    private static void refused(String path, String body, String why) {
-        HttpResponse<String> answer = rig.admin("POST", path, body);
-        assertThat(answer.statusCode()).as(path + " " + body).isEqualTo(400);
-        assertThat(detail(answer)).contains(why);
+    private static void assertRejected(String path, String body, String expectedDetail) {
+        HttpResponse<String> response = rig.admin("POST", path, body);
+        assertThat(response.statusCode()).as(path + " " + body).isEqualTo(400);
+        assertThat(detail(response)).contains(expectedDetail);
     }
 
     @Test
-    void readsAreUnderstoodWholeToo() {
+    void readRoutesRejectUnknownOrInvalidQueryParameters() {
         for (String path : List.of("hashrate?account=", "blocks?limt=5", "workers?sort=", "pool?coin=NMC")) {
             assertThat(rig.get("/api/v1/" + path).statusCode()).as(path).isEqualTo(400);
         }
@@ -97,7 +100,7 @@ class ClientHabitsTest {
     }
 
     @Test
-    void whatThePoolSaysOfItselfInWordsNeedsACredential() {
+    void healthDetailTextRequiresACredential() {
         for (String path : List.of("/health/ready", "/health/live", "/api/v1/components", "/api/v1/nodes")) {
             assertThat(GatewayRig.json(rig.get(path)).findValuesAsText("detail"))
                     .as(path)
@@ -110,18 +113,18 @@ class ClientHabitsTest {
         assertThat(rig.get("/health/ready", "Authorization", "Bearer old").statusCode())
                 .as("a probe is answered whatever it sends")
                 .isEqualTo(200);
-        ComponentHealth told = HealthProbe.redacted(ComponentHealth.degraded("node", "http://10.0.0.1:8332 is away")
+        ComponentHealth redacted = HealthProbe.redacted(ComponentHealth.degraded("node", "http://10.0.0.1:8332 is away")
                 .with("workFrom", "10.0.0.1:8332")
                 .with("workHeight", 7)
                 .with(ComponentHealth.down("10.0.0.1:8332", "/var/lib/pool is full")));
-        assertThat(told)
+        assertThat(redacted)
                 .isEqualTo(ComponentHealth.degraded("node", "")
                         .with("workHeight", 7)
                         .with(ComponentHealth.down("node 1", "")));
     }
 
     @Test
-    void whateverCanBeReadAnswersHead() {
+    void getRoutesAlsoSupportHead() {
         for (String path : List.of("/", "/assets/app.js", "/api/v1/pool", "/health/live", "/metrics")) {
             HttpResponse<String> head = rig.send("HEAD", path, null, null);
             assertThat(head.statusCode()).as(path).isEqualTo(200);
@@ -130,39 +133,39 @@ class ClientHabitsTest {
                     .as(path)
                     .isEqualTo(rig.get(path).headers().firstValue("Content-Type"));
         }
-        assertThat(rig.send("HEAD", ORDERS + "run", rig.adminKey, null).statusCode())
+        assertThat(rig.send("HEAD", PAYOUT_ACTIONS + "run", rig.adminKey, null).statusCode())
                 .isEqualTo(405);
     }
 
     @Test
-    void aLoginAtTheProxyBeforeItIsNoCredential() {
+    void basicAuthForAReverseProxyIsNotTreatedAsACredential() {
         String[] login = {"Authorization", "Basic dmlzaXRvcjpwYXNzd29yZA=="};
         assertThat(rig.get("/api/v1/pool", login).statusCode()).isEqualTo(200);
-        HttpResponse<String> closed = rig.get("/api/v1/admin/bans", login);
-        assertThat(closed.statusCode()).isEqualTo(401);
-        assertThat(detail(closed)).contains("Authorization: Bearer");
+        HttpResponse<String> unauthorized = rig.get("/api/v1/admin/bans", login);
+        assertThat(unauthorized.statusCode()).isEqualTo(401);
+        assertThat(detail(unauthorized)).contains("Authorization: Bearer");
     }
 
     @Test
-    void moneyIsInTheUnitOfTheChain() {
+    void poolReportsTheCoinUnitOfItsChain() {
         JsonNode pool = GatewayRig.json(rig.get("/api/v1/pool"));
         assertThat(pool.path("network").textValue()).isEqualTo("bitcoin-regtest");
         assertThat(pool.path("coinUnit").textValue()).isEqualTo("BTC");
     }
 
     @Test
-    void aCursorOfAnotherListIsNamed() {
+    void rejectsCursorThatDoesNotBelongToTheList() {
         for (String list : List.of("blocks", "rounds", "payments", "miners", "workers")) {
             for (String cursor : List.of("abc", "!!!", "MQ==x")) {
-                HttpResponse<String> answer = rig.get("/api/v1/" + list + "?cursor=" + cursor);
-                assertThat(answer.statusCode()).as(list + " " + cursor).isEqualTo(400);
-                assertThat(detail(answer)).as(list + " " + cursor).startsWith("The cursor does not belong");
+                HttpResponse<String> response = rig.get("/api/v1/" + list + "?cursor=" + cursor);
+                assertThat(response.statusCode()).as(list + " " + cursor).isEqualTo(400);
+                assertThat(detail(response)).as(list + " " + cursor).startsWith("The cursor does not belong");
             }
         }
     }
 
     @Test
-    void eventsPageLikeEveryOtherList() {
+    void eventsArePaginatedLikeOtherLists() {
         for (int i = 0; i < 5; i++) {
             rig.source.publish(new PoolEvent.StateChanged(i, "RUNNING"));
         }
@@ -179,7 +182,7 @@ class ClientHabitsTest {
     }
 
     @Test
-    void jobsDoNotHideOtherEventsFromWhoLeavesThemOut() {
+    void jobEventsCanBeFilteredOutOfTheEventList() {
         rig.source.publish(new PoolEvent.StateChanged(7, "RUNNING"));
         for (int i = 0; i < 50; i++) {
             rig.source.publish(new PoolEvent.JobIssued(i, "a1", 10, false));
@@ -193,10 +196,10 @@ class ClientHabitsTest {
     }
 
     @Test
-    void aSeriesThatEndsInTheFarFutureIsRefused() {
-        HttpResponse<String> answer = rig.get("/api/v1/hashrate?from=1&to=" + Long.MAX_VALUE);
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(detail(answer)).contains("milliseconds since 1970");
+    void rejectsHashrateRangeEndingInTheFarFuture() {
+        HttpResponse<String> response = rig.get("/api/v1/hashrate?from=1&to=" + Long.MAX_VALUE);
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(detail(response)).contains("milliseconds since 1970");
         assertThat(rig.get("/api/v1/hashrate?to=" + Long.MAX_VALUE).statusCode())
                 .isEqualTo(200);
     }

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A fake socket that accepts a set number of messages and is then full. When marked broken, every call throws. */
-final class PipeEnd implements LiveSocket {
+final class FakeLiveSocket implements LiveSocket {
     final List<String> sent = new CopyOnWriteArrayList<>();
-    volatile int room = 1_000_000;
-    volatile int closedWith;
+    volatile int remainingCapacity = 1_000_000;
+    volatile int closeCode;
     volatile boolean broken;
 
-    private void check() {
+    private void failIfBroken() {
         if (broken) {
             throw new IllegalStateException("WebSocket is closed");
         }
@@ -18,20 +18,20 @@ final class PipeEnd implements LiveSocket {
 
     @Override
     public boolean isFull() {
-        check();
-        return room <= 0;
+        failIfBroken();
+        return remainingCapacity <= 0;
     }
 
     @Override
     public void send(String text) {
-        check();
+        failIfBroken();
         sent.add(text);
-        room--;
+        remainingCapacity--;
     }
 
     @Override
     public void close(int code, String reason) {
-        closedWith = code;
-        check();
+        closeCode = code;
+        failIfBroken();
     }
 }

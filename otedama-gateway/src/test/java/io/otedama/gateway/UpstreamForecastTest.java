@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What the API forecasts when some or all of the work goes to upstream pools. */
-class UpstreamProspectsTest {
+class UpstreamForecastTest {
     private GatewayRig rig;
 
     @AfterEach
@@ -27,7 +27,7 @@ class UpstreamProspectsTest {
     }
 
     @Test
-    void workForUpstreamsFindsNoBlockAndHasAnUnsettledValue() {
+    void upstreamWorkForecastsNoBlocksAndShowsUnsettledEarnings() {
         rig = UpstreamRig.sharing(
                 UpstreamRig.paying("a"),
                 UpstreamRig.paying("b"),
@@ -50,7 +50,7 @@ class UpstreamProspectsTest {
     }
 
     @Test
-    void aSplitCountsOnlyThePoolsOwnPart() {
+    void splitHashrateForecastsOnlyThePoolsOwnPart() {
         rig = UpstreamRig.sharing(UpstreamRig.paying("a").withWeight(3), WorkSource.own());
 
         assertThat(alice().get("upstreamPercent").asDouble()).isEqualTo(75);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests what miners and their apps query most: best share, next payout, offline workers and address validation. */
-class ProspectsTest {
+class MinerSummaryTest {
     private static final String CAROL = FakeAddresses.of(7);
     private static final String MISTYPED = RigPool.BOB.replace("w508", "w509");
     private static final long NOW = System.currentTimeMillis();
@@ -33,15 +33,15 @@ class ProspectsTest {
     @BeforeAll
     static void open() {
         rig = GatewayRig.open(PublicAccess.MINERS);
-        rig.source.more = List.of(
+        rig.source.extraWorkers = List.of(
                 worker("busy", true, Duration.ZERO, 5),
                 worker("mute", true, Duration.ofHours(1), 7_000.5),
                 worker("away", false, Duration.ofMinutes(1), 3),
                 worker("sold", false, Duration.ofDays(8), 2));
     }
 
-    private static WorkerSnapshot worker(String name, boolean connected, Duration silence, double best) {
-        double rate = silence.isZero() ? RATE : 0;
+    private static WorkerSnapshot worker(String name, boolean connected, Duration sinceLastShare, double best) {
+        double rate = sinceLastShare.isZero() ? RATE : 0;
         return new WorkerSnapshot(
                 name.hashCode(),
                 CAROL + "." + name,
@@ -51,7 +51,7 @@ class ProspectsTest {
                 null,
                 1,
                 0,
-                NOW - silence.toMillis(),
+                NOW - sinceLastShare.toMillis(),
                 new HashrateSnapshot(rate, rate, rate, rate),
                 BestShares.NONE.with(best, NOW - Duration.ofDays(2).toMillis()));
     }
@@ -62,13 +62,13 @@ class ProspectsTest {
     }
 
     private static JsonNode get(String path) {
-        HttpResponse<String> answer = rig.get(path);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return GatewayRig.json(answer);
+        HttpResponse<String> response = rig.get(path);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return GatewayRig.json(response);
     }
 
     @Test
-    void aMinerIsToldWhatToExpectAndWhichMachinesAreSilent() {
+    void minerSummaryShowsForecastAndOfflineWorkers() {
         JsonNode miner = get("/api/v1/miners/" + CAROL);
         double blockHashes =
                 0x1p256 / Target.ofCompact(FakeNode.EASY_BITS).toBigInteger().doubleValue();
@@ -85,7 +85,7 @@ class ProspectsTest {
     }
 
     @Test
-    void appsOfOtherPoolsGetBestSharesAndTheStatusWhateverQueryTheyAdd() throws IOException {
+    void compatibilityRoutesReturnBestSharesAndIgnoreExtraQueryParameters() throws IOException {
         assertThat(get("/users/" + CAROL + "?t=1").get("bestever").asLong()).isEqualTo(7_000);
         assertThat(get("/users/" + CAROL).get("bestshare")).hasToString("7000");
         JsonNode alice = get("/users/" + RigPool.ALICE);
@@ -110,29 +110,30 @@ class ProspectsTest {
     }
 
     @Test
-    void anAddressIsJudgedAsAtALogin() {
+    void addressValidationMatchesLogin() {
         String typed = RigPool.BOB.toUpperCase(Locale.ROOT) + ".rig";
         assertThat(get("/api/v1/addresses/" + typed).get("account").asText()).isEqualTo(RigPool.BOB);
         assertThat(get("/api/v1/addresses/" + MISTYPED).get("problem").asText()).contains("checksum");
     }
 
     @Test
-    void aCredentialOfAMinerNeedsAnAccountAsItsSubject() {
+    void minerCredentialRequiresAValidAccountAsSubject() {
         for (String list : List.of("tokens", "keys")) {
-            assertThat(make(list, MISTYPED)).contains("400", "checksum");
-            assertThat(make(list, " " + RigPool.BOB))
+            assertThat(createCredential(list, MISTYPED)).contains("400", "checksum");
+            assertThat(createCredential(list, " " + RigPool.BOB))
                     .as("a login accepts it too")
                     .startsWith("201");
-            assertThat(make(list, RigPool.ALICE_RIG)).contains("400", "write " + RigPool.ALICE + "\"");
-            assertThat(make(list, RigPool.BOB.toUpperCase(Locale.ROOT))).startsWith("201");
-            assertThat(make(list, FakeAddresses.of(8)))
+            assertThat(createCredential(list, RigPool.ALICE_RIG)).contains("400", "write " + RigPool.ALICE + "\"");
+            assertThat(createCredential(list, RigPool.BOB.toUpperCase(Locale.ROOT)))
+                    .startsWith("201");
+            assertThat(createCredential(list, FakeAddresses.of(8)))
                     .as("one that has not mined yet")
                     .startsWith("201");
         }
     }
 
     @Test
-    void aKeyIsNotRevokedAsAToken() {
+    void keyCannotBeRevokedThroughTheTokenRoute() {
         String id = GatewayRig.json(rig.admin("GET", "/api/v1/admin/keys", null))
                 .at("/items/0/id")
                 .asText();
@@ -140,12 +141,12 @@ class ProspectsTest {
                 .contains("use DELETE /api/v1/admin/keys/" + id);
     }
 
-    private static String make(String list, String subject) {
-        String more = list.equals("keys") ? "\"name\":\"m\"" : "\"seconds\":60";
-        HttpResponse<String> answer = rig.admin(
+    private static String createCredential(String list, String subject) {
+        String extraFields = list.equals("keys") ? "\"name\":\"m\"" : "\"seconds\":60";
+        HttpResponse<String> response = rig.admin(
                 "POST",
                 "/api/v1/admin/" + list,
-                "{\"scopes\":[\"miner\"],\"subject\":\"" + subject + "\"," + more + "}");
-        return answer.statusCode() + " " + answer.body();
+                "{\"scopes\":[\"miner\"],\"subject\":\"" + subject + "\"," + extraFields + "}");
+        return response.statusCode() + " " + response.body();
     }
 }

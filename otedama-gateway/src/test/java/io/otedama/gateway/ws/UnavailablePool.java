@@ -11,11 +11,11 @@ import io.otedama.spi.PoolQuery;
 import java.util.Optional;
 
 /** A stub pool that has no data and throws from its health and snapshot methods. */
-final class SilentPool implements PoolSource {
+final class UnavailablePool implements PoolSource {
     /** The exception to throw. Callers treat the default as "not started yet" and any other as a failure. */
-    volatile RuntimeException trouble = new IllegalStateException("not started");
+    volatile RuntimeException failure = new IllegalStateException("not started");
 
-    volatile int looks;
+    volatile int snapshotCalls;
 
     @Override
     public PoolState state() {
@@ -24,13 +24,13 @@ final class SilentPool implements PoolSource {
 
     @Override
     public PoolHealth health() {
-        throw trouble;
+        throw failure;
     }
 
     @Override
     public PoolSnapshot snapshot() {
-        looks++;
-        throw trouble;
+        snapshotCalls++;
+        throw failure;
     }
 
     @Override
