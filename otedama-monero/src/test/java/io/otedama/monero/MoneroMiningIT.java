@@ -97,7 +97,7 @@ class MoneroMiningIT {
         return miner;
     }
 
-    private static boolean isNoBlock(Share share) {
+    private static boolean isNotBlock(Share share) {
         return !share.solves(NETWORK_DIFFICULTY);
     }
 
@@ -152,9 +152,9 @@ class MoneroMiningIT {
     }
 
     @Test
-    void aShareCountsOnceHoweverItsHexIsSpelled() throws IOException {
+    void duplicateShareIsDetectedRegardlessOfHexCase() throws IOException {
         try (RandomXMiner miner = miner(ALICE)) {
-            Share share = miner.find(MoneroMiningIT::isNoBlock);
+            Share share = miner.find(MoneroMiningIT::isNotBlock);
             Share upperCase = new Share(
                     share.jobId(),
                     share.nonce().toUpperCase(Locale.ROOT),
@@ -166,10 +166,10 @@ class MoneroMiningIT {
     }
 
     @Test
-    void anotherConnectionsShareIsAForgery() throws IOException {
+    void rejectsShareCopiedFromAnotherConnection() throws IOException {
         try (RandomXMiner honest = miner(ALICE + ".honest");
                 RandomXMiner thief = miner(ALICE + ".thief")) {
-            Share share = honest.find(MoneroMiningIT::isNoBlock);
+            Share share = honest.find(MoneroMiningIT::isNotBlock);
 
             assertThat(thief.submit(share))
                     .isIn(ShareVerdict.WRONG_RESULT.message(), ShareVerdict.JOB_NOT_FOUND.message());
@@ -196,9 +196,9 @@ class MoneroMiningIT {
     }
 
     @Test
-    void lowAndLateSharesAreRejected() throws IOException {
+    void lowDifficultyAndStaleSharesAreRejected() throws IOException {
         try (RandomXMiner miner = miner(ALICE + ".late")) {
-            Share share = miner.find(MoneroMiningIT::isNoBlock);
+            Share share = miner.find(MoneroMiningIT::isNotBlock);
             assertThat(miner.submit(new Share(share.jobId(), share.nonce(), "ff".repeat(32))))
                     .isEqualTo(ShareVerdict.LOW_DIFFICULTY.message());
 

@@ -16,7 +16,7 @@ class MoneroPayoutPlanTest {
     private static final PaymentPolicy POLICY = PaymentPolicy.defaults(MoneroFamily.MAINNET);
 
     @Test
-    void theDefaultsAreMonerosOwn() {
+    void defaultPolicyUsesMoneroValues() {
         assertThat(POLICY.threshold()).isEqualTo(CENT);
         assertThat(POLICY.maxFee()).isEqualTo(CENT);
         assertThat(POLICY.confirmations()).isEqualTo(20);

@@ -110,7 +110,7 @@ class MoneroKillIT {
     }
 
     private static void killAt(Step step, PoolProcess pool) {
-        trap.set(step, () -> {
+        trap.arm(step, () -> {
             trap.cut(true);
             try {
                 pool.kill();
@@ -120,7 +120,7 @@ class MoneroKillIT {
         });
         trap.cut(false);
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(trap.hasSprung()).as(pool.err()).isTrue());
+                .untilAsserted(() -> assertThat(trap.hasFired()).as(pool.err()).isTrue());
         trap.cut(false);
     }
 

@@ -27,7 +27,7 @@ class MoneroAddressesTest {
     }
 
     @Test
-    void kindsAreToldApart() {
+    void distinguishesStandardIntegratedAndSubaddresses() {
         assertThat(ADDRESSES.stream().filter(text -> MAINNET.isStandard(MAINNET.decode(text))))
                 .hasSize(3);
         assertThat(MAINNET.paysAlone(MAINNET.decode(INTEGRATED))).isTrue();
@@ -44,7 +44,7 @@ class MoneroAddressesTest {
     }
 
     @Test
-    void anotherNetworksAddressNamesThatNetwork() {
+    void errorForAddressOfAnotherNetworkNamesThatNetwork() {
         assertThatThrownBy(() -> Address.parse(ALICE, MoneroFamily.STAGENET))
                 .isInstanceOf(AddressException.class)
                 .hasMessageContainingAll("mainnet", "monero-stagenet");

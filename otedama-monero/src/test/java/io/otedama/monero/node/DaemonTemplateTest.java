@@ -27,7 +27,7 @@ class DaemonTemplateTest {
 
     @ParameterizedTest(name = "template {index}")
     @MethodSource("recorded")
-    void theDerivedHashingBlobIsTheDaemons(String json) throws IOException {
+    void derivedHashingBlobMatchesDaemon(String json) throws IOException {
         ObjectNode result = parse(json);
         DaemonTemplate template = DaemonTemplate.of(result);
 
@@ -39,7 +39,7 @@ class DaemonTemplateTest {
     }
 
     @Test
-    void aTemplateWhoseBlobsDisagreeGivesNoWork() throws IOException {
+    void rejectsTemplateWithInconsistentBlobs() throws IOException {
         ObjectNode result = parse(recorded().get(2));
         result.set("blockhashing_blob", parse(recorded().get(1)).path("blockhashing_blob"));
 

@@ -68,7 +68,7 @@ class MoneroNodeTest {
                 flood(exchange);
                 return;
             }
-            ObjectNode now = template;
+            ObjectNode current = template;
             Map<String, Object> info = Map.of(
                     "status",
                     "OK",
@@ -77,14 +77,14 @@ class MoneroNodeTest {
                     "synchronized",
                     synced,
                     "top_block_hash",
-                    now.path("prev_hash").asText(),
+                    current.path("prev_hash").asText(),
                     "wide_cumulative_difficulty",
-                    "0x" + Integer.toHexString(now.path("height").asInt()));
+                    "0x" + Integer.toHexString(current.path("height").asInt()));
             boolean wantsInfo = JSON.readTree(exchange.getRequestBody())
                     .path("method")
                     .asText()
                     .equals("get_info");
-            byte[] body = JSON.writeValueAsBytes(Map.of("result", wantsInfo ? info : now));
+            byte[] body = JSON.writeValueAsBytes(Map.of("result", wantsInfo ? info : current));
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -176,7 +176,7 @@ class MoneroNodeTest {
     }
 
     @Test
-    void aShortResponseOfTooManyValuesIsRejected() throws IOException {
+    void rejectsShortResponseWithTooManyValues() throws IOException {
         try (ScriptedDaemon daemon = new ScriptedDaemon();
                 MoneroRpc rpc = MoneroRpc.forSmallResponses("nodes", daemon.url(), Duration.ofMinutes(1))) {
             daemon.template = daemon.template.deepCopy().putPOJO("padding", Collections.nCopies(9_000, 0));

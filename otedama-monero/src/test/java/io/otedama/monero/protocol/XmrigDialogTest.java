@@ -56,7 +56,7 @@ class XmrigDialogTest {
     }
 
     @Test
-    void aHexadecimalNameIsAWorkerAsARigIdOrOfAnotherLengthOrAccount() {
+    void hexNameIsAcceptedAsWorkerUnlessItLooksLikePaymentId() {
         login(ALICE, ",\"rigid\":\"" + SHORT_ID + "\"");
         login(ALICE + "." + SHORT_ID + "0", "");
         login("alice." + SHORT_ID, "");
@@ -79,21 +79,21 @@ class XmrigDialogTest {
     }
 
     @Test
-    void aWorkerNameAfterAPlusGetsMonerosForm() {
+    void workerNameAfterPlusIsRejectedWithExpectedFormat() {
         login(ALICE + "+rig", "");
 
         assertRejected("ADDRESS.WORKER+DIFFICULTY");
     }
 
     @Test
-    void selfSelectIsRejectedByName() {
+    void rejectsSelfSelectMode() {
         login(ALICE, ",\"mode\":\"self-select\"");
 
         assertRejected("self-select");
     }
 
     @Test
-    void aShareThatTheVerifierHasNoRoomForIsNotBlamedOnTheMiner() {
+    void verifierOverloadIsNotBlamedOnMiner() {
         login(ALICE, "");
         dialog.onLine(
                 "{\"id\":2,\"method\":\"submit\",\"params\":{\"job_id\":\"1\",\"nonce\":\"00000000\",\"result\":\""
@@ -121,7 +121,7 @@ class XmrigDialogTest {
         }
 
         @Override
-        public void submit(long jobNumber, byte[] answer, Consumer<ShareVerdict> onVerdict) {
+        public void submit(long jobNumber, byte[] solution, Consumer<ShareVerdict> onVerdict) {
             onVerdict.accept(ShareVerdict.OVERLOADED);
         }
 

@@ -18,12 +18,13 @@ class XmrigLoginTest {
         ADDRESS.password=a+1        | x | shed | ADDRESS.shed.password=a+1 | x
         ADDRESS.rig+50.password=a.b | x | ''   | ADDRESS.rig.password=a.b  | x,d=50
         """)
-    void minersFormsBecomeTheEngines(String login, String password, String rigId, String user, String options) {
+    void translatesXmrigLoginFormatsToEngineFormat(
+            String login, String password, String rigId, String user, String options) {
         assertThat(XmrigLogin.of(login, password, rigId)).isEqualTo(new XmrigLogin(user, options));
     }
 
     @Test
-    void aLongWorkerNameIsCutButThePasswordAfterItIsNot() {
+    void longWorkerNameIsTruncatedButEmbeddedPasswordIsKept() {
         String address = "4".repeat(106);
         String password = ".password=correct-horse-battery-staple";
 

@@ -21,7 +21,7 @@ class LibRandomXTest {
     }
 
     @Test
-    void aHostOnWhichJnaCannotUnpackItselfIsNotAskedToInstallRandomX() throws Exception {
+    void jnaUnpackFailureSuggestsTmpdirInsteadOfInstallingRandomX() throws Exception {
         Process jvm = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Djna.nounpack=true",

@@ -44,7 +44,7 @@ class RandomXTest {
     }
 
     @Test
-    void aMissingLibraryNamesItsPackage() {
+    void missingLibraryErrorNamesItsPackage() {
         assertThatThrownBy(() -> LibRandomX.find("no-such-randomx"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContainingAll("no-such-randomx", "librandomx0");

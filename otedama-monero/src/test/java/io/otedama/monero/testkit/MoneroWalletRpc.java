@@ -22,7 +22,7 @@ public final class MoneroWalletRpc implements AutoCloseable {
     private final URI daemon;
     private final int port = FreePort.find();
     private final MoneroRpc rpc = new MoneroRpc("wallet", url(), Duration.ofMinutes(5));
-    private final Thread lastResort = new Thread(this::kill, "monero-wallet-last-resort");
+    private final Thread shutdownHook = new Thread(this::kill, "monero-wallet-last-resort");
     private volatile Process process;
     private int ringDatabase;
 
@@ -31,7 +31,7 @@ public final class MoneroWalletRpc implements AutoCloseable {
         this.directory = Files.createDirectories(directory);
         this.daemon = daemon.url();
         launch();
-        Runtime.getRuntime().addShutdownHook(lastResort);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
         call("create_wallet", Map.of("filename", FILE, "password", "", "language", "English"));
         call("refresh", Map.of());
         call("store", Map.of());
@@ -132,6 +132,6 @@ public final class MoneroWalletRpc implements AutoCloseable {
     public void close() {
         kill();
         rpc.close();
-        Runtime.getRuntime().removeShutdownHook(lastResort);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
     }
 }

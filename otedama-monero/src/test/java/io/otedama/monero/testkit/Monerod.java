@@ -24,7 +24,7 @@ public final class Monerod implements AutoCloseable {
     private final int rpcPort = FreePort.find();
     private final int peerPort = FreePort.find();
     private final MoneroRpc rpc = new MoneroRpc("nodes", url(), Duration.ofMinutes(5));
-    private final Thread lastResort = new Thread(this::kill, "monerod-last-resort");
+    private final Thread shutdownHook = new Thread(this::kill, "monerod-last-resort");
     private volatile Process process;
 
     /** Starts the daemon and waits until it responds. */
@@ -33,7 +33,7 @@ public final class Monerod implements AutoCloseable {
         this.difficulty = difficulty;
         this.environment = environment;
         start();
-        Runtime.getRuntime().addShutdownHook(lastResort);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
     /** Starts the daemon again after {@link #kill}. */
@@ -99,6 +99,6 @@ public final class Monerod implements AutoCloseable {
     public void close() {
         kill();
         rpc.close();
-        Runtime.getRuntime().removeShutdownHook(lastResort);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
     }
 }

@@ -55,13 +55,13 @@ public final class WalletTrap implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    public synchronized void set(Step at, Runnable action) {
+    public synchronized void arm(Step at, Runnable action) {
         step = at;
         fault = action;
         calls = 0;
     }
 
-    public synchronized boolean hasSprung() {
+    public synchronized boolean hasFired() {
         return step == null;
     }
 
@@ -74,9 +74,9 @@ public final class WalletTrap implements AutoCloseable {
         try (exchange) {
             Map<String, Object> request = JSON.readValue(exchange.getRequestBody(), new TypeReference<>() {});
             boolean isDue = step != null && step.method.equals(request.get("method")) && ++calls == step.call;
-            springIf(isDue && !step.after);
+            fireIf(isDue && !step.after);
             byte[] response = cut ? null : JSON.writeValueAsBytes(wallet.post("json_rpc", request));
-            springIf(isDue && step != null);
+            fireIf(isDue && step != null);
             if (!cut) {
                 exchange.sendResponseHeaders(200, response.length);
                 exchange.getResponseBody().write(response);
@@ -86,7 +86,7 @@ public final class WalletTrap implements AutoCloseable {
         }
     }
 
-    private void springIf(boolean isDue) {
+    private void fireIf(boolean isDue) {
         if (isDue) {
             step = null;
             fault.run();

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** A real xmrig on one thread, configured to connect only to a pool on loopback and to leave the CPU's settings alone. */
 public final class Xmrig implements AutoCloseable {
     private final Process process;
-    private final Thread lastResort = new Thread(this::kill, "xmrig-last-resort");
+    private final Thread shutdownHook = new Thread(this::kill, "xmrig-last-resort");
 
     /** Returns the program that the environment variable {@code OTEDAMA_XMRIG} names. */
     public static Optional<Path> program() {
@@ -26,7 +26,7 @@ public final class Xmrig implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("xmrig.log").toFile())
                 .start();
-        Runtime.getRuntime().addShutdownHook(lastResort);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
     public boolean isAlive() {
@@ -40,6 +40,6 @@ public final class Xmrig implements AutoCloseable {
     @Override
     public void close() {
         kill();
-        Runtime.getRuntime().removeShutdownHook(lastResort);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
     }
 }

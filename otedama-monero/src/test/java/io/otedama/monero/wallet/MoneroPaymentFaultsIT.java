@@ -44,13 +44,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class MoneroPaymentFaultsIT {
-    private static final String STRANGER = MoneroSamples.ALICE;
+    private static final String OUTSIDE_ADDRESS = MoneroSamples.ALICE;
     private static final long AMOUNT = 2 * XMR;
 
     private static Monerod daemon;
     private static MoneroRpc daemonRpc;
     private static MoneroWalletRpc wallet;
-    private static MoneroWalletRpc miners;
+    private static MoneroWalletRpc minersWallet;
     private static String poolAddress;
     private static WalletTrap trap;
 
@@ -62,16 +62,16 @@ class MoneroPaymentFaultsIT {
         daemon = new Monerod(directory.resolve("daemon"), 1, Map.of());
         daemonRpc = new MoneroRpc("nodes", daemon.url(), Duration.ofMinutes(5));
         wallet = new MoneroWalletRpc(directory.resolve("pool"), daemon);
-        miners = new MoneroWalletRpc(directory.resolve("miners"), daemon);
+        minersWallet = new MoneroWalletRpc(directory.resolve("miners"), daemon);
         poolAddress = wallet.address();
         trap = new WalletTrap(wallet.url());
         daemon.generate(40, poolAddress);
-        daemon.generate(65, STRANGER);
+        daemon.generate(65, OUTSIDE_ADDRESS);
     }
 
     @AfterAll
     static void stopPrograms() throws Exception {
-        for (AutoCloseable part : new AutoCloseable[] {trap, miners, wallet, daemonRpc, daemon}) {
+        for (AutoCloseable part : new AutoCloseable[] {trap, minersWallet, wallet, daemonRpc, daemon}) {
             if (part != null) {
                 part.close();
             }
@@ -99,22 +99,23 @@ class MoneroPaymentFaultsIT {
         start(journal);
     }
 
-    private String owe() {
-        String payee = miners.newSubaddress();
+    private String creditNewPayee() {
+        String payee = minersWallet.newSubaddress();
         pool.pool().corrections().orElseThrow().write(new Correction("pool:reserve", payee, AMOUNT, "test"));
         payees.add(payee);
         return payee;
     }
 
     private Payment openPayment() {
-        List<Payment> open = pool.replayed(ledger -> ledger.payments().open());
+        List<Payment> open =
+                pool.queryReplayedLedger(ledger -> ledger.payments().open());
         assertThat(open).as(pool.payouts().status().toString()).hasSize(1);
         return open.get(0);
     }
 
     /** Runs rounds until nothing is left to send, which may take more than one after a fault. */
     private void sendAll() {
-        for (int round = 0; pool.round().state() != State.IDLE; round++) {
+        for (int round = 0; pool.runRound().state() != State.IDLE; round++) {
             assertThat(round).as(pool.payouts().status().toString()).isLessThan(5);
         }
     }
@@ -123,27 +124,27 @@ class MoneroPaymentFaultsIT {
         sendAll();
         for (int round = 0; !pool.isSettled(); round++) {
             assertThat(round).as(pool.payouts().status().toString()).isLessThan(4);
-            daemon.generate(21, STRANGER);
-            pool.round();
+            daemon.generate(21, OUTSIDE_ADDRESS);
+            pool.runRound();
         }
-        assertThat(pool.round().state()).isEqualTo(State.IDLE);
+        assertThat(pool.runRound().state()).isEqualTo(State.IDLE);
         assertThat(mempool()).isEmpty();
         for (String payee : payees) {
-            assertThat(miners.received(payee)).isEqualTo(AMOUNT);
+            assertThat(minersWallet.received(payee)).isEqualTo(AMOUNT);
             assertThat(pool.balance(payee, Bucket.PAID)).isEqualTo(AMOUNT);
         }
-        assertThat(frozen()).isEmpty();
+        assertThat(frozenKeyImages()).isEmpty();
     }
 
     private static JsonNode mempool() {
         return daemonRpc.post("get_transaction_pool_hashes", Map.of()).path("tx_hashes");
     }
 
-    private static List<String> frozen() {
-        return unspent(true);
+    private static List<String> frozenKeyImages() {
+        return unspentKeyImages(true);
     }
 
-    private static List<String> unspent(boolean frozen) {
+    private static List<String> unspentKeyImages(boolean frozen) {
         wallet.call("refresh", Map.of());
         List<String> images = new ArrayList<>();
         for (JsonNode output : wallet.call("incoming_transfers", Map.of("transfer_type", "available"))
@@ -156,23 +157,23 @@ class MoneroPaymentFaultsIT {
     }
 
     private void killWalletAt(Step step) throws IOException {
-        trap.set(step, wallet::kill);
-        pool.round();
-        assertThat(trap.hasSprung()).as(pool.payouts().status().toString()).isTrue();
+        trap.arm(step, wallet::kill);
+        pool.runRound();
+        assertThat(trap.hasFired()).as(pool.payouts().status().toString()).isTrue();
         wallet.start();
     }
 
     /** Simulates a pool crash at the given step and returns the journal that it leaves behind. */
     private InMemoryJournal killPoolAt(Step step) {
-        AtomicReference<InMemoryJournal> left = new AtomicReference<>();
+        AtomicReference<InMemoryJournal> survivingJournal = new AtomicReference<>();
         PayingPool dying = pool;
-        trap.set(step, () -> {
-            left.set(dying.copyOfJournal());
+        trap.arm(step, () -> {
+            survivingJournal.set(dying.copyOfJournal());
             trap.cut(true);
         });
-        pool.round();
-        assertThat(trap.hasSprung()).as(pool.payouts().status().toString()).isTrue();
-        return left.get();
+        pool.runRound();
+        assertThat(trap.hasFired()).as(pool.payouts().status().toString()).isTrue();
+        return survivingJournal.get();
     }
 
     /** Replaces the newest blocks with a longer branch that has none of their transactions. */
@@ -183,42 +184,42 @@ class MoneroPaymentFaultsIT {
     }
 
     @Test
-    void theWalletIsKilledAtEachStep() throws IOException {
+    void paysOnceWhenWalletIsKilledAtEachStep() throws IOException {
         for (Step step : Step.values()) {
-            owe();
+            creditNewPayee();
             killWalletAt(step);
             sendAll();
-            daemon.generate(1, STRANGER);
+            daemon.generate(1, OUTSIDE_ADDRESS);
         }
         assertPaidOnce();
     }
 
     @Test
-    void theDaemonIsKilledAtEachStep() throws IOException {
+    void paysOnceWhenDaemonIsKilledAtEachStep() throws IOException {
         for (Step step : Step.values()) {
-            owe();
-            trap.set(step, daemon::kill);
-            pool.round();
-            assertThat(trap.hasSprung()).as(step.name()).isTrue();
+            creditNewPayee();
+            trap.arm(step, daemon::kill);
+            pool.runRound();
+            assertThat(trap.hasFired()).as(step.name()).isTrue();
             daemon.start();
-            await().atMost(Duration.ofMinutes(2)).until(() -> pool.round().state() == State.IDLE);
-            daemon.generate(1, STRANGER);
+            await().atMost(Duration.ofMinutes(2)).until(() -> pool.runRound().state() == State.IDLE);
+            daemon.generate(1, OUTSIDE_ADDRESS);
             if (step == Step.RELAYED) { // A daemon killed this early may keep the transaction without mining it.
                 daemon.call("flush_txpool", Map.of());
                 sendAll();
-                daemon.generate(1, STRANGER);
+                daemon.generate(1, OUTSIDE_ADDRESS);
             }
         }
         assertPaidOnce();
     }
 
     @Test
-    void thePoolDiesAtEachStep() {
+    void paysOnceWhenPoolCrashesAtEachStep() {
         for (Step step : Step.values()) {
-            owe();
+            creditNewPayee();
             restart(killPoolAt(step));
             sendAll();
-            daemon.generate(1, STRANGER);
+            daemon.generate(1, OUTSIDE_ADDRESS);
         }
         assertPaidOnce();
     }
@@ -226,34 +227,34 @@ class MoneroPaymentFaultsIT {
     /** The wallet's own history has no payees for this transaction, and no entry at all while it is in the mempool. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void aBackupIsRestoredAfterTheWalletWasKilledBeforeItStoredThePayment(int blocks) throws IOException {
-        owe();
+    void paysOnceAfterRestoreWhenWalletCrashedBeforeStoringPayment(int blocks) throws IOException {
+        creditNewPayee();
         InMemoryJournal backup = pool.copyOfJournal();
         killWalletAt(Step.RELAYED);
         Hash256 txid = openPayment().newest().txid();
         if (blocks > 0) {
-            daemon.generate(blocks, STRANGER);
+            daemon.generate(blocks, OUTSIDE_ADDRESS);
         }
 
         restart(backup);
 
-        assertThat(pool.round().state()).isEqualTo(State.HELD);
-        assertThat(pool.round().reason()).contains(txid.toString(), "payout book");
+        assertThat(pool.runRound().state()).isEqualTo(State.HELD);
+        assertThat(pool.runRound().reason()).contains(txid.toString(), "payout book");
         pool.payouts().bookSends(List.of()).join();
         assertPaidOnce();
     }
 
     @Test
-    void aCorrectionThatIsRepeatedAfterARestoreIsPaidOnce() {
+    void correctionRepeatedAfterRestoreIsPaidOnce() {
         InMemoryJournal backup = pool.copyOfJournal();
         backup.append(PaymentNoteRecord.restored(System.currentTimeMillis()));
-        String payee = owe();
+        String payee = creditNewPayee();
         sendAll();
-        daemon.generate(21, STRANGER);
+        daemon.generate(21, OUTSIDE_ADDRESS);
 
         restart(backup);
 
-        assertThat(pool.round().state()).isEqualTo(State.HELD);
+        assertThat(pool.runRound().state()).isEqualTo(State.HELD);
         pool.payouts().bookSends(List.of()).join();
         Correction repeated = new Correction("pool:reserve", payee, AMOUNT, "test");
         assertThat(pool.pool().corrections().orElseThrow().write(repeated).alreadyPaid())
@@ -262,18 +263,18 @@ class MoneroPaymentFaultsIT {
     }
 
     @Test
-    void aTransferWhosePayeesAreForgottenHoldsPayouts() throws IOException {
-        owe();
+    void transferWithUnknownPayeesHoldsPayouts() throws IOException {
+        creditNewPayee();
         String txid = wallet.call(
-                        "transfer", Map.of("destinations", List.of(Map.of("address", STRANGER, "amount", XMR))))
+                        "transfer", Map.of("destinations", List.of(Map.of("address", OUTSIDE_ADDRESS, "amount", XMR))))
                 .path("tx_hash")
                 .asText();
         wallet.kill();
         wallet.start();
 
-        assertThat(pool.round().reason()).as("in the mempool").contains("payout ignore " + txid);
-        daemon.generate(1, STRANGER);
-        assertThat(pool.round().reason()).as("mined").contains("payout ignore " + txid);
+        assertThat(pool.runRound().reason()).as("in the mempool").contains("payout ignore " + txid);
+        daemon.generate(1, OUTSIDE_ADDRESS);
+        assertThat(pool.runRound().reason()).as("mined").contains("payout ignore " + txid);
         assertThat(pool.total(Bucket.PAYABLE)).isEqualTo(AMOUNT);
 
         pool.payouts()
@@ -283,34 +284,34 @@ class MoneroPaymentFaultsIT {
     }
 
     @Test
-    void aPaymentWhoseInputWasSpentElsewhereIsCancelledOnceTheRivalIsFinal() {
-        owe();
+    void doubleSpentPaymentCanBeCancelledOnceConflictingTransactionIsFinal() {
+        creditNewPayee();
         InMemoryJournal journal = killPoolAt(Step.JOURNALED);
         Payment payment = openPayment();
         String image = payment.newest().inputs().get(0).txid().toString();
         wallet.call("thaw", Map.of("key_image", image));
-        String rival = wallet.call("sweep_single", Map.of("key_image", image, "address", STRANGER))
+        String rival = wallet.call("sweep_single", Map.of("key_image", image, "address", OUTSIDE_ADDRESS))
                 .path("tx_hash")
                 .asText();
         restart(journal);
 
-        assertThat(pool.round().reason()).contains("spent elsewhere by " + rival);
-        daemon.generate(1, STRANGER);
+        assertThat(pool.runRound().reason()).contains("spent elsewhere by " + rival);
+        daemon.generate(1, OUTSIDE_ADDRESS);
         assertThatThrownBy(() -> pool.payouts().cancel(payment.id()).join()).hasMessageContaining("may still confirm");
-        daemon.generate(20, STRANGER);
+        daemon.generate(20, OUTSIDE_ADDRESS);
         pool.payouts().cancel(payment.id()).join();
         assertPaidOnce();
     }
 
     @Test
-    void aFinalPaymentThatLeavesTheChainIsBroadcastAgain() {
-        daemon.generate(10, STRANGER);
-        owe();
+    void finalPaymentRemovedByReorgIsRebroadcast() {
+        daemon.generate(10, OUTSIDE_ADDRESS);
+        creditNewPayee();
         int before = daemon.height();
         assertPaidOnce();
 
         reorganise(daemon.height() - before);
-        assertThat(miners.received(payees.get(0))).isZero();
+        assertThat(minersWallet.received(payees.get(0))).isZero();
         sendAll();
 
         assertThat(openPayment().transactions()).hasSize(1);
@@ -319,13 +320,13 @@ class MoneroPaymentFaultsIT {
 
     /** The chain's only spendable outputs are rewards that are 60 blocks old, so it takes a deeper reorganisation to remove decoys. */
     @Test
-    void aPaymentWhoseDecoysAreGoneIsSignedAgain() {
-        daemon.generate(85, STRANGER);
-        owe();
+    void paymentIsSignedAgainWhenReorgRemovesItsDecoys() {
+        daemon.generate(85, OUTSIDE_ADDRESS);
+        creditNewPayee();
         sendAll();
         assertThatThrownBy(() -> pool.payouts().raise(openPayment().id()).join())
                 .hasMessageContaining("cannot replace");
-        daemon.generate(1, STRANGER);
+        daemon.generate(1, OUTSIDE_ADDRESS);
         // Otherwise the wallet would reserve the inputs for a pending transaction for ten minutes.
         wallet.call("refresh", Map.of());
 
@@ -337,25 +338,25 @@ class MoneroPaymentFaultsIT {
     }
 
     @Test
-    void aPaymentWhoseInputIsGoneCanBeCancelledLater() {
-        List<String> operators = unspent(false);
-        operators.forEach(image -> wallet.call("freeze", Map.of("key_image", image)));
+    void paymentWithMissingInputCanBeCancelledLater() {
+        List<String> operatorKeyImages = unspentKeyImages(false);
+        operatorKeyImages.forEach(image -> wallet.call("freeze", Map.of("key_image", image)));
         daemon.generate(1, poolAddress);
-        daemon.generate(60, STRANGER);
-        owe();
+        daemon.generate(60, OUTSIDE_ADDRESS);
+        creditNewPayee();
         sendAll();
-        daemon.generate(1, STRANGER);
+        daemon.generate(1, OUTSIDE_ADDRESS);
         long id = openPayment().id();
-        assertThat(frozen()).as("the operator's own freezes").containsAll(operators);
+        assertThat(frozenKeyImages()).as("the operator's own freezes").containsAll(operatorKeyImages);
 
         reorganise(62);
-        PayoutStatus held = pool.round();
+        PayoutStatus held = pool.runRound();
 
         assertThat(held.state()).isEqualTo(State.HELD);
         assertThat(held.reason()).contains("no longer exists");
         assertThatThrownBy(() -> pool.payouts().cancel(id).join()).hasMessageContaining("may still confirm");
-        daemon.generate(20, STRANGER);
-        operators.forEach(image -> wallet.call("thaw", Map.of("key_image", image)));
+        daemon.generate(20, OUTSIDE_ADDRESS);
+        operatorKeyImages.forEach(image -> wallet.call("thaw", Map.of("key_image", image)));
         pool.payouts().cancel(id).join();
         assertPaidOnce();
     }

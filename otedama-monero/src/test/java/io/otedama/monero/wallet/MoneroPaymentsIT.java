@@ -31,22 +31,23 @@ import org.junit.jupiter.api.io.TempDir;
  * block.
  */
 class MoneroPaymentsIT {
-    private static final String STRANGER = MoneroSamples.ALICE;
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final String OUTSIDE_ADDRESS = MoneroSamples.ALICE;
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @TempDir
     Path directory;
 
     /** The pool takes no fee and its wallet has no other funds, so the last payment must spend the last piconero. */
     @Test
-    void minersReceiveExactlyWhatTheLedgerSays() throws Exception {
+    void minersReceiveExactlyTheirLedgerBalances() throws Exception {
         try (RandomX randomX = MoneroPrograms.randomX();
                 Monerod daemon = new Monerod(directory.resolve("daemon"), 1, Map.of());
                 MoneroWalletRpc wallet = new MoneroWalletRpc(directory.resolve("pool"), daemon);
-                MoneroWalletRpc miners = new MoneroWalletRpc(directory.resolve("miners"), daemon)) {
-            List<String> addresses = List.of(miners.address(), miners.newIntegratedAddress(), miners.newSubaddress());
+                MoneroWalletRpc minersWallet = new MoneroWalletRpc(directory.resolve("miners"), daemon)) {
+            List<String> addresses =
+                    List.of(minersWallet.address(), minersWallet.newIntegratedAddress(), minersWallet.newSubaddress());
             assertOwnsOnlyItsAddress(wallet, daemon);
-            daemon.generate(30, STRANGER); // These blocks provide decoys.
+            daemon.generate(30, OUTSIDE_ADDRESS); // These blocks provide decoys.
             try (PayingPool pool = new PayingPool(
                     daemon, wallet.url(), wallet.address(), "pplns:fee=0", FeePayer.OUTPUTS, new InMemoryJournal())) {
                 mineBlock(pool, daemon, randomX, addresses.get(0));
@@ -57,20 +58,22 @@ class MoneroPaymentsIT {
                     System.out.println("OTEDAMA_XMRIG is not set; the test's own miner stands in for xmrig");
                     mineBlock(pool, daemon, randomX, addresses.get(2));
                 }
-                daemon.generate(60, STRANGER);
-                await().atMost(PATIENCE)
+                daemon.generate(60, OUTSIDE_ADDRESS);
+                await().atMost(TIMEOUT)
                         .until(() -> pool.pool().snapshot().blocks().stream()
                                 .noneMatch(block -> block.status() == BlockRecord.Status.FOUND
                                         || block.status() == BlockRecord.Status.IN_CHAIN));
                 long owed = pool.total(Bucket.PAYABLE);
 
                 for (int round = 0; !pool.isSettled(); round++) {
-                    assertThat(round).as(pool.round().toString()).isLessThan(20);
-                    daemon.generate(pool.isSettled() ? 1 : 10, STRANGER);
+                    assertThat(round).as(pool.runRound().toString()).isLessThan(20);
+                    daemon.generate(pool.isSettled() ? 1 : 10, OUTSIDE_ADDRESS);
                 }
 
                 for (String address : addresses) {
-                    assertThat(miners.received(address)).isPositive().isEqualTo(pool.balance(address, Bucket.PAID));
+                    assertThat(minersWallet.received(address))
+                            .isPositive()
+                            .isEqualTo(pool.balance(address, Bucket.PAID));
                 }
                 JsonNode sent =
                         wallet.call("get_transfers", Map.of("out", true)).path("out");
@@ -92,7 +95,7 @@ class MoneroPaymentsIT {
                         new PluginParameters("family", Map.of()));
         try {
             assertThat(wallet.ownsAddress(rpc.address())).isTrue();
-            assertThat(wallet.ownsAddress(STRANGER)).isFalse();
+            assertThat(wallet.ownsAddress(OUTSIDE_ADDRESS)).isFalse();
         } finally {
             ((AutoCloseable) wallet).close();
         }
@@ -110,7 +113,7 @@ class MoneroPaymentsIT {
 
     private void mineWithXmrig(PayingPool pool, String address) throws IOException {
         try (Xmrig xmrig = new Xmrig(Xmrig.program().orElseThrow(), directory, pool.port(), address)) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .failFast("xmrig has exited", () -> !xmrig.isAlive())
                     .until(() -> pool.balance(address, Bucket.IMMATURE) > 0);
         }

@@ -32,11 +32,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class MoneroPayoutProgressIT {
-    private static final String STRANGER = MoneroSamples.ALICE;
+    private static final String OUTSIDE_ADDRESS = MoneroSamples.ALICE;
 
     private Monerod daemon;
     private MoneroWalletRpc wallet;
-    private MoneroWalletRpc miners;
+    private MoneroWalletRpc minersWallet;
     private MoneroWallet adapter;
     private PayingPool pool;
 
@@ -44,7 +44,7 @@ class MoneroPayoutProgressIT {
     void startPrograms(@TempDir Path directory) throws IOException {
         daemon = new Monerod(directory.resolve("daemon"), 1, Map.of());
         wallet = new MoneroWalletRpc(directory.resolve("pool"), daemon);
-        miners = new MoneroWalletRpc(directory.resolve("miners"), daemon);
+        minersWallet = new MoneroWalletRpc(directory.resolve("miners"), daemon);
         adapter = new MoneroWallet(
                 wallet.url(),
                 List.of(daemon.url()),
@@ -55,7 +55,7 @@ class MoneroPayoutProgressIT {
 
     @AfterEach
     void stopPrograms() throws Exception {
-        for (AutoCloseable part : new AutoCloseable[] {pool, adapter, miners, wallet, daemon}) {
+        for (AutoCloseable part : new AutoCloseable[] {pool, adapter, minersWallet, wallet, daemon}) {
             if (part != null) {
                 part.close();
             }
@@ -64,7 +64,7 @@ class MoneroPayoutProgressIT {
 
     private void startPool(int rewards, int blocksAfter) {
         daemon.generate(rewards, wallet.address());
-        daemon.generate(blocksAfter, STRANGER);
+        daemon.generate(blocksAfter, OUTSIDE_ADDRESS);
         pool = new PayingPool(
                 daemon,
                 wallet.url(),
@@ -74,80 +74,82 @@ class MoneroPayoutProgressIT {
                 new InMemoryJournal());
     }
 
-    private String owe(long amount) {
-        String payee = miners.newSubaddress();
+    private String creditNewPayee(long amount) {
+        String payee = minersWallet.newSubaddress();
         pool.pool().corrections().orElseThrow().write(new Correction("pool:reserve", payee, amount, "test"));
         return payee;
     }
 
     private void settle() {
         for (int round = 0; !pool.isSettled(); round++) {
-            assertThat(round).as(pool.round().toString()).isLessThan(6);
-            daemon.generate(21, STRANGER);
+            assertThat(round).as(pool.runRound().toString()).isLessThan(6);
+            daemon.generate(21, OUTSIDE_ADDRESS);
         }
     }
 
-    private List<Payment> open() {
-        return pool.replayed(ledger -> ledger.payments().open());
+    private List<Payment> openPayments() {
+        return pool.queryReplayedLedger(ledger -> ledger.payments().open());
     }
 
-    private void flush(Payment payment) {
+    private void flushFromMempool(Payment payment) {
         daemon.call(
                 "flush_txpool", Map.of("txids", List.of(payment.newest().txid().toString())));
     }
 
     @Test
-    void aBalanceOfMoreRewardsThanOneTransactionCanSpendIsPaidInParts() {
+    void balanceNeedingTooManyInputsIsPaidInSeveralTransactions() {
         startPool(165, 61);
         long amount = adapter.spendable() / 165 * 155;
-        String payee = owe(amount);
+        String payee = creditNewPayee(amount);
 
-        assertThat(pool.round().state()).as(pool.payouts().status().toString()).isEqualTo(State.IDLE);
+        assertThat(pool.runRound().state())
+                .as(pool.payouts().status().toString())
+                .isEqualTo(State.IDLE);
 
-        assertThat(open()).hasSize(2);
+        assertThat(openPayments()).hasSize(2);
         settle();
-        assertThat(miners.received(payee)).isEqualTo(amount);
+        assertThat(minersWallet.received(payee)).isEqualTo(amount);
     }
 
     /** The second payment spends the change of the first, which the reorganisation moves to another block. */
     @Test
-    void followingTheStatusRepairsAPaymentThatAReorganisationHasInvalidated() throws IOException {
+    void remedyInStatusRepairsPaymentInvalidatedByReorg() throws IOException {
         startPool(1, 100);
         long reward = adapter.spendable();
         daemon.generate(1, wallet.address()); // This reward stays immature.
-        String first = owe(XMR);
-        pool.round();
-        long change = reward - XMR - open().get(0).newest().fee();
-        assertThat(adapter.origin(open().get(0).newest().txid())).isEqualTo(MoneroWallet.Origin.POOL);
+        String first = creditNewPayee(XMR);
+        pool.runRound();
+        long change = reward - XMR - openPayments().get(0).newest().fee();
+        assertThat(adapter.origin(openPayments().get(0).newest().txid())).isEqualTo(MoneroWallet.Origin.POOL);
         assertThat(adapter.spendable()).isZero();
         assertThat(adapter.funds()).as("unconfirmed change").isEqualTo(change);
-        daemon.generate(1, STRANGER);
+        daemon.generate(1, OUTSIDE_ADDRESS);
         assertThat(adapter.funds()).as("locked change").isEqualTo(change);
-        daemon.generate(10, STRANGER);
-        String second = owe(XMR);
-        pool.round();
-        daemon.generate(1, STRANGER);
-        pool.round();
+        daemon.generate(10, OUTSIDE_ADDRESS);
+        String second = creditNewPayee(XMR);
+        pool.runRound();
+        daemon.generate(1, OUTSIDE_ADDRESS);
+        pool.runRound();
         wallet.call("refresh", Map.of());
-        List<Payment> payments = open();
+        List<Payment> payments = openPayments();
 
         try (MoneroRpc rpc = new MoneroRpc("nodes", daemon.url(), Duration.ofMinutes(5))) {
             rpc.post("pop_blocks", Map.of("nblocks", 12));
         }
-        flush(payments.get(0));
+        flushFromMempool(payments.get(0));
         daemon.generate(13, MoneroSamples.POOL);
-        String third = owe(XMR);
-        pool.round();
-        daemon.generate(11, STRANGER);
+        String third = creditNewPayee(XMR);
+        pool.runRound();
+        daemon.generate(11, OUTSIDE_ADDRESS);
         wallet.call("refresh", Map.of()); // Lets the round find the moved output and lock it again.
 
-        assertThat(pool.round().reason())
+        assertThat(pool.runRound().reason())
                 .contains("flush_txpool " + payments.get(1).newest().txid());
         ComponentHealth health = pool.payouts().health();
         assertThat(health.status()).isEqualTo(ComponentHealth.Status.DEGRADED);
         assertThat(health.cause()).as(health.detail()).contains("stuck");
-        flush(payments.get(1));
-        String afterFlush = pool.round().reason();
+        flushFromMempool(payments.get(1));
+        String afterFlush = pool.runRound().reason();
         System.out.println("Status after the flush: " + afterFlush);
         if (afterFlush.contains("--shared-ringdb-dir")) { // Happens only before version 0.18.4.3.
             assertThatThrownBy(() -> pool.payouts().cancel(payments.get(1).id()).join())
@@ -158,12 +160,12 @@ class MoneroPayoutProgressIT {
 
         settle();
         for (String payee : List.of(first, second, third)) {
-            assertThat(miners.received(payee)).isEqualTo(XMR);
+            assertThat(minersWallet.received(payee)).isEqualTo(XMR);
         }
     }
 
     @Test
-    void aViewOnlyWalletIsRecognised() {
+    void detectsViewOnlyWallet() {
         adapter.checkCanSign();
         String viewKey = wallet.call("query_key", Map.of("key_type", "view_key"))
                 .path("key")

@@ -56,8 +56,8 @@ class MoneroWalletTest {
         server.start();
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         wallet = new MoneroWallet(url, List.of(url), "fakechain", ADDRESSES, PoolClock.system());
-        tip(100);
-        error("get_attribute", -45, "Attribute not found.");
+        stubTip(100);
+        stubError("get_attribute", -45, "Attribute not found.");
     }
 
     @AfterEach
@@ -82,26 +82,26 @@ class MoneroWalletTest {
         }
     }
 
-    private void result(String method, String fields) {
+    private void stubResult(String method, String fields) {
         responses.put(method, "{'result':{" + fields + "}}");
     }
 
-    private void error(String method, int code, String message) {
+    private void stubError(String method, int code, String message) {
         responses.put(method, "{'error':{'code':" + code + ",'message':'" + message + "'}}");
     }
 
-    private void tip(int height) {
-        result("get_info", "'status':'OK','nettype':'fakechain','synchronized':true,'height':" + (height + 1));
-        result("get_height", "'height':" + (height + 1));
+    private void stubTip(int height) {
+        stubResult("get_info", "'status':'OK','nettype':'fakechain','synchronized':true,'height':" + (height + 1));
+        stubResult("get_height", "'height':" + (height + 1));
     }
 
-    private void sent(String fields) {
-        result(
+    private void stubOutgoingTransfer(String fields) {
+        stubResult(
                 "get_transfers",
                 "'out':[{'txid':'" + TXID + "','amount':9,'fee':1,'timestamp':5,'height':90," + fields + "}]");
     }
 
-    private static String to(String address) {
+    private static String destinationJson(String address) {
         return "{'amount':4,'address':'" + address + "'}";
     }
 
@@ -119,17 +119,18 @@ class MoneroWalletTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"monero:%s?tx_amount=1", "donate.example.org", ""})
-    void aDestinationThatIsNotAnAddressMakesThePayeesUnknown(String destination) {
-        sent("'destinations':[" + to(MoneroSamples.ALICE) + "," + to(destination.formatted(MoneroSamples.ALICE)) + "]");
+    void invalidDestinationMarksPayeesAsUnknown(String destination) {
+        stubOutgoingTransfer("'destinations':[" + destinationJson(MoneroSamples.ALICE) + ","
+                + destinationJson(destination.formatted(MoneroSamples.ALICE)) + "]");
 
         assertThat(wallet.sentSince(0)).containsExactly(new WalletSend(TXID, 5_000, List.of(), 90, true));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"damaged", "null", "{}"})
-    void aDamagedRecordOfThePoolMakesThePayeesUnknown(String record) {
-        sent("'note':''");
-        result("get_attribute", "'value':'" + record + "'");
+    void corruptPayeeRecordMarksPayeesAsUnknown(String record) {
+        stubOutgoingTransfer("'note':''");
+        stubResult("get_attribute", "'value':'" + record + "'");
 
         assertThat(wallet.sentSince(0)).extracting(WalletSend::payeesUnknown).containsExactly(true);
     }
@@ -137,24 +138,24 @@ class MoneroWalletTest {
     /** The wallet returns the bytes of a note verbatim, and uses an escape sequence that is not valid in JSON. */
     @ParameterizedTest
     @ValueSource(strings = {"caf\u00e9 au lait", "a\\vb"})
-    void aNoteThatIsNotValidJsonHidesNothing(String note) {
-        sent("'note':'" + note + "','destinations':[" + to(MoneroSamples.ALICE) + "]");
+    void noteWithInvalidJsonDoesNotHideTransfer(String note) {
+        stubOutgoingTransfer("'note':'" + note + "','destinations':[" + destinationJson(MoneroSamples.ALICE) + "]");
 
         assertThat(wallet.sentSince(0).get(0).outputs()).hasSize(1);
     }
 
     @Test
-    void aTransactionThatTheWalletWouldSplitIsTooLarge() {
-        error("transfer", -18, "Transaction would be too large.  try /transfer_split.");
+    void rejectsTransactionThatWalletWouldSplitAsTooLarge() {
+        stubError("transfer", -18, "Transaction would be too large.  try /transfer_split.");
 
         assertThatThrownBy(() -> wallet.prepare(plan(100))).isInstanceOf(PaymentTooLargeException.class);
     }
 
     @Test
-    void theWalletIsNotAskedToSignFarTooManyInputs() {
+    void rejectsPlanWithTooManyInputsBeforeCallingWallet() {
         String output = "{'key_image':'" + TXID + "','amount':1,'unlocked':true,'frozen':false}";
-        result("incoming_transfers", "'transfers':[" + String.join(",", Collections.nCopies(300, output)) + "]");
-        error("transfer", -17, "asked");
+        stubResult("incoming_transfers", "'transfers':[" + String.join(",", Collections.nCopies(300, output)) + "]");
+        stubError("transfer", -17, "asked");
 
         assertThatThrownBy(() -> wallet.prepare(plan(200))).hasMessageContaining("asked");
         assertThatThrownBy(() -> wallet.prepare(plan(201))).isInstanceOf(PaymentTooLargeException.class);
@@ -162,47 +163,47 @@ class MoneroWalletTest {
     }
 
     @Test
-    void anOutdatedRingNamesTheRingDatabase() {
-        error("transfer", -4, "Known ring does not include the spent output: 7");
+    void outdatedRingErrorNamesRingDatabase() {
+        stubError("transfer", -4, "Known ring does not include the spent output: 7");
 
         assertThatThrownBy(() -> wallet.prepare(plan(100))).hasMessageContainingAll("0.18.4.3", "--shared-ringdb-dir");
     }
 
     @Test
-    void aPaymentThatTenBlocksOmitIsStuckUntilItLeavesTheMempool() {
+    void paymentUnminedForTenBlocksIsStuckUntilItLeavesMempool() {
         String inMempool = "{'status':'OK','txs':[{'tx_hash':'" + TXID + "','as_hex':'02','in_pool':true}]}";
         responses.put("get_transactions", inMempool);
-        assertThat(stuckAt(100)).isEmpty();
-        assertThat(stuckAt(109)).isEmpty();
-        assertThat(stuckAt(110).orElseThrow()).contains("10 blocks", "flush_txpool " + TXID);
+        assertThat(stuckReasonAt(100)).isEmpty();
+        assertThat(stuckReasonAt(109)).isEmpty();
+        assertThat(stuckReasonAt(110).orElseThrow()).contains("10 blocks", "flush_txpool " + TXID);
 
         responses.remove("get_transactions");
-        assertThat(stuckAt(110)).isEmpty();
+        assertThat(stuckReasonAt(110)).isEmpty();
         responses.put("get_transactions", inMempool);
-        assertThat(stuckAt(111)).isEmpty();
+        assertThat(stuckReasonAt(111)).isEmpty();
     }
 
-    private Optional<String> stuckAt(int height) {
-        tip(height);
+    private Optional<String> stuckReasonAt(int height) {
+        stubTip(height);
         var unused = wallet.state(TXID, List.of());
         return wallet.whyStuck(TXID);
     }
 
     @Test
-    void aDiscardedBlockIsOrphanedOnceTheDaemonHasAnotherAtItsHeight() {
+    void discardedBlockIsOrphanedOnceDaemonHasAnotherAtItsHeight() {
         Hash256 block = Hash256.ofDisplay("cd".repeat(32));
-        result("get_block_header_by_hash", "'status':'OK','block_header':{'orphan_status':false,'depth':0}");
+        stubResult("get_block_header_by_hash", "'status':'OK','block_header':{'orphan_status':false,'depth':0}");
         assertThat(wallet.isOrphaned(block, 100)).isFalse();
 
-        error("get_block_header_by_hash", -5, "Internal error: can\\u0027t get block by hash");
+        stubError("get_block_header_by_hash", -5, "Internal error: can\\u0027t get block by hash");
         assertThat(wallet.isOrphaned(block, 101)).isFalse();
         assertThat(wallet.isOrphaned(block, 100)).isTrue();
     }
 
     @Test
-    void fundsIncludeLockedChangeButNoImmatureReward() {
-        result("get_balance", "'balance':1000,'unlocked_balance':100");
-        result(
+    void fundsIncludeLockedChangeButNotImmatureRewards() {
+        stubResult("get_balance", "'balance':1000,'unlocked_balance':100");
+        stubResult(
                 "get_transfers",
                 "'in':[{'type':'block','locked':true,'amount':600},{'type':'block','locked':false,'amount':100}]");
 
@@ -210,16 +211,16 @@ class MoneroWalletTest {
     }
 
     @Test
-    void aWalletThatCannotSignIsNamed() {
-        error("sign_transfer", -39, "cannot load unsigned_txset");
+    void rejectsViewOnlyAndMultisigWallets() {
+        stubError("sign_transfer", -39, "cannot load unsigned_txset");
         wallet.checkCanSign();
 
-        error("sign_transfer", -29, "command not supported by watch-only wallet");
+        stubError("sign_transfer", -29, "command not supported by watch-only wallet");
         assertThatThrownBy(wallet::checkCanSign)
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("view-only");
 
-        result("is_multisig", "'multisig':true");
+        stubResult("is_multisig", "'multisig':true");
         assertThatThrownBy(wallet::checkCanSign).hasMessageContaining("multisig");
     }
 }

@@ -64,7 +64,7 @@ final class PayingPool implements AutoCloseable {
     }
 
     /** Checks the open payments and pays what is owed. */
-    PayoutStatus round() {
+    PayoutStatus runRound() {
         return payouts().runNow().join();
     }
 
@@ -80,22 +80,22 @@ final class PayingPool implements AutoCloseable {
     }
 
     /** Runs a query on a ledger that is replayed from the journal, as the offline commands do. */
-    <T> T replayed(Function<Accounting, T> question) {
+    <T> T queryReplayedLedger(Function<Accounting, T> query) {
         InMemoryJournal copy = copyOfJournal();
-        try (Accounting ledger = new Accounting(copy);
+        try (Accounting accounting = new Accounting(copy);
                 JournalCursor cursor = copy.readFrom(1)) {
             while (cursor.next()) {
-                ledger.apply(cursor.record());
+                accounting.apply(cursor.record());
             }
-            ledger.ledger().checkInvariant();
-            return question.apply(ledger);
+            accounting.ledger().checkInvariant();
+            return query.apply(accounting);
         }
     }
 
     long balance(String address, Bucket bucket) {
-        return replayed(ledger -> {
-            int account = ledger.accounts().find(address);
-            return account < 0 ? 0 : ledger.ledger().balance(account, bucket);
+        return queryReplayedLedger(accounting -> {
+            int account = accounting.accounts().find(address);
+            return account < 0 ? 0 : accounting.ledger().balance(account, bucket);
         });
     }
 
