@@ -21,49 +21,49 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests how a node's chain is identified when the genesis block is ambiguous. */
 class ChainSearchTest {
     private static final Network DOGECOIN = Network.named("dogecoin").orElseThrow();
-    private static final String OF_BITCOIN = hash(Network.BITCOIN);
+    private static final String BITCOIN_LANDMARK = landmarkHash(Network.BITCOIN);
     private static final Network CASH = Network.named("bitcoin-cash").orElseThrow();
 
-    private static String hash(Network network) {
+    private static String landmarkHash(Network network) {
         return Objects.requireNonNull(network.rules().landmark()).hash().toString();
     }
 
     /** Returns a {@code getblockhash} handler that simulates a node at the height of a real chain. */
-    private static Fault blocks(Network genesis, String hashAtLandmark) {
+    private static Fault blockHashes(Network genesis, String hashAtLandmark) {
         return request -> {
             int height = request.path("params").path(0).asInt();
             return FakeNode.reply(request, 200, height == 0 ? genesis.genesis().toString() : hashAtLandmark, null);
         };
     }
 
-    private static String found(FakeNode fake) {
+    private static String detectedChain(FakeNode fake) {
         try (CoreNode node = CoreNode.builder().endpoint(fake.url()).build()) {
             return node.network().name();
         }
     }
 
     @Test
-    void aBlockTellsApartWhatBeganTogether() {
+    void landmarkBlockDistinguishesChainsWithSameGenesis() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN)) {
-            assertThat(found(fake)).as("not that high yet").isEqualTo("bitcoin");
-            fake.fault("getblockhash", blocks(CASH, hash(CASH)));
-            assertThat(found(fake)).isEqualTo("bitcoin-cash");
-            fake.fault("getblockhash", blocks(CASH, OF_BITCOIN));
-            assertThat(found(fake)).isEqualTo("bitcoin");
-            fake.fault("getblockhash", blocks(CASH, "ab".repeat(32)));
-            assertThatThrownBy(() -> found(fake))
+            assertThat(detectedChain(fake)).as("not that high yet").isEqualTo("bitcoin");
+            fake.fault("getblockhash", blockHashes(CASH, landmarkHash(CASH)));
+            assertThat(detectedChain(fake)).isEqualTo("bitcoin-cash");
+            fake.fault("getblockhash", blockHashes(CASH, BITCOIN_LANDMARK));
+            assertThat(detectedChain(fake)).isEqualTo("bitcoin");
+            fake.fault("getblockhash", blockHashes(CASH, "ab".repeat(32)));
+            assertThatThrownBy(() -> detectedChain(fake))
                     .as("Bitcoin SV and eCash began with the same block too")
                     .hasMessageContaining("its chain is unknown");
         }
     }
 
     @Test
-    void aRegtestThatIsLikeTheTestNetworkIsToldByTheDaemonsWord() {
+    void chainNameDistinguishesRegtestFromIdenticalTestnet() {
         try (FakeNode fake = new FakeNode(Network.named("luckycoin-testnet").orElseThrow())) {
-            for (String word : List.of("test", "regtest")) {
-                Map<String, Object> state = Map.of("chain", word);
+            for (String chainName : List.of("test", "regtest")) {
+                Map<String, Object> state = Map.of("chain", chainName);
                 fake.fault("getblockchaininfo", request -> FakeNode.reply(request, 200, state, null));
-                assertThat(found(fake)).startsWith("luckycoin-" + word);
+                assertThat(detectedChain(fake)).startsWith("luckycoin-" + chainName);
             }
         }
     }
@@ -72,10 +72,10 @@ class ChainSearchTest {
      * Without that RPC the first matching chain would be chosen, so Namecoin's regtest would be mistaken for Bitcoin's.
      */
     @Test
-    void whatIsOpenIsSaidAndNotGuessed() {
+    void ambiguousChainIsReportedNotGuessed() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST)) {
             fake.fault("validateaddress", FakeNode.status(403, ""));
-            assertThatThrownBy(() -> found(fake))
+            assertThatThrownBy(() -> detectedChain(fake))
                     .isInstanceOf(ConfigurationException.class)
                     .hasMessageContaining("cannot be identified yet")
                     .hasMessageContaining("bitcoin-regtest or namecoin-regtest or bitcoin-cash-regtest")
@@ -83,23 +83,23 @@ class ChainSearchTest {
         }
         try (FakeNode fake = new FakeNode(CASH)) {
             fake.fault("validateaddress", FakeNode.status(403, ""));
-            assertThatThrownBy(() -> found(fake))
+            assertThatThrownBy(() -> detectedChain(fake))
                     .hasMessageContaining("wait until it has block 661648 or block 961632");
-            fake.heal();
-            assertThat(found(fake)).isEqualTo("bitcoin-cash");
+            fake.clearFaults();
+            assertThat(detectedChain(fake)).isEqualTo("bitcoin-cash");
         }
     }
 
     /** Another node has identified the chain, so this one does not have to. */
     @Test
-    void oneNodeThatTellsIsEnough() {
-        try (FakeNode silent = new FakeNode(Network.BITCOIN_REGTEST);
+    void oneNodeThatIdentifiesChainIsEnough() {
+        try (FakeNode restricted = new FakeNode(Network.BITCOIN_REGTEST);
                 FakeNode open = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = CoreNode.builder()
-                        .endpoint(silent.url())
+                        .endpoint(restricted.url())
                         .endpoint(open.url())
                         .build()) {
-            silent.fault("validateaddress", FakeNode.status(403, ""));
+            restricted.fault("validateaddress", FakeNode.status(403, ""));
             node.start();
             assertThat(node.network()).isEqualTo(Network.BITCOIN_REGTEST);
         }
@@ -107,7 +107,7 @@ class ChainSearchTest {
 
     /** Bitcoin SV has neither sibling chain's landmark block and accepts none of their chain-specific addresses. */
     @Test
-    void whatIsLeftOfSeveralIsNotTakenUnseen() {
+    void lastRemainingCandidateIsNotAcceptedUnverified() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN)) {
             fake.fault("getblockhash", request -> {
                 int height = request.path("params").path(0).asInt();
@@ -116,11 +116,11 @@ class ChainSearchTest {
                         : height < 900_000
                                 ? FakeNode.reply(request, 200, "ab".repeat(32), null)
                                 : FakeNode.error(-8, "Block height out of range")
-                                        .answer(request);
+                                        .respond(request);
             });
-            assertThat(found(fake)).as("it still syncs").isEqualTo("bitcoin");
+            assertThat(detectedChain(fake)).as("it still syncs").isEqualTo("bitcoin");
             fake.fault("validateaddress", request -> FakeNode.reply(request, 200, Map.of("isvalid", false), null));
-            assertThatThrownBy(() -> found(fake))
+            assertThatThrownBy(() -> detectedChain(fake))
                     .hasMessageContaining("its chain is unknown")
                     .hasMessageContaining("it lacks block 961632 of bitcoin and 661648 of bitcoin-cash");
         }
@@ -128,27 +128,27 @@ class ChainSearchTest {
 
     /** Journals identify the chain by this id. */
     @Test
-    void bitcoinIsStillKnownByItsBlock0() {
+    void bitcoinIdIsStillItsGenesisHash() {
         assertThat(Network.BITCOIN.id()).isEqualTo(Network.BITCOIN.genesis());
     }
 
     /** These chains share their genesis block and address formats with Bitcoin or Dogecoin. */
     @ParameterizedTest
     @ValueSource(strings = {"fractal", "fractal-testnet", "dingocoin"})
-    void aTwinIsKnownByItsFirstBlock(String name) {
+    void chainWithSharedGenesisIsIdentifiedByLandmarkBlock(String name) {
         Network twin = Network.named(name).orElseThrow();
         try (FakeNode fake = new FakeNode(twin)) {
-            fake.fault("getblockhash", blocks(twin, hash(twin)));
-            assertThat(found(fake)).isEqualTo(name);
+            fake.fault("getblockhash", blockHashes(twin, landmarkHash(twin)));
+            assertThat(detectedChain(fake)).isEqualTo(name);
         }
     }
 
     @Test
-    void aChainThatOnlyBeginsLikeDogecoinIsNotTaken() {
+    void rejectsUnknownChainWithDogecoinGenesis() {
         try (FakeNode fake = new FakeNode(DOGECOIN)) {
-            assertThat(found(fake)).as("not that high yet").isEqualTo("dogecoin");
-            fake.fault("getblockhash", blocks(DOGECOIN, "ab".repeat(32)));
-            assertThatThrownBy(() -> found(fake))
+            assertThat(detectedChain(fake)).as("not that high yet").isEqualTo("dogecoin");
+            fake.fault("getblockhash", blockHashes(DOGECOIN, "ab".repeat(32)));
+            assertThatThrownBy(() -> detectedChain(fake))
                     .isInstanceOf(ConfigurationException.class)
                     .hasMessageContaining("its chain is unknown")
                     .hasMessageContaining("genesis: " + DOGECOIN.genesis())
@@ -158,19 +158,19 @@ class ChainSearchTest {
 
     /** Signet blocks need a signature and eCash blocks must pay third parties. No chain definition can change that. */
     @Test
-    void nobodyDescribesAChainInVain() {
+    void errorExplainsWhenChainDefinitionWouldNotHelp() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN)) {
-            fake.fault("getblockhash", blocks(Network.BITCOIN, "ab".repeat(32)));
+            fake.fault("getblockhash", blockHashes(Network.BITCOIN, "ab".repeat(32)));
             fake.fault(
                     "getblocktemplate",
                     request -> FakeNode.reply(request, 200, Map.of("rules", List.of("!segwit", "!signet")), null));
-            assertThatThrownBy(() -> found(fake))
+            assertThatThrownBy(() -> detectedChain(fake))
                     .hasMessageContaining("would not help")
                     .hasMessageContaining("requires the consensus rule !signet")
                     .hasMessageNotContaining("pubkeyAddress");
 
             fake.fault("getblocktemplate", request -> FakeNode.reply(request, 200, List.of(), null));
-            assertThatThrownBy(() -> found(fake))
+            assertThatThrownBy(() -> detectedChain(fake))
                     .hasMessageContaining("would not help")
                     .hasMessageContaining("getblocktemplate is not an object");
         }
@@ -178,13 +178,13 @@ class ChainSearchTest {
 
     @ParameterizedTest
     @CsvSource({"bcrt1, bitcoin-regtest", "bchreg:, bitcoin-cash-regtest", "ncrt1, namecoin-regtest"})
-    void whereNoBlockTellsTheAddressesDo(String prefix, String chain) {
+    void addressFormatIdentifiesChainWithoutLandmarkBlock(String prefix, String chain) {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST)) {
             fake.fault(
                     "validateaddress",
                     request -> FakeNode.reply(
                             request, 200, Map.of("isvalid", address(request).startsWith(prefix)), null));
-            assertThat(found(fake)).isEqualTo(chain);
+            assertThat(detectedChain(fake)).isEqualTo(chain);
         }
     }
 
@@ -193,11 +193,11 @@ class ChainSearchTest {
     }
 
     @Test
-    void theBuildersChainMustBeTheNodes() {
+    void configuredChainMustMatchNode() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN);
                 CoreNode node =
                         CoreNode.builder().endpoint(fake.url()).network(CASH).build()) {
-            fake.fault("getblockhash", blocks(CASH, OF_BITCOIN));
+            fake.fault("getblockhash", blockHashes(CASH, BITCOIN_LANDMARK));
             assertThatThrownBy(node::start)
                     .hasMessageContaining("it is on bitcoin (genesis block")
                     .hasMessageContaining("the pool mines bitcoin-cash");
@@ -206,7 +206,7 @@ class ChainSearchTest {
 
     /** Many coins copied Bitcoin Core's regtest, and the application knows which one it uses. */
     @Test
-    void theBuildersChainNeedsNoSecondFact() {
+    void configuredChainNeedsOnlyMatchingGenesis() {
         Network own =
                 new Network("owncoin", Network.BITCOIN_REGTEST.genesis(), "sha256d", 1, List.of(2), "own", 150, true);
         try (FakeNode fake = new FakeNode(own);
@@ -219,13 +219,13 @@ class ChainSearchTest {
 
     /** An application may have defined the chain before the pool had it built in. */
     @Test
-    void aKnownChainMayHaveAnotherNameInTheBuilder() {
+    void knownChainMayBeConfiguredUnderAnotherName() {
         Landmark landmark = Objects.requireNonNull(DOGECOIN.rules().landmark());
         Network own = new Network("doge", DOGECOIN.genesis(), "scrypt", 30, List.of(22), "doge", 100_000, false);
         try (FakeNode fake = new FakeNode(own);
                 CoreNode node =
                         CoreNode.builder().endpoint(fake.url()).network(own).build()) {
-            fake.fault("getblockhash", blocks(DOGECOIN, landmark.hash().toString()));
+            fake.fault("getblockhash", blockHashes(DOGECOIN, landmark.hash().toString()));
             assertThat(node.network()).isEqualTo(own);
         }
     }
@@ -233,7 +233,7 @@ class ChainSearchTest {
     /** A DigiByte template is for one of its algorithms, which the request must name. */
     @ParameterizedTest
     @ValueSource(strings = {"sha256d", "scrypt"})
-    void aChainOfSeveralAlgorithmsIsAskedForOne(String algorithm) {
+    void templateRequestNamesAlgorithmOnMultiAlgorithmChain(String algorithm) {
         Network digibyte = Network.named("digibyte-regtest").orElseThrow();
         try (FakeNode fake = new FakeNode(digibyte);
                 CoreNode node = CoreNode.builder()
@@ -241,13 +241,14 @@ class ChainSearchTest {
                         .algorithm(algorithm)
                         .build()) {
             assertThat(node.network().algorithm()).isEqualTo(algorithm);
-            CompletableFuture<String> asked = new CompletableFuture<>();
+            CompletableFuture<String> requestedAlgorithm = new CompletableFuture<>();
             fake.fault("getblocktemplate", request -> {
-                asked.complete(request.path("params").path(1).asText());
-                return FakeNode.status(500, "").answer(request);
+                requestedAlgorithm.complete(request.path("params").path(1).asText());
+                return FakeNode.status(500, "").respond(request);
             });
             node.start();
-            assertThat(asked.orTimeout(60, TimeUnit.SECONDS).join()).isEqualTo(algorithm);
+            assertThat(requestedAlgorithm.orTimeout(60, TimeUnit.SECONDS).join())
+                    .isEqualTo(algorithm);
         }
     }
 }

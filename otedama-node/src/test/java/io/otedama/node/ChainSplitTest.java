@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * health reports the nodes on another branch.
  */
 class ChainSplitTest {
-    private static final int COMMON = 10;
+    private static final int COMMON_BLOCKS = 10;
 
     private final Recorder recorder = new Recorder();
     private final ManualClock clock = new ManualClock();
@@ -45,32 +45,32 @@ class ChainSplitTest {
         await().atMost(SOON).until(() -> !recorder.isEmpty());
     }
 
-    private ComponentHealth part(FakeNode fake) {
+    private ComponentHealth healthOf(FakeNode fake) {
         return node.health().parts().stream()
                 .filter(part -> part.component().equals(fake.name()))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private void awaitNamed(FakeNode fake, String words) {
+    private void awaitDegraded(FakeNode fake, String expectedDetail) {
         await().atMost(SOON).untilAsserted(() -> {
-            assertThat(part(fake).status()).isEqualTo(Status.DEGRADED);
-            assertThat(part(fake).detail()).contains(words);
+            assertThat(healthOf(fake).status()).isEqualTo(Status.DEGRADED);
+            assertThat(healthOf(fake).detail()).contains(expectedDetail);
             assertThat(node.health().status()).isEqualTo(Status.DEGRADED);
-            assertThat(node.health().detail()).contains(words).contains(fake.name());
+            assertThat(node.health().detail()).contains(expectedDetail).contains(fake.name());
         });
     }
 
     /** Gives both nodes the same blocks, then makes the second invalidate the last three and mine one of its own. */
     private void splitThreeBelowTheTip() {
-        first.chain().mine(COMMON);
+        first.chain().mine(COMMON_BLOCKS);
         second.chain().follow(first.chain());
         second.chain().invalidate(3);
         second.chain().mine(1);
     }
 
     @Test
-    void aNodeWithLessWorkDoesNotTakeOverWhenTheBetterOneIsAway() {
+    void nodeWithLessWorkDoesNotTakeOverWhenBetterNodeIsDown() {
         splitThreeBelowTheTip();
         start(first, second);
         int height = recorder.lastHeight();
@@ -89,25 +89,25 @@ class ChainSplitTest {
     }
 
     @Test
-    void aNodeThatRefusesABranchWithMoreWorkIsNamed() {
+    void healthReportsNodeThatRejectsBranchWithMoreWork() {
         splitThreeBelowTheTip();
         start(first, second);
 
-        awaitNamed(second, "branch with more work invalid");
-        assertThat(part(first).status()).isEqualTo(Status.UP);
+        awaitDegraded(second, "branch with more work invalid");
+        assertThat(healthOf(first).status()).isEqualTo(Status.UP);
     }
 
     @Test
-    void aloneSuchANodeGivesWorkAndIsNamed() {
+    void soleNodeThatRejectsBetterBranchStillSuppliesWorkAndIsReported() {
         splitThreeBelowTheTip();
         start(second);
 
-        awaitNamed(second, "branch with more work invalid");
+        awaitDegraded(second, "branch with more work invalid");
     }
 
     @Test
-    void aNodeThatGoesBackIsLeftAtOnceForOneThatDoesNot() {
-        first.chain().mine(COMMON);
+    void failsOverImmediatelyFromNodeThatRollsBack() {
+        first.chain().mine(COMMON_BLOCKS);
         second.chain().follow(first.chain());
         start(first, second);
         int height = recorder.lastHeight();
@@ -121,20 +121,20 @@ class ChainSplitTest {
     }
 
     @Test
-    void workBeginsWithTheNodeThatHasTheMostAndTheSplitIsNamed() {
-        first.chain().mine(COMMON);
-        second.chain().mine(COMMON + 5); // The chains differ from height 1.
+    void startsOnNodeWithMostWorkAndReportsSplit() {
+        first.chain().mine(COMMON_BLOCKS);
+        second.chain().mine(COMMON_BLOCKS + 5); // The chains differ from height 1.
         start(first, second);
 
         assertThat(recorder.last().source()).isEqualTo(second.name());
-        awaitNamed(first, "is on a different branch from " + second.name());
-        assertThat(part(second).status()).isEqualTo(Status.UP);
+        awaitDegraded(first, "is on a different branch from " + second.name());
+        assertThat(healthOf(second).status()).isEqualTo(Status.UP);
     }
 
     @Test
-    void aBlockThatOnlyTheOtherBranchHasIsNotInTheChain() {
-        first.chain().mine(COMMON);
-        second.chain().mine(COMMON + 5);
+    void blockOnlyOnWeakerBranchIsNotInChain() {
+        first.chain().mine(COMMON_BLOCKS);
+        second.chain().mine(COMMON_BLOCKS + 5);
         start(first, second);
         Hash256 lost = first.chain().tip();
         assertThat(node.chain().find(lost)).isEqualTo(BlockPosition.UNKNOWN);
@@ -146,15 +146,15 @@ class ChainSplitTest {
     }
 
     @Test
-    void aTipThatIsOlderThanChanceAllowsIsNamed() {
+    void healthReportsImprobablyOldTip() {
         try (FakeNode main = new FakeNode(Network.BITCOIN)) {
             long now = clock.epochMillis() / 1_000;
             main.chain().tipTime(now - Duration.ofMinutes(100).toSeconds());
             start(main);
-            assertThat(part(main).status()).isEqualTo(Status.UP);
+            assertThat(healthOf(main).status()).isEqualTo(Status.UP);
 
             clock.advance(Duration.ofMinutes(60));
-            awaitNamed(main, "has had no block since");
+            awaitDegraded(main, "has had no block since");
 
             main.chain().tipTime(clock.epochMillis() / 1_000);
             main.chain().mine(1);

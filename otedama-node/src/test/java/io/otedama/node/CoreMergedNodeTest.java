@@ -28,12 +28,12 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the adapter for nodes of merge-mined chains over HTTP, against a regtest chain that enforces their rules. */
 class CoreMergedNodeTest {
-    private final RegtestChain chain = merged();
+    private final RegtestChain chain = newMergedChain();
     private RegtestServer first;
     private RegtestServer second;
     private CoreMergedNode node;
 
-    private static RegtestChain merged() {
+    private static RegtestChain newMergedChain() {
         return RegtestChain.builder()
                 .network(Network.LITECOIN_REGTEST)
                 .proofOfWork(new ScryptProofOfWork())
@@ -60,21 +60,21 @@ class CoreMergedNodeTest {
         chain.close();
     }
 
-    private static byte[] solved(MergedWork work) {
-        return AuxWorkshop.solve(work, new ScryptProofOfWork());
+    private static byte[] solve(MergedWork work) {
+        return AuxPowSolver.solve(work, new ScryptProofOfWork());
     }
 
     @Test
-    void aSolvedBlockIsInTheChain() {
-        MergedWork work = node.work(AuxWorkshop.ADDRESS);
+    void solvedBlockIsAddedToChain() {
+        MergedWork work = node.work(AuxPowSolver.ADDRESS);
         assertThat(work.chainId()).isEqualTo(98);
         assertThat(work.height()).isEqualTo(1);
         assertThat(work.previousBlock()).isEqualTo(Network.LITECOIN_REGTEST.genesis());
         assertThat(work.coinbaseValue()).isGreaterThanOrEqualTo(5_000_000_000L);
         assertThat(node.network()).isEqualTo(Network.LITECOIN_REGTEST);
-        assertThat(node.work(AuxWorkshop.ADDRESS)).isEqualTo(work);
+        assertThat(node.work(AuxPowSolver.ADDRESS)).isEqualTo(work);
 
-        assertThat(node.submit(work.hash(), solved(work)).outcome()).isEqualTo(Outcome.ACCEPTED);
+        assertThat(node.submit(work.hash(), solve(work)).outcome()).isEqualTo(Outcome.ACCEPTED);
 
         assertThat(node.chain().find(work.hash())).isEqualTo(BlockPosition.inChain(1));
         RegtestBlock tip = chain.tip();
@@ -82,14 +82,14 @@ class CoreMergedNodeTest {
         assertThat(chain.submitBlock(tip.toBytes()).outcome())
                 .as("a block reads as it is written")
                 .isEqualTo(Outcome.DUPLICATE);
-        assertThat(node.work(AuxWorkshop.ADDRESS).previousBlock()).isEqualTo(work.hash());
-        assertThat(node.submit(work.hash(), solved(work)).outcome())
+        assertThat(node.work(AuxPowSolver.ADDRESS).previousBlock()).isEqualTo(work.hash());
+        assertThat(node.submit(work.hash(), solve(work)).outcome())
                 .as("sent again because the answer was lost")
                 .isEqualTo(Outcome.DUPLICATE);
     }
 
     @Test
-    void aDaemonThatIsTooOldIsUsedAndNamed() {
+    void outdatedDaemonIsReportedButStillUsed() {
         Network dogecoin = Network.named("dogecoin").orElseThrow();
         Map<String, Object> block = Map.of(
                 "hash",
@@ -114,64 +114,64 @@ class CoreMergedNodeTest {
             assertThat(old.work("D1").height()).isEqualTo(5_000_000);
             assertThat(old.concern()).contains("is too old for dogecoin", "Shibetoshi:1.14.9");
         }
-        assertThat(node.work(AuxWorkshop.ADDRESS).height()).isEqualTo(1);
+        assertThat(node.work(AuxPowSolver.ADDRESS).height()).isEqualTo(1);
         assertThat(node.concern()).isEmpty();
     }
 
     @Test
-    void aBlockThatWentStaleIsTakenAndLeftAside() {
-        MergedWork work = node.work(AuxWorkshop.ADDRESS);
+    void staleBlockIsAcceptedOnSideBranch() {
+        MergedWork work = node.work(AuxPowSolver.ADDRESS);
         chain.mineBlock();
 
-        assertThat(node.submit(work.hash(), solved(work)).outcome()).isEqualTo(Outcome.ACCEPTED);
+        assertThat(node.submit(work.hash(), solve(work)).outcome()).isEqualTo(Outcome.ACCEPTED);
         assertThat(node.chain().find(work.hash())).isEqualTo(BlockPosition.STALE);
 
-        node.work(AuxWorkshop.ADDRESS);
-        assertThat(node.submit(work.hash(), solved(work)).reason()).isEqualTo("block hash unknown");
+        node.work(AuxPowSolver.ADDRESS);
+        assertThat(node.submit(work.hash(), solve(work)).reason()).isEqualTo("block hash unknown");
     }
 
     @Test
-    void aProofForAnotherBlockIsRefused() {
-        MergedWork work = node.work(AuxWorkshop.ADDRESS);
+    void rejectsProofForAnotherBlock() {
+        MergedWork work = node.work(AuxPowSolver.ADDRESS);
         MergedWork other = new MergedWork(
                 Hash256.ZERO, 98, work.previousBlock(), work.height(), work.bits(), work.coinbaseValue());
-        assertThat(node.submit(work.hash(), solved(other)).outcome()).isEqualTo(Outcome.REJECTED);
+        assertThat(node.submit(work.hash(), solve(other)).outcome()).isEqualTo(Outcome.REJECTED);
         assertThat(node.submit(work.hash(), new byte[40]).reason()).contains("end of data");
-        assertThat(node.submit(work.hash(), solved(work)).outcome())
+        assertThat(node.submit(work.hash(), solve(work)).outcome())
                 .as("the block stays good")
                 .isEqualTo(Outcome.ACCEPTED);
     }
 
     /** The second daemon would not know the block. */
     @Test
-    void aBlockGoesToTheDaemonThatMadeItAlsoWhenAnotherGivesTheWork() {
-        MergedWork work = node.work(AuxWorkshop.ADDRESS);
+    void blockIsSubmittedToOriginatingDaemonAfterFailover() {
+        MergedWork work = node.work(AuxPowSolver.ADDRESS);
         first.failCalls("createauxblock", 1, -10, "downloading blocks...");
-        assertThat(node.work(AuxWorkshop.ADDRESS).height()).isEqualTo(1);
+        assertThat(node.work(AuxPowSolver.ADDRESS).height()).isEqualTo(1);
         assertThat(node.name()).isEqualTo("127.0.0.1:" + second.port());
 
-        assertThat(node.submit(work.hash(), solved(work)).outcome()).isEqualTo(Outcome.ACCEPTED);
+        assertThat(node.submit(work.hash(), solve(work)).outcome()).isEqualTo(Outcome.ACCEPTED);
         assertThat(chain.tip().hash()).isEqualTo(work.hash());
     }
 
     /** Covers a chain split during which the daemon with the most work restarts. */
     @Test
-    void aDaemonThatStandsInOnAnotherBranchDoesNotSayWhatIsInTheChain() {
-        try (RegtestChain better = merged();
-                RegtestServer usual = RegtestServer.start(better);
+    void standbyOnAnotherBranchDoesNotDecideBlockStatus() {
+        try (RegtestChain better = newMergedChain();
+                RegtestServer preferred = RegtestServer.start(better);
                 CoreMergedNode both = CoreNode.builder()
                         .timing(TestNodes.FAST)
-                        .endpoint(usual.url())
+                        .endpoint(preferred.url())
                         .endpoint(first.url())
                         .buildMerged()) {
             better.mineBlocks(3);
             Hash256 lost = chain.mineBlock(new byte[] {0x51}).hash();
-            assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(4);
+            assertThat(both.work(AuxPowSolver.ADDRESS).height()).isEqualTo(4);
             assertThat(both.chain().find(lost)).isEqualTo(BlockPosition.UNKNOWN);
 
-            usual.failCalls("createauxblock", 9, -28, "Loading block index");
-            usual.failCalls("getblockheader", 9, -28, "Loading block index");
-            assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(2);
+            preferred.failCalls("createauxblock", 9, -28, "Loading block index");
+            preferred.failCalls("getblockheader", 9, -28, "Loading block index");
+            assertThat(both.work(AuxPowSolver.ADDRESS).height()).isEqualTo(2);
             assertThatThrownBy(() -> both.chain().find(lost))
                     .hasMessageContaining("cannot report the status of block " + lost);
         }
@@ -179,27 +179,27 @@ class CoreMergedNodeTest {
 
     /** Without the tip's chain work, every branch would look equally good. */
     @Test
-    void aHeaderThatIsNotGivenLetsNoBranchWithLessWorkCount() {
-        try (RegtestChain better = merged();
-                RegtestServer usual = RegtestServer.start(better);
+    void missingHeaderDoesNotLetWeakerBranchDecideBlockStatus() {
+        try (RegtestChain better = newMergedChain();
+                RegtestServer preferred = RegtestServer.start(better);
                 CoreMergedNode both = CoreNode.builder()
                         .timing(TestNodes.FAST)
-                        .endpoint(usual.url())
+                        .endpoint(preferred.url())
                         .endpoint(first.url())
                         .buildMerged()) {
             Stream.generate(better::mineBlock).limit(3).forEach(block -> chain.submitBlock(block.toBytes()));
-            assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(4);
+            assertThat(both.work(AuxPowSolver.ADDRESS).height()).isEqualTo(4);
             chain.submitBlock(better.mineBlock().toBytes());
             for (int i = 0; i < 3; i++) {
                 chain.invalidateTip();
             }
             Hash256 lost = chain.mineBlock(new byte[] {0x51}).hash();
 
-            usual.delayCalls("getblockheader", 1, Duration.ZERO); // The header of the old tip is still served.
-            usual.failCalls("getblockheader", 9, -28, "Loading block index");
-            assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(5);
-            usual.failCalls("createauxblock", 9, -28, "Loading block index");
-            assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(3);
+            preferred.delayCalls("getblockheader", 1, Duration.ZERO); // The header of the old tip is still served.
+            preferred.failCalls("getblockheader", 9, -28, "Loading block index");
+            assertThat(both.work(AuxPowSolver.ADDRESS).height()).isEqualTo(5);
+            preferred.failCalls("createauxblock", 9, -28, "Loading block index");
+            assertThat(both.work(AuxPowSolver.ADDRESS).height()).isEqualTo(3);
 
             assertThatThrownBy(() -> both.chain().find(lost))
                     .hasMessageContaining("cannot report the status of block " + lost);
@@ -208,10 +208,10 @@ class CoreMergedNodeTest {
 
     /** The daemon's data directory was wiped, or it lost blocks when it was killed. */
     @Test
-    void aDaemonThatComesBackFarBehindGivesNoWorkUntilItHasCaughtUp() {
+    void daemonThatReturnsFarBehindSuppliesNoWorkUntilSynced() {
         int port = first.port();
         first.close();
-        try (RegtestChain emptied = merged();
+        try (RegtestChain emptied = newMergedChain();
                 CoreMergedNode alone = CoreNode.builder()
                         .timing(TestNodes.FAST)
                         .endpoint("http://u:p@127.0.0.1:" + port)
@@ -219,38 +219,38 @@ class CoreMergedNodeTest {
             List<RegtestBlock> blocks =
                     Stream.generate(chain::mineBlock).limit(9).toList();
             try (RegtestServer before = RegtestServer.start(chain, "u", "p", port)) {
-                assertThat(alone.work(AuxWorkshop.ADDRESS).height()).isEqualTo(10);
+                assertThat(alone.work(AuxPowSolver.ADDRESS).height()).isEqualTo(10);
                 assertThat(alone.name()).endsWith(":" + before.port());
             }
             try (RegtestServer after = RegtestServer.start(emptied, "u", "p", port)) {
                 await().atMost(Duration.ofSeconds(30))
-                        .untilAsserted(() -> assertThatThrownBy(() -> alone.work(AuxWorkshop.ADDRESS))
+                        .untilAsserted(() -> assertThatThrownBy(() -> alone.work(AuxPowSolver.ADDRESS))
                                 .hasMessageContaining(after.port() + " offers an outdated template (height 1 ")
                                 .hasMessageContaining("our height 10"));
                 blocks.forEach(block -> emptied.submitBlock(block.toBytes()));
                 await().atMost(Duration.ofSeconds(30))
                         .ignoreExceptions()
-                        .until(() -> alone.work(AuxWorkshop.ADDRESS).height() == 10);
+                        .until(() -> alone.work(AuxPowSolver.ADDRESS).height() == 10);
             }
         }
     }
 
     @Test
-    void aDaemonThatStandsStillGivesNoMoreWorkWhereAnotherIsFurther() throws Exception {
-        try (RegtestChain further = merged();
-                RegtestServer healthy = RegtestServer.start(further);
+    void stalledDaemonIsReplacedByOneThatIsAhead() throws Exception {
+        try (RegtestChain higher = newMergedChain();
+                RegtestServer healthy = RegtestServer.start(higher);
                 CoreMergedNode both = CoreNode.builder()
                         .timing(TestNodes.FAST)
                         .endpoint(first.url())
                         .endpoint(healthy.url())
                         .buildMerged()) {
             for (int i = 0; i < 3; i++) {
-                further.mineBlock();
+                higher.mineBlock();
             }
-            MergedWork old = both.work(AuxWorkshop.ADDRESS);
+            MergedWork old = both.work(AuxPowSolver.ADDRESS);
             assertThat(old.height()).isEqualTo(1);
             both.awaitChange(old.previousBlock(), Duration.ZERO);
-            assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(4);
+            assertThat(both.work(AuxPowSolver.ADDRESS).height()).isEqualTo(4);
         }
     }
 
@@ -259,27 +259,27 @@ class CoreMergedNodeTest {
      * time.
      */
     @Test
-    void aBlockOfAnEarlierStartReachesItsDaemonWhileAnotherIsAway() {
+    void blockFromPreviousRunReachesItsDaemonWhileAnotherIsDown() {
         first.failCalls("createauxblock", 1, -10, "downloading blocks...");
-        MergedWork work = node.work(AuxWorkshop.ADDRESS);
+        MergedWork work = node.work(AuxPowSolver.ADDRESS);
         first.close();
         try (CoreMergedNode next = CoreNode.builder()
                 .timing(TestNodes.FAST)
                 .endpoint(first.url())
                 .endpoint(second.url())
                 .buildMerged()) {
-            assertThat(next.submit(work.hash(), solved(work)).outcome()).isEqualTo(Outcome.ACCEPTED);
-            assertThatThrownBy(() -> next.submit(Hash256.ZERO, solved(work)))
+            assertThat(next.submit(work.hash(), solve(work)).outcome()).isEqualTo(Outcome.ACCEPTED);
+            assertThatThrownBy(() -> next.submit(Hash256.ZERO, solve(work)))
                     .as("the one that is away may know it")
                     .isInstanceOf(NodeException.class);
         }
     }
 
     @Test
-    void aNewBlockIsNoticedWithAndWithoutACallThatWaits() throws Exception {
+    void detectsNewBlockWithAndWithoutLongPoll() throws Exception {
         for (Set<String> forbidden : Set.of(Set.<String>of(), Set.of("waitfornewblock"))) {
             first.forbid(forbidden);
-            Hash256 before = node.work(AuxWorkshop.ADDRESS).previousBlock();
+            Hash256 before = node.work(AuxPowSolver.ADDRESS).previousBlock();
             CompletableFuture<Hash256> after = CompletableFuture.supplyAsync(() -> {
                 try {
                     node.awaitChange(before, Duration.ofMinutes(5));
@@ -294,17 +294,17 @@ class CoreMergedNodeTest {
     }
 
     @Test
-    void daemonsThatAreAwayAreAnException() {
+    void throwsWhenAllDaemonsAreDown() {
         first.close();
         second.close();
-        assertThatThrownBy(() -> node.work(AuxWorkshop.ADDRESS)).isInstanceOf(NodeException.class);
+        assertThatThrownBy(() -> node.work(AuxPowSolver.ADDRESS)).isInstanceOf(NodeException.class);
     }
 
     /** The ledger could not record such a block once it was in the chain. */
     @Test
-    void aRewardThatNoCoinHasIsRefused() {
-        try (FakeNode odd = new FakeNode(Network.LITECOIN_REGTEST);
-                CoreMergedNode other = TestNodes.builder(odd).buildMerged()) {
+    void rejectsImpossibleCoinbaseValue() {
+        try (FakeNode faulty = new FakeNode(Network.LITECOIN_REGTEST);
+                CoreMergedNode other = TestNodes.builder(faulty).buildMerged()) {
             String hash = Network.LITECOIN_REGTEST.genesis().toString();
             Map<String, Object> work = Map.of(
                     "hash",
@@ -319,15 +319,15 @@ class CoreMergedNodeTest {
                     "207fffff",
                     "coinbasevalue",
                     Amount.MAX_UNITS + 1);
-            odd.fault("createauxblock", request -> FakeNode.reply(request, 200, work, null));
-            assertThatThrownBy(() -> other.work(AuxWorkshop.ADDRESS))
+            faulty.fault("createauxblock", request -> FakeNode.reply(request, 200, work, null));
+            assertThatThrownBy(() -> other.work(AuxPowSolver.ADDRESS))
                     .isInstanceOf(NodeException.class)
                     .hasMessageContaining("coinbasevalue");
         }
     }
 
     @Test
-    void aWrongAddressIsNamed() {
+    void reportsInvalidPayoutAddress() {
         assertThatThrownBy(() -> node.work("nowhere"))
                 .isInstanceOf(NodeException.class)
                 .hasMessageContaining("Invalid coinbase payout address");

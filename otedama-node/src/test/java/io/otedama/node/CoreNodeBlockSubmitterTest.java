@@ -71,13 +71,13 @@ class CoreNodeBlockSubmitterTest extends BlockSubmitterContract {
         "block-script-verify-flag-failed (Script evaluated without error), REJECTED",
         "a word of the future, REJECTED"
     })
-    void everyWordOfTheNodeHasOneMeaning(String word, Outcome outcome) {
-        assertThat(RpcBlockSubmitter.toResult(word).outcome()).isEqualTo(outcome);
-        assertThat(RpcBlockSubmitter.toResult(word).reason()).isEqualTo(word);
+    void mapsEverySubmitblockResponseToAnOutcome(String response, Outcome outcome) {
+        assertThat(RpcBlockSubmitter.toResult(response).outcome()).isEqualTo(outcome);
+        assertThat(RpcBlockSubmitter.toResult(response).reason()).isEqualTo(response);
     }
 
     @Test
-    void aNodeThatStartsIsNoVerdict() {
+    void startingNodeThrowsInsteadOfRejecting() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             fake.fault("submitblock", FakeNode.error(-28, "Loading block index..."));
@@ -90,13 +90,13 @@ class CoreNodeBlockSubmitterTest extends BlockSubmitterContract {
     }
 
     @Test
-    void aFoundBlockDoesNotWaitForTheChainToBeAskedForAgain() {
+    void submissionDoesNotWaitForChainRecheck() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             node.start();
             fake.fault("getblockhash", fake.hang()); // From now on every genesis check of the node monitor blocks.
-            int asked = fake.calls("getblockhash");
-            await().atMost(TestNodes.SOON).until(() -> fake.calls("getblockhash") > asked);
+            int callsBefore = fake.calls("getblockhash");
+            await().atMost(TestNodes.SOON).until(() -> fake.calls("getblockhash") > callsBefore);
 
             int before = fake.calls("getblockhash");
             SubmitResult result =
@@ -110,7 +110,7 @@ class CoreNodeBlockSubmitterTest extends BlockSubmitterContract {
     }
 
     @Test
-    void aNodeThatFailedACallLatelyGetsTheBlockAtOnce() {
+    void submitsImmediatelyToNodeThatRecentlyFailedACall() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             BlockSubmitter submitter = node.submitters().get(0);
@@ -118,19 +118,19 @@ class CoreNodeBlockSubmitterTest extends BlockSubmitterContract {
             fake.fault("submitblock", FakeNode.hangUp());
             assertThatThrownBy(() -> submitter.submit(block(fake.chain().tip()), Hash256.ZERO))
                     .isInstanceOf(NodeException.class);
-            fake.heal();
+            fake.clearFaults();
             fake.fault("getblockhash", fake.hang());
-            int asked = fake.calls("getblockhash");
+            int callsBefore = fake.calls("getblockhash");
 
             SubmitResult result = submitter.submit(block(fake.chain().tip()), Hash256.ZERO);
 
             assertThat(result.outcome()).isEqualTo(Outcome.ACCEPTED);
-            assertThat(fake.calls("getblockhash")).isEqualTo(asked);
+            assertThat(fake.calls("getblockhash")).isEqualTo(callsBefore);
         }
     }
 
     @Test
-    void aNodeThatWasOursAndIsOfAnotherChainNowGetsNoBlock() {
+    void doesNotSubmitToNodeThatSwitchedChains() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             node.start();
@@ -147,7 +147,7 @@ class CoreNodeBlockSubmitterTest extends BlockSubmitterContract {
     }
 
     @Test
-    void aNodeOfAnotherChainGetsNoBlock() {
+    void doesNotSubmitToNodeOfAnotherChain() {
         try (FakeNode ours = new FakeNode(Network.BITCOIN_REGTEST);
                 FakeNode other = new FakeNode(Network.LITECOIN_REGTEST);
                 CoreNode node = TestNodes.builder(ours, other)
@@ -162,7 +162,7 @@ class CoreNodeBlockSubmitterTest extends BlockSubmitterContract {
     }
 
     @Test
-    void aBlockWhoseParentIsMissingIsSentAgainOnlyWhenTheParentIsThere() {
+    void blockWithMissingParentIsResubmittedOnlyAfterParentArrives() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 FakeNode other = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
@@ -182,7 +182,7 @@ class CoreNodeBlockSubmitterTest extends BlockSubmitterContract {
     }
 
     @Test
-    void aBlockThatIsTooNewForTheNodesClockIsNoVerdict() {
+    void timeTooNewThrowsInsteadOfRejecting() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             fake.fault("submitblock", request -> FakeNode.reply(request, 200, "time-too-new", null));
@@ -195,16 +195,17 @@ class CoreNodeBlockSubmitterTest extends BlockSubmitterContract {
     }
 
     @Test
-    void aBlockThatANodeHasOnASideBranchIsNoSuccess() {
+    void duplicateOnSideBranchIsInconclusive() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
-            Hash256 aside = fake.chain().tip();
+            Hash256 sideBranchBlock = fake.chain().tip();
             fake.chain().invalidate(1);
             fake.chain().mine(2);
             fake.fault("submitblock", request -> FakeNode.reply(request, 200, "duplicate", null));
             BlockSubmitter submitter = node.submitters().get(0);
 
-            assertThat(submitter.submit(block(Hash256.ZERO), aside).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+            assertThat(submitter.submit(block(Hash256.ZERO), sideBranchBlock).outcome())
+                    .isEqualTo(Outcome.INCONCLUSIVE);
             assertThat(submitter.submit(block(Hash256.ZERO), fake.chain().tip()).outcome())
                     .isEqualTo(Outcome.DUPLICATE);
         }

@@ -53,7 +53,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
     }
 
     @Test
-    void unknownTakesEveryNodeThatAnswers() {
+    void blockIsUnknownOnlyIfNoReachableNodeKnowsIt() {
         try (FakeNode first = new FakeNode(Network.BITCOIN_REGTEST);
                 FakeNode second = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(first, second).build()) {
@@ -67,7 +67,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
     }
 
     @Test
-    void theNextNodeAnswersWhenTheFirstIsAway() {
+    void queriesNextNodeWhenFirstIsDown() {
         try (FakeNode first = new FakeNode(Network.BITCOIN_REGTEST);
                 FakeNode second = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(first, second).build()) {
@@ -78,7 +78,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
     }
 
     @Test
-    void aNodeThatHasNotConnectedTheBlockYetDoesNotCallItStale() {
+    void blockNotYetConnectedIsNotReportedStale() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             Hash256 tip = fake.chain().tip();
@@ -91,7 +91,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
     }
 
     @Test
-    void aNodeThatWasLeftBehindDoesNotSayWhatLeftTheChain() {
+    void laggingNodeCannotDeclareBlockStale() {
         try (FakeNode good = new FakeNode(Network.BITCOIN_REGTEST);
                 FakeNode behind = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(good, behind).build()) {
@@ -114,7 +114,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
     }
 
     @Test
-    void aNodeThatBuildsItsChainAnewDoesNotMakeBlocksUnknown() {
+    void resyncingNodeDoesNotReportBlocksAsUnknown() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             TestNodes.Recorder recorder = new TestNodes.Recorder();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * clock ends them.
  */
 class CoreNodeCircuitIT {
-    private static final Duration PAUSE = Duration.ofHours(1);
+    private static final Duration OPEN_INTERVAL = Duration.ofHours(1);
 
     private final ManualClock clock = new ManualClock();
     private final Recorder recorder = new Recorder();
@@ -36,7 +36,8 @@ class CoreNodeCircuitIT {
     @BeforeEach
     void start() {
         node = TestNodes.builder(fake)
-                .timing(TestNodes.fastWith(TestNodes.FAST.rpc(), new CircuitLimits(10, 5, 50, PAUSE, PAUSE)))
+                .timing(TestNodes.fastWith(
+                        TestNodes.FAST.rpc(), new CircuitLimits(10, 5, 50, OPEN_INTERVAL, OPEN_INTERVAL)))
                 .clock(clock)
                 .build();
         node.templates().subscribe(recorder);
@@ -50,15 +51,15 @@ class CoreNodeCircuitIT {
         fake.close();
     }
 
-    private ComponentHealth daemon() {
+    private ComponentHealth daemonHealth() {
         return node.health().parts().get(0);
     }
 
-    private void awaitCircuit(String word) {
-        await().atMost(SOON).until(() -> word.equals(daemon().facts().get("circuit")));
+    private void awaitCircuit(String state) {
+        await().atMost(SOON).until(() -> state.equals(daemonHealth().facts().get("circuit")));
     }
 
-    private void sicken() {
+    private void failUntilCircuitOpens() {
         fake.fault("*", FakeNode.status(503, "Work queue depth exceeded"));
         awaitCircuit("open");
     }
@@ -69,23 +70,24 @@ class CoreNodeCircuitIT {
     }
 
     @Test
-    void rule31_aSickNodeIsLeftAloneAndHealthSaysSo() {
-        sicken();
+    void rule31_callsToFailingNodeAreSuspendedAndHealthReportsIt() {
+        failUntilCircuitOpens();
         await().atMost(SOON).until(() -> node.health().detail().contains("calls are suspended"));
-        int asked = fake.calls("getblockhash");
+        int callsBefore = fake.calls("getblockhash");
 
-        await().atMost(SOON).until(() -> daemon().status() == Status.DOWN);
-        assertThat(daemon().facts().get("lastError")).contains("HTTP 503").contains("overloaded");
-        assertThat(Integer.parseInt(daemon().facts().get("failureRatePercent"))).isGreaterThanOrEqualTo(50);
+        await().atMost(SOON).until(() -> daemonHealth().status() == Status.DOWN);
+        assertThat(daemonHealth().facts().get("lastError")).contains("HTTP 503").contains("overloaded");
+        assertThat(Integer.parseInt(daemonHealth().facts().get("failureRatePercent")))
+                .isGreaterThanOrEqualTo(50);
         assertThatThrownBy(() -> node.chain().find(Hash256.ZERO)).hasMessageContaining("calls are suspended");
         await().during(Duration.ofMillis(200))
                 .atMost(SOON)
                 .untilAsserted(() -> assertThat(fake.calls("getblockhash"))
                         .as("nobody asks but for what was under way")
-                        .isLessThanOrEqualTo(asked + 1));
+                        .isLessThanOrEqualTo(callsBefore + 1));
 
-        fake.heal();
-        clock.advance(PAUSE.plusMillis(1));
+        fake.clearFaults();
+        clock.advance(OPEN_INTERVAL.plusMillis(1));
         awaitCircuit("closed");
         fake.chain().mine(1);
         await().atMost(SOON)
@@ -97,8 +99,8 @@ class CoreNodeCircuitIT {
     }
 
     @Test
-    void rule13_anOpenCircuitKeepsNoBlockFromTheNode() {
-        sicken();
+    void rule13_openCircuitDoesNotPreventBlockSubmission() {
+        failUntilCircuitOpens();
         int before = fake.calls("submitblock");
         byte[] block = block(fake.chain().tip());
 
@@ -108,7 +110,7 @@ class CoreNodeCircuitIT {
                 .hasMessageContaining("503");
         awaitCircuit("open");
 
-        fake.heal();
+        fake.clearFaults();
         assertThat(node.submitters().get(0).submit(block, Hash256.ZERO).outcome())
                 .isEqualTo(Outcome.ACCEPTED);
         assertThat(fake.calls("submitblock")).as("each went out").isEqualTo(before + 2);
@@ -117,19 +119,20 @@ class CoreNodeCircuitIT {
     }
 
     @Test
-    void aNodeThatStartsIsNotLeftAlone() {
+    void startingNodeDoesNotOpenCircuit() {
         fake.fault("*", FakeNode.error(-28, "Loading block index..."));
         await().atMost(SOON).until(() -> fake.calls("getblockhash") > 50);
-        assertThat(daemon().facts()).containsEntry("circuit", "closed").doesNotContainKey("lastError");
-        assertThat(daemon().status()).isEqualTo(Status.DOWN);
-        assertThat(daemon().detail()).contains("still starting");
+        assertThat(daemonHealth().facts()).containsEntry("circuit", "closed").doesNotContainKey("lastError");
+        assertThat(daemonHealth().status()).isEqualTo(Status.DOWN);
+        assertThat(daemonHealth().detail()).contains("still starting");
     }
 
     @Test
-    void healthShowsWhereTheNodeStands() {
-        await().atMost(SOON).until(() -> daemon().status() == Status.UP);
-        assertThat(Long.parseLong(daemon().facts().get("latencyMillis"))).isBetween(0L, 10_000L);
-        assertThat(Long.parseLong(daemon().facts().get("lastAnswerMillis"))).isBetween(0L, 10_000L);
+    void healthReportsNodeLatencyAndSyncState() {
+        await().atMost(SOON).until(() -> daemonHealth().status() == Status.UP);
+        assertThat(Long.parseLong(daemonHealth().facts().get("latencyMillis"))).isBetween(0L, 10_000L);
+        assertThat(Long.parseLong(daemonHealth().facts().get("lastAnswerMillis")))
+                .isBetween(0L, 10_000L);
         clock.advance(Duration.ofSeconds(90));
         ComponentHealth health = node.health();
 
@@ -137,8 +140,8 @@ class CoreNodeCircuitIT {
                 .containsEntry("workFrom", fake.name())
                 .containsEntry("workHeight", String.valueOf(fake.chain().height() + 1));
         assertThat(Long.parseLong(health.facts().get("templateAgeSeconds"))).isBetween(90L, 120L);
-        assertThat(daemon().component()).isEqualTo(fake.name());
-        assertThat(daemon().facts())
+        assertThat(daemonHealth().component()).isEqualTo(fake.name());
+        assertThat(daemonHealth().facts())
                 .containsEntry("circuit", "closed")
                 .containsEntry("failureRatePercent", "0")
                 .containsEntry("retriesLeft", "10")
@@ -147,16 +150,16 @@ class CoreNodeCircuitIT {
                 .containsEntry("headersAhead", "0")
                 .containsEntry("initialBlockDownload", "false")
                 .doesNotContainKeys("warnings", "lastError");
-        assertThat(Long.parseLong(daemon().facts().get("tipAgeSeconds"))).isBetween(90L, 120L);
+        assertThat(Long.parseLong(daemonHealth().facts().get("tipAgeSeconds"))).isBetween(90L, 120L);
     }
 
     @Test
-    void healthPassesOnWhatTheNodeSaysOfItself() {
+    void healthIncludesNodeWarningsAndHeadersAhead() {
         fake.fault(
                 "getblockchaininfo",
                 request -> FakeNode.reply(request, 200, fake.chain().infoWith(7, "new rules"), null));
-        await().atMost(SOON).until(() -> daemon().facts().containsKey("warnings"));
-        assertThat(daemon().facts())
+        await().atMost(SOON).until(() -> daemonHealth().facts().containsKey("warnings"));
+        assertThat(daemonHealth().facts())
                 .containsEntry("warnings", "new rules; new rules")
                 .containsEntry("headersAhead", "7");
     }

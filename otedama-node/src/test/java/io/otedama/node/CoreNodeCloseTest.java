@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class CoreNodeCloseTest {
-    private static final Duration QUICKLY = Duration.ofSeconds(20);
+    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(20);
 
     @Test
     void closeLeavesNoThreadAndIsQuickWhileALongPollHangs() {
@@ -24,15 +24,15 @@ class CoreNodeCloseTest {
             node.templates().subscribe(recorder);
             node.start();
             await().atMost(SOON).until(() -> fake.calls("waitfornewblock") > 0);
-            assertThat(TestNodes.ourThreads())
+            assertThat(TestNodes.nodeThreads())
                     .contains("otedama-node-feed", "otedama-node-longpoll", "otedama-node-watch", "otedama-node-zmq");
 
             long before = System.nanoTime();
             node.close();
 
-            assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(QUICKLY);
-            await().atMost(QUICKLY)
-                    .untilAsserted(() -> assertThat(TestNodes.ourThreads()).isEmpty());
+            assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(CLOSE_LIMIT);
+            await().atMost(CLOSE_LIMIT)
+                    .untilAsserted(() -> assertThat(TestNodes.nodeThreads()).isEmpty());
             assertThat(node.health().status()).isEqualTo(Status.DOWN);
             node.close(); // Closing twice is harmless.
         }
@@ -40,25 +40,25 @@ class CoreNodeCloseTest {
 
     @Test
     void closeIsQuickWhileTheNodeHangs() {
-        NodeTiming patient = TestNodes.fastWith(
+        NodeTiming longTimeouts = TestNodes.fastWith(
                 new RpcLimits(Duration.ofSeconds(30), Duration.ofSeconds(30), RpcLimits.MAX_RESPONSE_BYTES),
                 TestNodes.FAST.circuit());
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST)) {
-            CoreNode node = TestNodes.builder(fake).timing(patient).build();
+            CoreNode node = TestNodes.builder(fake).timing(longTimeouts).build();
             node.start();
             AtomicInteger hanging = new AtomicInteger();
             FakeNode.Fault hang = fake.hang();
             fake.fault("*", request -> {
                 hanging.incrementAndGet();
-                return hang.answer(request);
+                return hang.respond(request);
             });
             await().atMost(SOON).until(() -> hanging.get() >= 2); // The template feed and the node monitor.
 
             long before = System.nanoTime();
             node.close();
 
-            assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(QUICKLY);
-            assertThat(TestNodes.ourThreads()).isEmpty();
+            assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(CLOSE_LIMIT);
+            assertThat(TestNodes.nodeThreads()).isEmpty();
         }
     }
 
@@ -66,6 +66,6 @@ class CoreNodeCloseTest {
     void closeBeforeStartIsHarmless() {
         CoreNode node = CoreNode.builder().endpoint("http://u:p@127.0.0.1:1").build();
         node.close();
-        assertThat(TestNodes.ourThreads()).isEmpty();
+        assertThat(TestNodes.nodeThreads()).isEmpty();
     }
 }

@@ -31,7 +31,7 @@ class CoreNodeStartTest {
     }
 
     @Test
-    void litecoinIsAskedWithItsOwnRules() {
+    void litecoinTemplatesAreRequestedWithLitecoinRules() {
         try (FakeNode fake = new FakeNode(Network.LITECOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             node.templates().subscribe(recorder);
@@ -53,12 +53,12 @@ class CoreNodeStartTest {
                     .hasMessageContaining(litecoin.name())
                     .hasMessageContaining("litecoin-regtest")
                     .hasMessageContaining("bitcoin-regtest");
-            assertThat(TestNodes.ourThreads()).isEmpty();
+            assertThat(TestNodes.nodeThreads()).isEmpty();
         }
     }
 
     @Test
-    void anUnknownChainNeedsANetworkFromTheEmbedder() {
+    void unknownChainRequiresConfiguredNetwork() {
         Hash256 genesis = Sha256d.of(new byte[] {42});
         Network own = new Network("own", genesis, "sha256d", 0, List.of(5), "own", 150, true);
         try (FakeNode fake = new FakeNode(own)) {
@@ -91,7 +91,7 @@ class CoreNodeStartTest {
     }
 
     @Test
-    void aNodeThatIsAwayIsANodeException() {
+    void unreachableNodeCausesNodeException() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             fake.stop();
@@ -104,7 +104,7 @@ class CoreNodeStartTest {
             assertThat(node.health().cause()).isEqualTo("no node provides block templates");
             assertThat(node.health().detail()).contains("connection refused");
             assertThatThrownBy(node::start).isInstanceOf(NodeException.class);
-            assertThat(TestNodes.ourThreads()).isEmpty();
+            assertThat(TestNodes.nodeThreads()).isEmpty();
         }
     }
 
@@ -115,7 +115,7 @@ class CoreNodeStartTest {
         "getblocktemplate, -1, TestBlockValidity failed, TestBlockValidity",
         "*, -28, Loading block index..., still starting"
     })
-    void startWaitsForANodeThatCannotGiveWorkYet(String method, int code, String message, String sentence) {
+    void startWaitsForNodeThatCannotSupplyTemplatesYet(String method, int code, String message, String sentence) {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             fake.fault(method, FakeNode.error(code, message));
@@ -127,14 +127,14 @@ class CoreNodeStartTest {
             assertThat(node.health().status()).isEqualTo(Status.DOWN);
             assertThat(recorder.updates).isEmpty();
 
-            fake.heal();
+            fake.clearFaults();
             await().atMost(SOON).until(() -> !recorder.isEmpty());
             assertThat(node.health().status()).isEqualTo(Status.UP);
         }
     }
 
     @Test
-    void aTestChainThatStandsStillGivesWorkAndOneThatIsDownloadedDoesNot() {
+    void idleTestnetSuppliesWorkButSyncingOneDoesNot() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_TESTNET4);
                 CoreNode node = TestNodes.builder(fake).build()) {
             fake.chain().initialDownload(true);
@@ -150,7 +150,7 @@ class CoreNodeStartTest {
     }
 
     @Test
-    void aDaemonThatIsCutOffIsNotToldToMineOnItsOldBlock() {
+    void healthDoesNotSuggestMaxtipageForIsolatedMainnetNode() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN);
                 CoreNode node = TestNodes.builder(fake).build()) {
             fake.chain().initialDownload(true);
@@ -168,23 +168,23 @@ class CoreNodeStartTest {
     }
 
     @Test
-    void startDoesWithOneNodeOfTwo() {
-        try (FakeNode away = new FakeNode(Network.BITCOIN_REGTEST);
-                FakeNode there = new FakeNode(Network.BITCOIN_REGTEST);
-                CoreNode node = TestNodes.builder(away, there).build()) {
-            away.stop();
+    void startsWithOneOfTwoNodes() {
+        try (FakeNode down = new FakeNode(Network.BITCOIN_REGTEST);
+                FakeNode up = new FakeNode(Network.BITCOIN_REGTEST);
+                CoreNode node = TestNodes.builder(down, up).build()) {
+            down.stop();
             node.templates().subscribe(recorder);
             node.start();
 
             await().atMost(SOON).until(() -> !recorder.isEmpty());
-            assertThat(recorder.last().source()).isEqualTo(there.name());
+            assertThat(recorder.last().source()).isEqualTo(up.name());
             assertThat(node.health().status()).isEqualTo(Status.DEGRADED);
-            assertThat(node.health().detail()).contains(away.name());
+            assertThat(node.health().detail()).contains(down.name());
         }
     }
 
     @Test
-    void aNodeThatRefusesThePasswordKeepsNoOtherFromWorkingAndIsUsedOnceItIsRight() {
+    void nodeThatRejectsPasswordDoesNotBlockOthersAndIsUsedOnceFixed() {
         try (FakeNode good = new FakeNode(Network.BITCOIN_REGTEST);
                 FakeNode changed = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(changed, good).build()) {
@@ -195,7 +195,7 @@ class CoreNodeStartTest {
                     .isInstanceOfSatisfying(
                             NodeException.class,
                             e -> assertThat(e.isTransient()).isTrue());
-            good.heal();
+            good.clearFaults();
             node.start();
 
             await().atMost(SOON)
@@ -211,7 +211,7 @@ class CoreNodeStartTest {
     }
 
     @Test
-    void theBuilderNamesEveryMistakeAtOnce() {
+    void builderReportsAllErrorsAtOnce() {
         assertThatThrownBy(() -> CoreNode.builder()
                         .endpoint("http://u:p@h:1")
                         .endpoint("http://v:q@h:1")

@@ -27,10 +27,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @SuppressWarnings("removal")
 class DaemonAgeTest {
-    private static final Duration WAIT = Duration.ofMinutes(1);
-    private static final String SOON = "a node will soon be too old for its network";
-    private static final String OLD = "a node is too old for its network";
-    private static final String UNKNOWN = "a chain definition file is too old";
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final String SOON_TOO_OLD = "a node will soon be too old for its network";
+    private static final String TOO_OLD = "a node is too old for its network";
+    private static final String FILE_TOO_OLD = "a chain definition file is too old";
 
     private volatile String today = "2020-01-10";
 
@@ -46,73 +46,73 @@ class DaemonAgeTest {
         }
     };
 
-    private static Network chain(int number, String dates) {
+    private static Network defineChain(int number, String dates) {
         String text = "name: dated" + number + "\ngenesis: " + "da".repeat(31) + "%02x".formatted(number)
                 + "\nalgorithm: sha256d\npubkeyAddress: 1\nscriptAddress: 2\nrules: segwit\nblockSeconds: 86400\ndaemon: Dated Core:1.0\n";
         return Chains.add("dated.txt", text + dates).get(0);
     }
 
-    private CoreNodeBuilder at(FakeNode fake, String version) {
+    private CoreNodeBuilder builderWithVersion(FakeNode fake, String version) {
         fake.chain().version("/" + version + "/");
         return TestNodes.builder(fake).clock(clock);
     }
 
     private static void awaitCause(CoreNode node, String cause) {
-        await().atMost(WAIT).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(node.health().detail()).contains("work for height");
             assertThat(node.health().cause()).isEqualTo(cause);
         });
     }
 
     @Test
-    void aRunningPoolHearsOfADayWeeksBefore() {
-        try (FakeNode fake = new FakeNode(chain(1, "checked: 2020-01-01\ncoming: 2020-05-15 Dated Core:2.0"));
-                CoreNode node = at(fake, "Dated Core:1.9.9").build()) {
+    void warnsWeeksBeforeUpgradeDate() {
+        try (FakeNode fake = new FakeNode(defineChain(1, "checked: 2020-01-01\ncoming: 2020-05-15 Dated Core:2.0"));
+                CoreNode node = builderWithVersion(fake, "Dated Core:1.9.9").build()) {
             node.start();
             awaitCause(node, "");
             today = "2020-04-03";
-            awaitCause(node, SOON);
+            awaitCause(node, SOON_TOO_OLD);
             assertThat(node.health().detail()).contains("Dated Core:2.0", "2020-05-15", "42 days");
             today = "2020-05-15";
-            awaitCause(node, OLD);
+            awaitCause(node, TOO_OLD);
         }
     }
 
     @Test
-    void aRunningPoolHearsOfAHeightWeeksBefore() {
-        try (FakeNode fake = new FakeNode(chain(2, "coming: 300 Dated Core:2.0, 2020-09-01 Dated Core:3.0"));
-                CoreNode node = at(fake, "Dated Core:1.0").build()) {
+    void warnsWeeksBeforeUpgradeHeight() {
+        try (FakeNode fake = new FakeNode(defineChain(2, "coming: 300 Dated Core:2.0, 2020-09-01 Dated Core:3.0"));
+                CoreNode node = builderWithVersion(fake, "Dated Core:1.0").build()) {
             node.start();
             awaitCause(node, "");
             fake.chain().mine(289 - fake.chain().height());
-            awaitCause(node, SOON);
+            awaitCause(node, SOON_TOO_OLD);
             assertThat(node.health().detail()).contains("at block 300", "10 days");
             fake.chain().mine(10);
-            awaitCause(node, OLD);
+            awaitCause(node, TOO_OLD);
         }
     }
 
     @Test
-    void aFileGrowsOldAndANewerOneTakesItsPlace() {
-        try (FakeNode fake = new FakeNode(chain(3, "checked: 2020-01-01"));
-                CoreNode node = at(fake, "Dated Core:1.0").build()) {
+    void outdatedChainFileIsReportedUntilReplacedByNewerOne() {
+        try (FakeNode fake = new FakeNode(defineChain(3, "checked: 2020-01-01"));
+                CoreNode node = builderWithVersion(fake, "Dated Core:1.0").build()) {
             today = "2020-07-02";
             node.start();
-            awaitCause(node, UNKNOWN);
+            awaitCause(node, FILE_TOO_OLD);
             assertThat(node.health().detail()).contains("2020-01-01", "io/otedama/chain/dated3.txt");
             assertThat(node.health().remedy()).contains("latest release", "beside pool.yaml");
-            chain(3, "checked: 2020-06-01");
+            defineChain(3, "checked: 2020-06-01");
             awaitCause(node, "");
-            chain(3, "checked: 2020-02-01\ncoming: 1 Dated Core:9");
+            defineChain(3, "checked: 2020-02-01\ncoming: 1 Dated Core:9");
             assertThat(Network.named("dated3"))
                     .as("an older file changes nothing")
-                    .contains(chain(3, "checked: 2020-06-01"));
+                    .contains(defineChain(3, "checked: 2020-06-01"));
         }
     }
 
     @Test
-    void theDaemonsOfAMergedChainAndOfAWalletAreJudgedAlike() {
-        Network chain = chain(4, "coming: 2020-05-15 Dated Core:2.0");
+    void mergedChainAndWalletDaemonsAreCheckedToo() {
+        Network chain = defineChain(4, "coming: 2020-05-15 Dated Core:2.0");
         String hash = "ab".repeat(32);
         Map<String, Object> work = Map.of(
                 "hash",
@@ -128,7 +128,8 @@ class DaemonAgeTest {
                 "coinbasevalue",
                 1);
         try (FakeNode fake = new FakeNode(chain);
-                CoreMergedNode merged = at(fake, "Dated Core:1.0").buildMerged();
+                CoreMergedNode merged =
+                        builderWithVersion(fake, "Dated Core:1.0").buildMerged();
                 CoreWallet wallet = CoreWallet.builder()
                         .endpoint(fake.endpoint())
                         .network(chain)
@@ -144,14 +145,14 @@ class DaemonAgeTest {
             today = "2020-05-01";
             assertThat(merged.concern()).contains("2020-05-15");
             assertThat(merged.explain(ComponentHealth.degraded("merged", "")).cause())
-                    .isEqualTo(SOON);
-            assertThat(wallet.health().cause()).isEqualTo(SOON);
+                    .isEqualTo(SOON_TOO_OLD);
+            assertThat(wallet.health().cause()).isEqualTo(SOON_TOO_OLD);
         }
     }
 
     @Test
-    void aWalletThatHasNotPaidYetKnowsTheHeightOfItsDaemon() {
-        Network chain = chain(6, "coming: 20 Dated Core:2.0");
+    void walletKnowsDaemonHeightBeforeFirstPayment() {
+        Network chain = defineChain(6, "coming: 20 Dated Core:2.0");
         try (FakeNode fake = new FakeNode(chain);
                 JsonRpcClient client = new JsonRpcClient(fake.endpoint(), RpcLimits.DEFAULT)) {
             fake.chain().version("/Dated Core:1.0/");
@@ -167,7 +168,7 @@ class DaemonAgeTest {
         "digibyte, DigiByte:9.26.5, 9.26.6",
         "fractal, Satoshi:0.3.0, 0.4.0"
     })
-    void daemonsThatHaveLeftTheirNetworksAreTooOld(String name, String version, String needed) {
+    void daemonsThatMissedAForkAreTooOld(String name, String version, String needed) {
         Network chain = Network.named(name).orElseThrow();
         try (FakeNode fake = new FakeNode(chain);
                 JsonRpcClient client = new JsonRpcClient(fake.endpoint(), RpcLimits.DEFAULT)) {
@@ -184,8 +185,8 @@ class DaemonAgeTest {
         "coming: 500",
         "coming: 2020-13-01 A:2"
     })
-    void aMistakeInADateIsNamed(String line) {
-        assertThatThrownBy(() -> chain(5, line))
+    void errorQuotesInvalidDate(String line) {
+        assertThatThrownBy(() -> defineChain(5, line))
                 .hasMessageContaining("dated.txt")
                 .hasMessageContaining(line.substring(line.indexOf(' ') + 1));
     }

@@ -15,53 +15,53 @@ import org.junit.jupiter.api.Test;
 /** Tests coinbase-only work on a new tip while the node is still building its first template for it. */
 class EmptyBlockTest {
     private static final Network REGTEST = TestNodes.withEmptyBlocks(Network.BITCOIN_REGTEST);
-    private static final long MEDIAN = 1_700_000_000;
+    private static final long MEDIAN_TIME = 1_700_000_000;
 
     /** The witness commitment that Bitcoin Core writes for a coinbase-only block. */
     private static final String COMMITMENT =
             "6a24aa21a9ede2f61c3f71d1defd3fa999dfa36953755c690689799962b48bebd836974e8cf9";
 
     private final Recorder recorder = new Recorder();
-    private final CountDownLatch built = new CountDownLatch(1);
+    private final CountDownLatch templateReady = new CountDownLatch(1);
 
     /**
-     * Returns a fake node at this height. It builds templates normally until the test makes it wait for {@link #built}.
+     * Returns a fake node at this height. It builds templates normally until the test makes it wait for {@link #templateReady}.
      */
-    private static FakeNode node(Network network, int height) {
+    private static FakeNode fakeNodeAt(Network network, int height) {
         FakeNode fake = new FakeNode(network);
         fake.chain().mine(height - fake.chain().height());
-        fake.chain().medianTime(MEDIAN);
+        fake.chain().medianTime(MEDIAN_TIME);
         return fake;
     }
 
-    private void begin(FakeNode fake, CoreNode node) {
+    private void startAndMineBlockWithTemplatesStalled(FakeNode fake, CoreNode node) {
         node.templates().subscribe(recorder);
         node.start();
         await().atMost(SOON).until(() -> !recorder.isEmpty());
         fake.fault("getblocktemplate", request -> {
-            built.await();
-            return fake.answer(request);
+            templateReady.await();
+            return fake.respond(request);
         });
         fake.chain().mine(1);
     }
 
     @Test
     void minersGetWorkBeforeTheNodeHasBuiltATemplate() {
-        try (FakeNode fake = node(Network.BITCOIN_REGTEST, 200);
+        try (FakeNode fake = fakeNodeAt(Network.BITCOIN_REGTEST, 200);
                 CoreNode node = TestNodes.builder(fake).network(REGTEST).build()) {
-            fake.chain().say("default_witness_commitment", COMMITMENT);
-            begin(fake, node);
+            fake.chain().addTemplateField("default_witness_commitment", COMMITMENT);
+            startAndMineBlockWithTemplatesStalled(fake, node);
 
             await().atMost(SOON).until(() -> recorder.lastHeight() == 202);
             BlockTemplate empty = recorder.last().template();
             assertThat(empty.previousBlock()).isEqualTo(fake.chain().tip());
             assertThat(empty.transactions()).isEmpty();
-            assertThat(empty.minTime()).isEqualTo(MEDIAN + 1);
+            assertThat(empty.minTime()).isEqualTo(MEDIAN_TIME + 1);
             assertThat(empty.coinbaseValue()).isEqualTo(2_500_000_000L); // The subsidy after one halving, without fees.
             assertThat(Hex.encode(empty.witnessCommitment())).isEqualTo(COMMITMENT);
 
             fake.chain().addFee(77);
-            built.countDown();
+            templateReady.countDown();
             await().atMost(SOON).until(() -> recorder.last().template() != empty);
             assertThat(recorder.lastHeight()).isEqualTo(202);
             assertThat(recorder.last().reorg()).isFalse();
@@ -69,40 +69,40 @@ class EmptyBlockTest {
     }
 
     @Test
-    void whereDifficultyOrRulesMayChangeTheNodeMustTellThem() {
-        try (FakeNode fake = node(Network.BITCOIN_REGTEST, 286);
+    void noEmptyBlockAtRetargetHeightUnlessNodeReportsDifficulty() {
+        try (FakeNode fake = fakeNodeAt(Network.BITCOIN_REGTEST, 286);
                 CoreNode node = TestNodes.builder(fake).network(REGTEST).build()) {
-            begin(fake, node); // The next block has height 288, a multiple of 144.
+            startAndMineBlockWithTemplatesStalled(fake, node); // The next block has height 288, a multiple of 144.
             await().atMost(SOON).until(() -> fake.calls("getmininginfo") == 1);
-            built.countDown();
+            templateReady.countDown();
             await().atMost(SOON).until(() -> recorder.lastHeight() == 288);
             assertThat(recorder.updates).hasSize(2);
         }
     }
 
     @Test
-    void aNodeThatTellsTheNextDifficultyIsBelieved() {
-        try (FakeNode fake = node(Network.BITCOIN_REGTEST, 286);
+    void usesNextDifficultyReportedByNode() {
+        try (FakeNode fake = fakeNodeAt(Network.BITCOIN_REGTEST, 286);
                 CoreNode node = TestNodes.builder(fake).network(REGTEST).build()) {
-            fake.chain().tipTime(MEDIAN + 5_000);
+            fake.chain().tipTime(MEDIAN_TIME + 5_000);
             fake.fault(
                     "getmininginfo",
                     request -> FakeNode.reply(
                             request, 200, Map.of("next", Map.of("height", 288, "bits", "207ffffe")), null));
-            begin(fake, node);
+            startAndMineBlockWithTemplatesStalled(fake, node);
             await().atMost(SOON).until(() -> recorder.lastHeight() == 288);
             assertThat(recorder.last().template().bits()).isEqualTo(0x207ffffe);
-            assertThat(recorder.last().template().minTime()).isEqualTo(MEDIAN + 4_400);
-            built.countDown();
+            assertThat(recorder.last().template().minTime()).isEqualTo(MEDIAN_TIME + 4_400);
+            templateReady.countDown();
         }
     }
 
     @Test
-    void noSuchWorkWhereTheChainAllowsNoneOrNobodyWantsIt() {
+    void noEmptyBlocksWhenUnsupportedByChainOrDisabled() {
         for (Network network : new Network[] {Network.BITCOIN_TESTNET4, Network.LITECOIN, REGTEST}) {
             recorder.updates.clear();
             boolean allowed = !network.equals(REGTEST);
-            try (FakeNode fake = node(network, 200);
+            try (FakeNode fake = fakeNodeAt(network, 200);
                     CoreNode node = TestNodes.builder(fake)
                             .network(network)
                             .emptyBlocks(allowed)
@@ -113,7 +113,7 @@ class EmptyBlockTest {
                 fake.chain().mine(1);
                 await().atMost(SOON).until(() -> recorder.lastHeight() == 202);
                 assertThat(recorder.updates).as(network.name()).hasSize(2);
-                assertThat(recorder.last().template().minTime()).isNotEqualTo(MEDIAN + 1);
+                assertThat(recorder.last().template().minTime()).isNotEqualTo(MEDIAN_TIME + 1);
             }
         }
     }

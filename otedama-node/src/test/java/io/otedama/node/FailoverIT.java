@@ -63,19 +63,19 @@ class FailoverIT {
      * Waits until the monitor has seen the first node down, because it discards only the failures from before an
      * outage.
      */
-    private void awaitFirstIsMissed() {
+    private void awaitFirstNodeDown() {
         await().atMost(SOON).until(() -> node.health().parts().get(0).status() == Status.DOWN);
     }
 
-    private void awaitHealth(Status status, String words) {
+    private void awaitHealth(Status status, String expectedDetail) {
         await().atMost(SOON).untilAsserted(() -> {
             assertThat(node.health().status()).isEqualTo(status);
-            assertThat(node.health().detail()).contains(words);
+            assertThat(node.health().detail()).contains(expectedDetail);
         });
     }
 
     @Test
-    void rule10_theNextNodeTakesOverWhenTheFirstDies() {
+    void rule10_failsOverWhenFirstNodeDies() {
         first.stop();
         second.chain().mine(1);
 
@@ -86,7 +86,7 @@ class FailoverIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"hang", "401", "garbage", "error"})
-    void rule10_theNextNodeTakesOverWhateverTheFirstDoes(String kind) {
+    void rule10_failsOverOnEveryKindOfFault(String kind) {
         first.fault(
                 "*",
                 switch (kind) {
@@ -101,7 +101,7 @@ class FailoverIT {
     }
 
     @Test
-    void rule10_aNodeThatAnswersEverythingButTemplatesIsLeft() {
+    void rule10_failsOverWhenOnlyTemplateCallsFail() {
         first.fault("getblocktemplate", FakeNode.error(-9, "not connected"));
         first.chain().mine(1);
         second.chain().follow(first.chain());
@@ -111,7 +111,7 @@ class FailoverIT {
     }
 
     @Test
-    void whyThePreferredNodeIsNotUsedStaysInTheHealthAndIsLoggedOnce() {
+    void preferredNodeFailureStaysInHealthAndIsLoggedOnce() {
         Logger logger = (Logger) LoggerFactory.getLogger(TemplateFeed.class);
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
@@ -121,7 +121,7 @@ class FailoverIT {
             second.chain().mine(1);
             first.chain().follow(second.chain());
             awaitWorkFrom(second);
-            int asked = first.calls("getblocktemplate");
+            int callsBefore = first.calls("getblocktemplate");
 
             // Only its earlier failures could keep the node from being queried again.
             clock.advance(Duration.ofSeconds(10));
@@ -129,9 +129,9 @@ class FailoverIT {
             assertThat(node.health().parts().get(0).detail()).contains("HTTP 403");
 
             clock.advance(TestNodes.FAST.returnAfter().minusSeconds(9));
-            await().atMost(SOON).until(() -> first.calls("getblocktemplate") > asked);
+            await().atMost(SOON).until(() -> first.calls("getblocktemplate") > callsBefore);
             clock.advance(TestNodes.FAST.returnAfter().plusSeconds(1));
-            await().atMost(SOON).until(() -> first.calls("getblocktemplate") > asked + 1);
+            await().atMost(SOON).until(() -> first.calls("getblocktemplate") > callsBefore + 1);
         } finally {
             logger.detachAppender(lines);
         }
@@ -142,13 +142,13 @@ class FailoverIT {
     }
 
     @Test
-    void rule10_workComesFromThePreferredNodeAgainWhenItHasBeenGoodForAWhile() {
+    void rule10_failsBackAfterPreferredNodeStaysHealthy() {
         first.stop();
         second.chain().mine(1);
         awaitWorkFrom(second);
 
         first.chain().follow(second.chain());
-        awaitFirstIsMissed();
+        awaitFirstNodeDown();
         first.restart();
         await().atMost(SOON).until(() -> !node.health().detail().contains("refused"));
         assertThat(node.health().detail()).contains("comes from " + second.name());
@@ -160,11 +160,11 @@ class FailoverIT {
     }
 
     @Test
-    void rule10_aPreferredNodeThatIsBehindIsNotReturnedTo() {
+    void rule10_doesNotFailBackToLaggingPreferredNode() {
         first.stop();
         second.chain().mine(2);
         awaitWorkFrom(second);
-        awaitFirstIsMissed();
+        awaitFirstNodeDown();
         first.restart();
         await().atMost(SOON).until(() -> !node.health().detail().contains("refused"));
 
@@ -177,7 +177,7 @@ class FailoverIT {
     }
 
     @Test
-    void rule10_theNextNodeOnAnotherBranchIsFollowedOnlyWhenItIsHigher() {
+    void rule10_backupOnAnotherBranchIsFollowedOnlyWhenHigher() {
         FakeChain branch = new FakeChain(Network.BITCOIN_REGTEST);
         // Same height and different blocks, but it knows ours, so it can confirm the reorg.
         second.chain().follow(branch);
@@ -194,7 +194,7 @@ class FailoverIT {
     }
 
     @Test
-    void rule10_aTipThatOnlyADeadNodeKnewIsLeftForOneAsHigh() {
+    void rule10_tipKnownOnlyToDeadNodeIsReplacedByOneAtSameHeight() {
         first.chain().mine(1);
         Hash256 lost = first.chain().tip();
         await().atMost(SOON)
@@ -213,7 +213,7 @@ class FailoverIT {
     }
 
     @Test
-    void rule31_whileAllNodesAreAwayHealthSaysSoAndTheWorkComesBackByItself() {
+    void rule31_healthReportsTotalOutageAndWorkResumesAutomatically() {
         first.stop();
         second.stop();
 

@@ -29,8 +29,8 @@ public final class FakeChain {
     private static final long LONG_POLL_MS = 30_000;
 
     private final Network network;
-    private final List<Hash256> best = new ArrayList<>();
-    private final Map<Hash256, Integer> leftBehind = new HashMap<>();
+    private final List<Hash256> bestChain = new ArrayList<>();
+    private final Map<Hash256, Integer> staleBlocks = new HashMap<>();
     private String forkStatus = "invalid";
     private boolean initialDownload;
     private int headersAhead;
@@ -38,29 +38,29 @@ public final class FakeChain {
     private long fees;
     private volatile long tipTime;
     private volatile long medianTime;
-    private final Map<String, Object> further = new HashMap<>();
-    private String verdict = "";
+    private final Map<String, Object> extraTemplateFields = new HashMap<>();
+    private String proposalResponse = "";
     private volatile String version = "/Satoshi:31.0.0/";
 
     public FakeChain(Network network) {
         this.network = network;
-        best.add(network.genesis());
+        bestChain.add(network.genesis());
         mine(3);
     }
 
     public synchronized Hash256 tip() {
-        return best.get(best.size() - 1);
+        return bestChain.get(bestChain.size() - 1);
     }
 
     public synchronized int height() {
-        return best.size() - 1;
+        return bestChain.size() - 1;
     }
 
     public synchronized void mine(int blocks) {
         for (int i = 0; i < blocks; i++) {
             byte[] seed =
                     ByteBuffer.allocate(8).putLong(UNIQUE.incrementAndGet()).array();
-            best.add(Sha256d.of(seed));
+            bestChain.add(Sha256d.of(seed));
         }
         notifyAll();
     }
@@ -69,23 +69,23 @@ public final class FakeChain {
     public synchronized void follow(FakeChain other) {
         List<Hash256> theirs;
         synchronized (other) {
-            theirs = new ArrayList<>(other.best);
+            theirs = new ArrayList<>(other.bestChain);
         }
-        for (int h = 0; h < best.size(); h++) {
-            if (h >= theirs.size() || !theirs.get(h).equals(best.get(h))) {
-                leftBehind.put(best.get(h), h);
+        for (int h = 0; h < bestChain.size(); h++) {
+            if (h >= theirs.size() || !theirs.get(h).equals(bestChain.get(h))) {
+                staleBlocks.put(bestChain.get(h), h);
             }
         }
-        best.clear();
-        best.addAll(theirs);
+        bestChain.clear();
+        bestChain.addAll(theirs);
         notifyAll();
     }
 
     /** Removes blocks from the tip. The node still knows them and reports that they are not in the best chain. */
     public synchronized void invalidate(int blocks) {
         for (int i = 0; i < blocks; i++) {
-            leftBehind.put(tip(), height());
-            best.remove(best.size() - 1);
+            staleBlocks.put(tip(), height());
+            bestChain.remove(bestChain.size() - 1);
         }
         notifyAll();
     }
@@ -93,15 +93,17 @@ public final class FakeChain {
     /** Drops blocks from the tip as if the node had never seen them, as after a restore from an old disk. */
     public synchronized void forget(int blocks) {
         for (int i = 0; i < blocks; i++) {
-            best.remove(best.size() - 1);
+            bestChain.remove(bestChain.size() - 1);
         }
         notifyAll();
     }
 
     /** Restores the stale blocks to the best chain, like {@code reconsiderblock}. */
     public synchronized void reconsider() {
-        leftBehind.entrySet().stream().sorted(Map.Entry.comparingByValue()).forEach(block -> best.add(block.getKey()));
-        leftBehind.clear();
+        staleBlocks.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .forEach(block -> bestChain.add(block.getKey()));
+        staleBlocks.clear();
         notifyAll();
     }
 
@@ -133,13 +135,13 @@ public final class FakeChain {
     }
 
     /** Adds an extra field to templates. */
-    public synchronized void say(String field, Object value) {
-        further.put(field, value);
+    public synchronized void addTemplateField(String field, Object value) {
+        extraTemplateFields.put(field, value);
     }
 
     /** Sets the response to block proposals; empty to accept them. */
-    public synchronized void judgeProposals(String word) {
-        verdict = word;
+    public synchronized void respondToProposalsWith(String response) {
+        proposalResponse = response;
     }
 
     /** Sets the version that {@code getnetworkinfo} reports. */
@@ -207,7 +209,7 @@ public final class FakeChain {
         if (height > height()) {
             throw new RpcError(-8, "Block height out of range");
         }
-        return best.get(height).toString();
+        return bestChain.get(height).toString();
     }
 
     /**
@@ -215,22 +217,22 @@ public final class FakeChain {
      * on the full timeout.
      */
     private Map<String, Object> awaitNewBlock(long timeoutMs) throws InterruptedException {
-        Hash256 known = tip();
+        Hash256 initialTip = tip();
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs) * 3 / 4;
-        for (long leftNs = 1; leftNs > 0 && tip().equals(known) && !closed; ) {
-            leftNs = deadlineNs - System.nanoTime();
-            TimeUnit.NANOSECONDS.timedWait(this, leftNs);
+        for (long remainingNs = 1; remainingNs > 0 && tip().equals(initialTip) && !closed; ) {
+            remainingNs = deadlineNs - System.nanoTime();
+            TimeUnit.NANOSECONDS.timedWait(this, remainingNs);
         }
         return Map.of("hash", tip().toString(), "height", height());
     }
 
     private Map<String, Object> header(Hash256 hash) {
-        int height = best.indexOf(hash);
+        int height = bestChain.indexOf(hash);
         if (height >= 0) {
-            return header(height, best.size() - height);
+            return header(height, bestChain.size() - height);
         }
-        if (leftBehind.containsKey(hash)) {
-            return header(leftBehind.get(hash), -1);
+        if (staleBlocks.containsKey(hash)) {
+            return header(staleBlocks.get(hash), -1);
         }
         throw new RpcError(-5, "Block not found");
     }
@@ -241,9 +243,9 @@ public final class FakeChain {
                 "confirmations", confirmations,
                 "chainwork", chainWork(height),
                 "time", tipTime));
-        if (medianTime > 0 && height > 0 && height < best.size()) {
+        if (medianTime > 0 && height > 0 && height < bestChain.size()) {
             header.put("mediantime", medianTime);
-            header.put("previousblockhash", best.get(height - 1).toString());
+            header.put("previousblockhash", bestChain.get(height - 1).toString());
         }
         return header;
     }
@@ -256,13 +258,13 @@ public final class FakeChain {
     private List<Map<String, Object>> tips() {
         List<Map<String, Object>> tips = new ArrayList<>();
         tips.add(Map.of("height", height(), "hash", tip().toString(), "status", "active"));
-        leftBehind.forEach((hash, h) -> tips.add(Map.of("height", h, "hash", hash.toString(), "status", forkStatus)));
+        staleBlocks.forEach((hash, h) -> tips.add(Map.of("height", h, "hash", hash.toString(), "status", forkStatus)));
         return tips;
     }
 
     private Object template(JsonNode request) throws InterruptedException {
         if (request.path("mode").asText().equals("proposal")) {
-            return verdict.isEmpty() ? null : verdict;
+            return proposalResponse.isEmpty() ? null : proposalResponse;
         }
         if (!request.path("rules").toString().contains("segwit")) {
             throw new RpcError(-8, "getblocktemplate must be called with the segwit rule set");
@@ -271,9 +273,9 @@ public final class FakeChain {
                 && !request.path("rules").toString().contains("mweb")) {
             throw new RpcError(-8, "getblocktemplate must be called with the mweb rule set");
         }
-        String known = request.path("longpollid").asText();
+        String requestedLongPollId = request.path("longpollid").asText();
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LONG_POLL_MS);
-        while (known.equals(longPollId()) && !closed && System.nanoTime() < deadline) {
+        while (requestedLongPollId.equals(longPollId()) && !closed && System.nanoTime() < deadline) {
             wait(LONG_POLL_MS);
         }
         Map<String, Object> t = new LinkedHashMap<>();
@@ -289,7 +291,7 @@ public final class FakeChain {
         t.put("mintime", TIME);
         t.put("curtime", TIME + height());
         t.put("height", height() + 1);
-        t.putAll(further);
+        t.putAll(extraTemplateFields);
         return t;
     }
 
@@ -302,13 +304,13 @@ public final class FakeChain {
             throw new RpcError(-22, "Block decode failed");
         }
         BlockHeader header = BlockHeader.parse(block, 0);
-        if (best.contains(header.hash())) {
+        if (bestChain.contains(header.hash())) {
             return "duplicate";
         }
         if (!header.previousBlock().equals(tip())) {
-            return best.contains(header.previousBlock()) ? "inconclusive" : "prev-blk-not-found";
+            return bestChain.contains(header.previousBlock()) ? "inconclusive" : "prev-blk-not-found";
         }
-        best.add(header.hash());
+        bestChain.add(header.hash());
         notifyAll();
         return null;
     }

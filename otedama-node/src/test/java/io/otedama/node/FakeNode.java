@@ -30,7 +30,7 @@ public final class FakeNode implements AutoCloseable {
     public static final String USER = "pool";
     public static final String PASSWORD = "s3cret-pa55word";
 
-    private static final int NO_ANSWER = -1;
+    private static final int NO_RESPONSE = -1;
     private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
@@ -40,8 +40,8 @@ public final class FakeNode implements AutoCloseable {
     private final FakeChain chain;
     private final Map<String, Fault> faults = new ConcurrentHashMap<>();
     private final Map<String, AtomicInteger> counts = new ConcurrentHashMap<>();
-    private final AtomicInteger underWay = new AtomicInteger();
-    private final AtomicInteger mostUnderWay = new AtomicInteger();
+    private final AtomicInteger activeCalls = new AtomicInteger();
+    private final AtomicInteger maxActiveCalls = new AtomicInteger();
     private final CountDownLatch released = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "fake-node");
@@ -49,14 +49,14 @@ public final class FakeNode implements AutoCloseable {
         return thread;
     });
     private final int port;
-    private final HeldPort away = new HeldPort();
+    private final HeldPort heldPort = new HeldPort();
     private HttpServer server;
     private volatile String password = PASSWORD;
 
     /** Responds in place of the node. */
     @FunctionalInterface
     public interface Fault {
-        Reply answer(JsonNode request) throws InterruptedException;
+        Reply respond(JsonNode request) throws InterruptedException;
     }
 
     /** HTTP status and body. */
@@ -125,7 +125,7 @@ public final class FakeNode implements AutoCloseable {
         faults.put(method, fault);
     }
 
-    public void heal() {
+    public void clearFaults() {
         faults.clear();
     }
 
@@ -135,19 +135,19 @@ public final class FakeNode implements AutoCloseable {
     }
 
     /** Returns the highest number of concurrent calls, excluding {@code submitblock}. */
-    public int mostCallsAtOnce() {
-        return mostUnderWay.get();
+    public int maxConcurrentCalls() {
+        return maxActiveCalls.get();
     }
 
     /** Simulates the death of the process. */
     public void stop() {
         server.stop(0);
-        away.take(port);
+        heldPort.hold(port);
     }
 
     /** Simulates a restart of the process at the same address. */
     public void restart() {
-        away.release();
+        heldPort.release();
         server = listen(port);
     }
 
@@ -163,7 +163,7 @@ public final class FakeNode implements AutoCloseable {
 
     /** Returns a fault that reads the request and closes the connection. */
     public static Fault hangUp() {
-        return request -> new Reply(NO_ANSWER, "");
+        return request -> new Reply(NO_RESPONSE, "");
     }
 
     /** Returns a fault that does not respond until the node is closed. */
@@ -176,8 +176,8 @@ public final class FakeNode implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            Reply reply = answer(exchange);
-            if (reply.status() == NO_ANSWER) {
+            Reply reply = respond(exchange);
+            if (reply.status() == NO_RESPONSE) {
                 return;
             }
             byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
@@ -190,7 +190,7 @@ public final class FakeNode implements AutoCloseable {
         }
     }
 
-    private Reply answer(HttpExchange exchange) throws IOException, InterruptedException {
+    private Reply respond(HttpExchange exchange) throws IOException, InterruptedException {
         JsonNode request = MAPPER.readTree(exchange.getRequestBody());
         String expected =
                 "Basic " + Base64.getEncoder().encodeToString((USER + ":" + password).getBytes(StandardCharsets.UTF_8));
@@ -201,21 +201,21 @@ public final class FakeNode implements AutoCloseable {
         counts.computeIfAbsent(method, m -> new AtomicInteger()).incrementAndGet();
         Fault fault = faults.getOrDefault(method, faults.get("*"));
         int counted = method.equals("submitblock") ? 0 : 1;
-        mostUnderWay.accumulateAndGet(underWay.addAndGet(counted), Math::max);
+        maxActiveCalls.accumulateAndGet(activeCalls.addAndGet(counted), Math::max);
         try {
             if (fault != null) {
-                return fault.answer(request);
+                return fault.respond(request);
             }
-            return answer(request);
+            return respond(request);
         } catch (RpcError e) {
             return reply(request, 500, null, Map.of("code", e.code, "message", e.getMessage()));
         } finally {
-            underWay.addAndGet(-counted);
+            activeCalls.addAndGet(-counted);
         }
     }
 
     /** Returns the normal response, without any fault. */
-    public Reply answer(JsonNode request) throws InterruptedException {
+    public Reply respond(JsonNode request) throws InterruptedException {
         return reply(request, 200, chain.call(request.path("method").asText(), request.path("params")), null);
     }
 
@@ -237,7 +237,7 @@ public final class FakeNode implements AutoCloseable {
         released.countDown();
         chain.close();
         server.stop(0);
-        away.release();
+        heldPort.release();
         threads.shutdownNow();
     }
 }

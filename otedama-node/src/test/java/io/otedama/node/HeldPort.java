@@ -13,7 +13,7 @@ import java.net.Socket;
 final class HeldPort {
     private Socket socket = new Socket();
 
-    void take(int port) {
+    void hold(int port) {
         release();
         try {
             socket.setReuseAddress(true); // The server's last connections may still be closing.

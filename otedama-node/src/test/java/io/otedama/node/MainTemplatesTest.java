@@ -51,14 +51,14 @@ class MainTemplatesTest {
     private static final byte[] SCRIPT = Hex.decode("76a914" + "fe".repeat(20) + "88ac");
     private static final byte[] EXTRANONCE = new byte[12];
 
-    private final FakeFrontEnd miners = new FakeFrontEnd();
+    private final FakeFrontEnd frontEnd = new FakeFrontEnd();
 
     @TempDir
     private Path data;
 
     private Network network;
     private FakeNode daemon;
-    private ObjectNode answer;
+    private ObjectNode templateJson;
     private Pool pool;
 
     /** Returns only the coins bundled in the jar, because other tests register their own chains in this JVM. */
@@ -69,20 +69,21 @@ class MainTemplatesTest {
                 .filter(name -> Network.class.getResource(name + ".txt") != null);
     }
 
-    private void daemonOf(String coin) throws IOException {
+    private void startDaemon(String coin) throws IOException {
         network = Network.named(coin).orElseThrow();
         daemon = new FakeNode(network);
         try (InputStream in = MainTemplatesTest.class.getResourceAsStream("main/" + coin + ".json")) {
-            answer = (ObjectNode) MAPPER.readTree(Objects.requireNonNull(in, coin));
+            templateJson = (ObjectNode) MAPPER.readTree(Objects.requireNonNull(in, coin));
         }
-        answer.put("previousblockhash", daemon.chain().tip().toString());
+        templateJson.put("previousblockhash", daemon.chain().tip().toString());
         daemon.fault(
                 "getblockhash",
                 request -> FakeNode.reply(
                         request, 200, blockAt(request.at("/params/0").asInt()), null));
         daemon.fault(
                 "getblocktemplate",
-                request -> FakeNode.reply(request, 200, request.at("/params/0").has("data") ? null : answer, null));
+                request ->
+                        FakeNode.reply(request, 200, request.at("/params/0").has("data") ? null : templateJson, null));
     }
 
     /** Returns a block hash that is accurate only at the heights that identify a chain. */
@@ -99,10 +100,10 @@ class MainTemplatesTest {
                 .node(CoreNode.builder().endpoint(daemon.url()).network(network).build())
                 .payoutAddress(Address.ofScript(SCRIPT, network).orElseThrow().toString())
                 .dataDirectory(data)
-                .frontEnd(miners)
+                .frontEnd(frontEnd)
                 .build();
         pool.start();
-        return (Job) Objects.requireNonNull(miners.ingress().currentJob());
+        return (Job) Objects.requireNonNull(frontEnd.ingress().currentJob());
     }
 
     @AfterEach
@@ -119,7 +120,7 @@ class MainTemplatesTest {
         }
     }
 
-    private static List<ClientClass> served(Job job) {
+    private static List<ClientClass> servedClasses(Job job) {
         return ClientClass.all().stream()
                 .filter(kind -> ParsedCoinbase.bytes(job.variant(kind), EXTRANONCE).length <= kind.maxCoinbaseBytes())
                 .toList();
@@ -129,7 +130,7 @@ class MainTemplatesTest {
         return Hex.encode(job.variant(ClientClass.STANDARD).coinbaseSuffix());
     }
 
-    private ComponentHealth work() {
+    private ComponentHealth workHealth() {
         return pool.health().components().stream()
                 .filter(part -> part.component().equals("work"))
                 .findFirst()
@@ -138,40 +139,40 @@ class MainTemplatesTest {
 
     @ParameterizedTest
     @MethodSource("coins")
-    void everyClassThatCanTakeTheCoinbaseHasWork(String coin) throws IOException {
-        daemonOf(coin);
+    void everyClientClassThatFitsTheCoinbaseGetsWork(String coin) throws IOException {
+        startDaemon(coin);
         assertThat(template().unknownFields()).isEmpty();
 
         Job job = firstJob();
 
         int tooSmall = List.of("dash", "digibyte").contains(coin) ? 1 : 0;
-        assertThat(served(job))
+        assertThat(servedClasses(job))
                 .isEqualTo(ClientClass.all().stream().skip(tooSmall).toList());
-        assertThat(job.version()).isEqualTo(answer.path("version").asInt());
+        assertThat(job.version()).isEqualTo(templateJson.path("version").asInt());
         assertThat(outputs(job))
-                .contains(answer.path("coinbase_payload").asText())
-                .contains(answer.path("default_oracle_commitment").asText())
-                .contains(answer.path("default_witness_commitment").asText());
-        assertThat(work().status()).isEqualTo(ComponentHealth.Status.UP);
+                .contains(templateJson.path("coinbase_payload").asText())
+                .contains(templateJson.path("default_oracle_commitment").asText())
+                .contains(templateJson.path("default_witness_commitment").asText());
+        assertThat(workHealth().status()).isEqualTo(ComponentHealth.Status.UP);
     }
 
     @Test
-    void aSuperblockOfDashIsLeftToLargeMachinesAndHealthSaysSo() throws IOException {
-        daemonOf("dash");
-        ArrayNode payees = answer.putArray("superblock");
+    void dashSuperblockIsLimitedToLargeCoinbaseMinersAndHealthReportsIt() throws IOException {
+        startDaemon("dash");
+        ArrayNode payees = templateJson.putArray("superblock");
         for (int i = 0; i < 30; i++) {
             payees.addObject().put("script", "76a914%040x88ac".formatted(i)).put("amount", 1_000);
         }
 
-        assertThat(served(firstJob()))
+        assertThat(servedClasses(firstJob()))
                 .containsExactly(ClientClass.ANTMINER_S21, ClientClass.WHATSMINER, ClientClass.STANDARD);
-        assertThat(work().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
-        assertThat(work().detail()).contains("less than 2250 bytes");
+        assertThat(workHealth().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
+        assertThat(workHealth().detail()).contains("less than 2250 bytes");
     }
 
     @Test
-    void junkcoinsFundComesOnTopOfTheMinersValue() throws IOException {
-        daemonOf("junkcoin");
+    void junkcoinFundIsPaidInAdditionToMinerReward() throws IOException {
+        startDaemon("junkcoin");
 
         JobVariant variant = firstJob().variant(ClientClass.STANDARD);
 
@@ -180,8 +181,8 @@ class MainTemplatesTest {
     }
 
     @Test
-    void fractalHalvesTwiceAtOnce() throws IOException {
-        daemonOf("fractal");
+    void fractalFirstHalvingQuartersSubsidy() throws IOException {
+        startDaemon("fractal");
 
         assertThat(Stream.of(2_099_999, 2_100_000, 4_199_999, 4_200_000).map(network::subsidy))
                 .containsExactly(2_500_000_000L, 625_000_000L, 625_000_000L, 312_500_000L);
@@ -192,9 +193,9 @@ class MainTemplatesTest {
      * is outdated.
      */
     @Test
-    void ecashGivesNoWorkBeforeItsStakerIsKnown() throws IOException {
-        daemonOf("ecash");
-        ObjectNode early = answer.deepCopy();
+    void ecashSuppliesNoWorkUntilStakerIsKnown() throws IOException {
+        startDaemon("ecash");
+        ObjectNode early = templateJson.deepCopy();
         early.withObjectProperty("coinbasetxn").remove("stakingrewards");
         daemon.fault("getblocktemplate", request -> FakeNode.reply(request, 200, early, null));
         assertThatThrownBy(this::template)
@@ -206,19 +207,20 @@ class MainTemplatesTest {
             String id = request.at("/params/0/longpollid").asText();
             boolean old =
                     id.length() > 64 && !id.startsWith(daemon.chain().tip().toString());
-            return FakeNode.reply(request, 200, old ? answer : early, null);
+            return FakeNode.reply(request, 200, old ? templateJson : early, null);
         });
 
         assertThat(outputs(firstJob()))
-                .contains(answer.at("/coinbasetxn/stakingrewards/payoutscript/hex")
+                .contains(templateJson
+                        .at("/coinbasetxn/stakingrewards/payoutscript/hex")
                         .asText());
     }
 
     /** Both daemons build 16 MB templates by default. Bitcoin Cash takes the same code path, without the funds. */
     @Test
     void aFullBlockOfEcashReachesJobArchiveAndDaemon() throws Exception {
-        daemonOf("ecash");
-        int transactionBytes = fill(80_000);
+        startDaemon("ecash");
+        int transactionBytes = addTransactions(80_000);
         CompletableFuture<Integer> submitted = new CompletableFuture<>();
         daemon.fault("submitblock", request -> {
             submitted.complete(request.at("/params/0").asText().length() / 2);
@@ -241,8 +243,8 @@ class MainTemplatesTest {
     }
 
     @Test
-    void aProxyIsTriedWithABlockOfTheChainsOwnSize() throws IOException {
-        daemonOf("bitcoin-cash");
+    void proxyIsProbedWithChainSpecificBlockSize() throws IOException {
+        startDaemon("bitcoin-cash");
         daemon.fault(
                 "submitblock",
                 request -> request.at("/params/0").asText().length() > 20_000_000
@@ -255,8 +257,8 @@ class MainTemplatesTest {
     }
 
     /** Adds transactions to the template and returns their total size in bytes. */
-    private int fill(int count) {
-        ArrayNode transactions = answer.putArray("transactions");
+    private int addTransactions(int count) {
+        ArrayNode transactions = templateJson.putArray("transactions");
         ByteBuffer bytes = ByteBuffer.allocate(200);
         for (int i = 0; i < count; i++) {
             String id = Sha256d.of(bytes.putInt(0, i).array()).toString();

@@ -31,7 +31,7 @@ class NodeErrorsTest {
     }
 
     @Test
-    void whoThrowsAnErrorGetsTheNextTemplate() {
+    void listenerThatThrowsErrorStillGetsNextTemplate() {
         Recorder recorder = new Recorder();
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake)
@@ -50,7 +50,7 @@ class NodeErrorsTest {
     }
 
     @Test
-    void theLongPollIsTriedAgain() {
+    void longPollIsRetriedAfterError() {
         List<TipHint> hints = new CopyOnWriteArrayList<>();
         Backoff backoff = new Backoff(Duration.ofMillis(1), Duration.ofMillis(1), 0, RandomGenerator.getDefault());
         try (LongPoll poll = new LongPoll(hints::add, backoff, (where, error, fatal) -> errors.add(error))) {
@@ -58,7 +58,7 @@ class NodeErrorsTest {
             poll.follow(new LongPollTarget(
                     "node",
                     Hash256.ZERO,
-                    known -> {
+                    tip -> {
                         failOnce();
                         return Hash256.ofDisplay("11".repeat(Hash256.BYTES));
                     },

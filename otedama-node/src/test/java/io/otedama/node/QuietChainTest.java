@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Test;
  * a call counts as active until it finishes.
  */
 class QuietChainTest {
-    private static final int THREADS_LESS_ONE = 3;
+    private static final int MAX_CONCURRENT_CALLS = 3;
 
     @Test
-    void restartsWithoutANewBlockLeaveTheDaemonItsThreads() {
+    void restartsWithoutNewBlockDoNotExhaustDaemonThreads() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST)) {
             for (int i = 0; i < 20; i++) {
                 Recorder recorder = new Recorder();
@@ -38,12 +38,12 @@ class QuietChainTest {
                     assertThat(recorder.isEmpty()).isFalse();
                 }
             }
-            assertThat(fake.mostCallsAtOnce()).isLessThanOrEqualTo(THREADS_LESS_ONE);
+            assertThat(fake.maxConcurrentCalls()).isLessThanOrEqualTo(MAX_CONCURRENT_CALLS);
         }
     }
 
     @Test
-    void everythingThatUsesADaemonTogetherLeavesAThreadForABlock() throws Exception {
+    void allClientsTogetherLeaveOneDaemonThreadForBlocks() throws Exception {
         ExecutorService callers = Executors.newFixedThreadPool(8);
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build();
@@ -57,7 +57,7 @@ class QuietChainTest {
                 JsonRpcClient client = clients.get(i % 2);
                 callers.execute(() -> client.call("listunspent"));
             }
-            await().atMost(SOON).until(() -> fake.mostCallsAtOnce() == THREADS_LESS_ONE);
+            await().atMost(SOON).until(() -> fake.maxConcurrentCalls() == MAX_CONCURRENT_CALLS);
             int polls = fake.calls("getbestblockhash");
             await().atMost(SOON).until(() -> fake.calls("getbestblockhash") > polls + 10);
 
@@ -67,14 +67,14 @@ class QuietChainTest {
                             .submit(Arrays.copyOf(header.toBytes(), 200), header.hash())
                             .outcome())
                     .isEqualTo(Outcome.ACCEPTED);
-            assertThat(fake.mostCallsAtOnce()).isEqualTo(THREADS_LESS_ONE);
+            assertThat(fake.maxConcurrentCalls()).isEqualTo(MAX_CONCURRENT_CALLS);
         } finally {
             callers.shutdownNow();
         }
     }
 
     @Test
-    void aSlowWalletHoldsUpNoWork() {
+    void slowWalletDoesNotDelayTemplates() {
         ExecutorService callers = Executors.newFixedThreadPool(4);
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Rule 10, freshness: which templates count as new work. Failover is tested separately. */
 class Rule10FreshnessIT {
-    private static final Duration A_WHILE = Duration.ofMillis(400);
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(400);
 
     private final Recorder recorder = new Recorder();
     private final ManualClock clock = new ManualClock();
@@ -49,13 +49,13 @@ class Rule10FreshnessIT {
                 .until(() -> recorder.last().template().previousBlock().equals(tip));
     }
 
-    private void nothingNewForAWhile() {
+    private void assertNoNewUpdates() {
         int before = recorder.updates.size();
-        await().during(A_WHILE).atMost(SOON).until(() -> recorder.updates.size() == before);
+        await().during(QUIET_PERIOD).atMost(SOON).until(() -> recorder.updates.size() == before);
     }
 
     @Test
-    void rule10_aHeightThatGoesBackWithoutReorgIsIgnored() {
+    void rule10_lowerHeightWithoutReorgIsIgnored() {
         start(TestNodes.builder(first));
         first.chain().forget(2);
 
@@ -69,7 +69,7 @@ class Rule10FreshnessIT {
     }
 
     @Test
-    void rule10_aHeightThatGoesBackByReorgIsFollowed() {
+    void rule10_lowerHeightAfterReorgIsFollowed() {
         start(TestNodes.builder(first));
         int before = recorder.lastHeight();
         first.chain().invalidate(2);
@@ -81,7 +81,7 @@ class Rule10FreshnessIT {
     }
 
     @Test
-    void rule10_aNodeThatOnlyHasNotCaughtUpYetIsNotAReorg() {
+    void rule10_nodeStillCatchingUpIsNotAReorg() {
         start(TestNodes.builder(first));
         first.chain().forkStatus("headers-only");
         first.chain().invalidate(1);
@@ -92,7 +92,7 @@ class Rule10FreshnessIT {
     }
 
     @Test
-    void rule10_aRestartedNodeThatConnectsItsBlocksAgainIsNotAReorg() {
+    void rule10_restartedNodeReconnectingBlocksIsNotAReorg() {
         start(TestNodes.builder(first));
         first.chain().forkStatus("valid-fork"); // The blocks were validated before the restart.
         first.chain().invalidate(2);
@@ -103,7 +103,7 @@ class Rule10FreshnessIT {
     }
 
     @Test
-    void rule10_aNodeThatCatchesUpWhileItIsAskedIsNotAReorg() {
+    void rule10_nodeThatCatchesUpDuringQueryIsNotAReorg() {
         start(TestNodes.builder(first));
         Hash256 tip = first.chain().tip();
         first.fault(
@@ -168,12 +168,12 @@ class Rule10FreshnessIT {
     }
 
     @Test
-    void rule10_theEasyBlockOfATestNetworkIsFetchedWhenItsTimeHasCome() {
+    void rule10_testnetTemplateIsRefetchedWhenMinimumDifficultyApplies() {
         long templateTime = FakeChain.TIME + first.chain().height();
         first.chain().tipTime(templateTime + 60 - Duration.ofMinutes(20).toSeconds());
         start(TestNodes.builder(first));
         first.chain().addFee(1_000); // Change the next template without any notification.
-        nothingNewForAWhile();
+        assertNoNewUpdates();
 
         clock.advance(Duration.ofSeconds(62));
 
@@ -181,7 +181,7 @@ class Rule10FreshnessIT {
     }
 
     @Test
-    void rule10_pollingNoticesABlockWhereNobodyCanWaitForIt() {
+    void rule10_pollingDetectsBlockWhenLongPollIsUnsupported() {
         first.fault("waitfornewblock", FakeNode.error(-32601, "Method not found"));
         start(TestNodes.builder(first));
 
@@ -197,17 +197,17 @@ class Rule10FreshnessIT {
 
         first.chain().mine(1);
         awaitTip(first.chain().tip());
-        nothingNewForAWhile();
+        assertNoNewUpdates();
 
         assertThat(recorder.updates).hasSize(2);
         assertThat(first.calls("getblocktemplate") - fetches).isLessThanOrEqualTo(4);
     }
 
     @Test
-    void rule10_aStuckNodeIsLeftForOneThatIsHigher() {
+    void rule10_failsOverFromStuckNodeToHigherOne() {
         startWithBothOnOneChain();
         second.chain().mine(1);
-        nothingNewForAWhile(); // No immediate failover, because the first node may receive the block in a moment.
+        assertNoNewUpdates(); // No immediate failover, because the first node may receive the block in a moment.
 
         clock.advance(TestNodes.FAST.stuckAfter().plusSeconds(1));
 
@@ -221,12 +221,12 @@ class Rule10FreshnessIT {
     void rule10_aNodeThatIsBehindForAMomentIsNotStuck() {
         startWithBothOnOneChain();
         second.chain().mine(1);
-        nothingNewForAWhile();
+        assertNoNewUpdates();
         first.chain().follow(second.chain());
         awaitTip(second.chain().tip());
 
         clock.advance(TestNodes.FAST.stuckAfter().plusSeconds(1));
-        nothingNewForAWhile();
+        assertNoNewUpdates();
 
         assertThat(recorder.last().source()).isEqualTo(first.name());
     }
@@ -248,7 +248,7 @@ class Rule10FreshnessIT {
     }
 
     @Test
-    void rule10_aNodeOnAnotherChainIsNeverMixedIn() {
+    void rule10_nodeOnAnotherChainIsNeverUsed() {
         try (FakeNode late = new FakeNode(Network.LITECOIN_REGTEST)) {
             late.stop(); // The node is down at startup, so its chain cannot be identified yet.
             late.chain().mine(100);

@@ -40,7 +40,7 @@ class Rule31DeadNodeTest {
     private final FakeFrontEnd frontEnd = new FakeFrontEnd();
     private final RegtestChain chain =
             RegtestChain.builder().bits(BITS).seed(1).transactionsPerBlock(2).build();
-    private final HeldPort away = new HeldPort();
+    private final HeldPort heldPort = new HeldPort();
     private RegtestServer daemon = RegtestServer.start(chain, USER, FakeNode.PASSWORD);
     private Pool pool;
 
@@ -63,12 +63,12 @@ class Rule31DeadNodeTest {
     @AfterEach
     void close() {
         pool.close();
-        away.release();
+        heldPort.release();
         daemon.close();
         chain.close();
     }
 
-    private ComponentHealth node() {
+    private ComponentHealth nodeHealth() {
         return pool.snapshot().health().stream()
                 .filter(health -> health.component().equals("node"))
                 .findFirst()
@@ -76,7 +76,7 @@ class Rule31DeadNodeTest {
     }
 
     private ComponentHealth daemonHealth() {
-        return node().parts().get(0);
+        return nodeHealth().parts().get(0);
     }
 
     private void awaitBlockInChain(Hash256 hash) {
@@ -84,16 +84,16 @@ class Rule31DeadNodeTest {
     }
 
     @Test
-    void rule31_aDeadNodeCostsNeitherAShareNorABlock() throws Exception {
+    void rule31_nodeOutageLosesNoShareOrBlock() throws Exception {
         MiningJob job = frontEnd.ingress().currentJob();
         FakeMiner miner = new FakeMiner(frontEnd, "alice", "x");
         miner.session.assign(job);
         int port = daemon.port();
         daemon.close();
-        away.take(port);
+        heldPort.hold(port);
 
         // Health reports the outage.
-        await().atMost(SOON).until(() -> node().status() != Status.UP);
+        await().atMost(SOON).until(() -> nodeHealth().status() != Status.UP);
         await().atMost(SOON).until(() -> "open".equals(daemonHealth().facts().get("circuit")));
         await().atMost(SOON).until(() -> daemonHealth().status() == Status.DOWN);
         assertThat(daemonHealth().facts().get("lastError")).contains("refused").doesNotContain(FakeNode.PASSWORD);
@@ -110,12 +110,12 @@ class Rule31DeadNodeTest {
         assertThat(chain.height()).isZero();
 
         // After recovery the block is submitted, and new work builds on it.
-        away.release();
+        heldPort.release();
         daemon = RegtestServer.start(chain, USER, FakeNode.PASSWORD, port);
         awaitBlockInChain(hash);
         await().atMost(SOON)
                 .until(() -> frontEnd.ingress().currentJob().previousBlock().equals(hash));
-        await().atMost(SOON).until(() -> node().status() == Status.UP);
+        await().atMost(SOON).until(() -> nodeHealth().status() == Status.UP);
         await().atMost(SOON).until(() -> daemonHealth().status() == Status.UP);
         await().atMost(SOON).until(() -> "1".equals(daemonHealth().facts().get("height")));
         assertThat(daemonHealth().facts()).containsEntry("circuit", "closed");

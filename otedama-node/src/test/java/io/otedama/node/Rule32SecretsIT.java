@@ -46,7 +46,7 @@ class Rule32SecretsIT {
     private final Level level = root.getLevel();
 
     @BeforeEach
-    void listen() {
+    void attachAppender() {
         root.setLevel(Level.TRACE);
         appender.start();
         root.addAppender(appender);
@@ -58,29 +58,29 @@ class Rule32SecretsIT {
         root.setLevel(level);
     }
 
-    private static void hasNoSecret(String text) {
+    private static void assertNoSecret(String text) {
         assertThat(text).doesNotContain(SECRET).doesNotContain(ENCODED);
     }
 
-    private static void hasNoSecret(Throwable thrown) {
+    private static void assertNoSecret(Throwable thrown) {
         assertThat(thrown).isNotNull();
         StringWriter all = new StringWriter();
         thrown.printStackTrace(new PrintWriter(all));
-        hasNoSecret(all.toString());
+        assertNoSecret(all.toString());
     }
 
     @Test
     void rule32_toStringHidesThePassword() {
         NodeEndpoint endpoint = NodeEndpoint.parse("http://pool:" + SECRET + "@127.0.0.1:1");
 
-        hasNoSecret(endpoint.toString());
+        assertNoSecret(endpoint.toString());
         assertThat(endpoint.toString()).contains("127.0.0.1:1").contains("pool:***");
-        hasNoSecret(endpoint.name());
+        assertNoSecret(endpoint.name());
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT);
                 CoreNode node = CoreNode.builder().endpoint(endpoint).build()) {
-            hasNoSecret(client.toString());
-            hasNoSecret(node.toString());
-            hasNoSecret(node.submitters().toString());
+            assertNoSecret(client.toString());
+            assertNoSecret(node.toString());
+            assertNoSecret(node.submitters().toString());
         }
     }
 
@@ -89,17 +89,17 @@ class Rule32SecretsIT {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             fake.fault("*", FakeNode.status(200, "<html>"));
-            hasNoSecret(catchThrowable(node::network));
+            assertNoSecret(catchThrowable(node::network));
             fake.fault("*", FakeNode.status(500, "no"));
-            hasNoSecret(catchThrowable(node::network));
+            assertNoSecret(catchThrowable(node::network));
             fake.fault("*", fake.hang());
-            hasNoSecret(catchThrowable(node::network));
-            fake.heal();
+            assertNoSecret(catchThrowable(node::network));
+            fake.clearFaults();
             fake.password("other");
-            hasNoSecret(catchThrowable(node::network));
+            assertNoSecret(catchThrowable(node::network));
             fake.stop();
-            hasNoSecret(catchThrowable(node::network));
-            hasNoSecret(catchThrowable(() -> node.chain().find(Hash256.ZERO)));
+            assertNoSecret(catchThrowable(node::network));
+            assertNoSecret(catchThrowable(() -> node.chain().find(Hash256.ZERO)));
         }
     }
 
@@ -111,17 +111,17 @@ class Rule32SecretsIT {
             await().atMost(SOON).until(() -> node.health().detail().contains("comes from"));
             fake.password("other");
             await().atMost(SOON).until(() -> node.health().detail().contains("401"));
-            hasNoSecret(node.health().toString());
+            assertNoSecret(node.health().toString());
             fake.stop();
             await().atMost(SOON).until(() -> node.health().detail().contains("refused"));
-            hasNoSecret(node.health().toString());
+            assertNoSecret(node.health().toString());
             await().atMost(SOON)
                     .until(() ->
                             node.health().parts().get(0).facts().get("circuit").equals("open"));
             assertThat(node.health().parts().get(0).facts().get("lastError")).contains("refused");
-            hasNoSecret(node.health().toString());
+            assertNoSecret(node.health().toString());
         }
 
-        assertThat(logged).isNotEmpty().allSatisfy(Rule32SecretsIT::hasNoSecret);
+        assertThat(logged).isNotEmpty().allSatisfy(Rule32SecretsIT::assertNoSecret);
     }
 }

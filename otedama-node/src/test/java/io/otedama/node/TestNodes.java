@@ -64,7 +64,7 @@ final class TestNodes {
     }
 
     /** Returns the names of the node adapter's live threads. */
-    static List<String> ourThreads() {
+    static List<String> nodeThreads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .map(Thread::getName)
                 .filter(name -> name.startsWith("otedama-node"))

@@ -19,7 +19,7 @@ import org.zeromq.ZMQ;
 /** Rule 10: a ZMQ notification triggers a new template even when neither polling nor the long poll works. */
 class ZmqHintTest {
     @Test
-    void rule10_zmqNoticesABlockWithoutPollingAndALostOneByItsGap() {
+    void rule10_zmqDetectsBlockWithoutPollingAndMissedBlockBySequenceGap() {
         try (ZContext context = new ZContext(1);
                 FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST)) {
             ZMQ.Socket publisher = context.createSocket(SocketType.XPUB);
@@ -54,7 +54,7 @@ class ZmqHintTest {
      * the block too.
      */
     @Test
-    void aNodeThatHasABlockBeforeThePreferredOneGivesTheFirstWorkOnIt() {
+    void nodeThatReceivesBlockFirstSuppliesFirstTemplate() {
         try (ZContext context = new ZContext(1);
                 FakeNode preferred = new FakeNode(Network.BITCOIN_REGTEST);
                 FakeNode quick = new FakeNode(Network.BITCOIN_REGTEST)) {

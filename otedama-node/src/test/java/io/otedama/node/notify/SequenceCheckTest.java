@@ -8,26 +8,26 @@ class SequenceCheckTest {
     private final SequenceCheck check = new SequenceCheck();
 
     @Test
-    void theFirstMessageIsNoGapWhateverItsNumber() {
+    void firstMessageIsNeverAGap() {
         assertThat(check.isGap(41)).isFalse();
         assertThat(check.isGap(42)).isFalse();
     }
 
     @Test
-    void aMissingNumberIsAGapOnce() {
+    void skippedNumberIsReportedAsGapOnce() {
         check.isGap(1);
         assertThat(check.isGap(3)).isTrue();
         assertThat(check.isGap(4)).isFalse();
     }
 
     @Test
-    void aPublisherThatStartsAnewIsAGap() {
+    void publisherRestartIsAGap() {
         check.isGap(100);
         assertThat(check.isGap(0)).isTrue();
     }
 
     @Test
-    void theCounterWraps() {
+    void counterWrapAroundIsNotAGap() {
         check.isGap(-1);
         assertThat(check.isGap(0)).isFalse();
     }

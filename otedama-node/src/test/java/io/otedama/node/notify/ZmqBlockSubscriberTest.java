@@ -72,7 +72,7 @@ class ZmqBlockSubscriberTest {
     }
 
     @Test
-    void aBlockBecomesAHintThatNamesIt() {
+    void blockNotificationBecomesHintWithItsHash() {
         startAndAwaitSubscription();
 
         publish(A, 7);
@@ -84,7 +84,7 @@ class ZmqBlockSubscriberTest {
     }
 
     @Test
-    void aGapInTheSequenceAsksForAResync() {
+    void sequenceGapRequestsResync() {
         startAndAwaitSubscription();
         publish(A, 1);
         awaitHints(1);
@@ -96,7 +96,7 @@ class ZmqBlockSubscriberTest {
     }
 
     @Test
-    void messagesOfAnotherFormAreIgnored() {
+    void malformedMessagesAreIgnored() {
         startAndAwaitSubscription();
         publisher.sendMore(ZmqFeed.TOPIC);
         publisher.send(new byte[5]);
@@ -112,7 +112,7 @@ class ZmqBlockSubscriberTest {
     }
 
     @Test
-    void reconnectsToAPublisherThatCameBack() {
+    void reconnectsAfterPublisherRestart() {
         startAndAwaitSubscription();
         publish(A, 5);
         awaitHints(1);
@@ -128,34 +128,36 @@ class ZmqBlockSubscriberTest {
     }
 
     @Test
-    void anAddressOfVersion6AndOneThatCannotBeUsedTakeNothingFromTheOthers() {
-        try (ZMQ.Socket six = context.createSocket(SocketType.XPUB)) {
-            six.setIPv6(true);
-            if (!bindsTo(six, "tcp://[::1]:*")) {
-                six.bind("tcp://127.0.0.1:*"); // Fall back to IPv4 on a host without IPv6.
+    void ipv6AndUnusableAddressesDoNotAffectOthers() {
+        try (ZMQ.Socket ipv6Publisher = context.createSocket(SocketType.XPUB)) {
+            ipv6Publisher.setIPv6(true);
+            if (!bindsTo(ipv6Publisher, "tcp://[::1]:*")) {
+                ipv6Publisher.bind("tcp://127.0.0.1:*"); // Fall back to IPv4 on a host without IPv6.
             }
-            String addressOfSix = six.getLastEndpoint();
-            List<Throwable> told = new CopyOnWriteArrayList<>();
+            String ipv6Address = ipv6Publisher.getLastEndpoint();
+            List<Throwable> reportedErrors = new CopyOnWriteArrayList<>();
             ZmqBlockSubscriber several = new ZmqBlockSubscriber(
-                    List.of(UNUSABLE, addressOfSix, address), hints::add, (where, error, fatal) -> told.add(error));
+                    List.of(UNUSABLE, ipv6Address, address),
+                    hints::add,
+                    (where, error, fatal) -> reportedErrors.add(error));
             several.start();
             awaitSubscription();
-            six.setReceiveTimeOut(40_000);
-            assertThat(six.recv()).isNotEmpty();
+            ipv6Publisher.setReceiveTimeOut(40_000);
+            assertThat(ipv6Publisher.recv()).isNotEmpty();
 
             publish(A, 1);
             awaitHints(1);
-            publish(six, B, 1);
+            publish(ipv6Publisher, B, 1);
             awaitHints(2);
 
-            assertThat(hints).containsExactly(new TipHint(address, A), new TipHint(addressOfSix, B));
-            assertThat(told).as("the unusable one, once").hasSize(1);
+            assertThat(hints).containsExactly(new TipHint(address, A), new TipHint(ipv6Address, B));
+            assertThat(reportedErrors).as("the unusable one, once").hasSize(1);
             several.close();
         }
     }
 
     @Test
-    void whileNoAddressCanBeUsedTheThreadRests() {
+    void threadSleepsWhileNoAddressIsUsable() {
         try (ZmqBlockSubscriber lone =
                 new ZmqBlockSubscriber(List.of(UNUSABLE), hints::add, (where, error, fatal) -> {})) {
             lone.start();
@@ -168,13 +170,18 @@ class ZmqBlockSubscriberTest {
     }
 
     @Test
-    void anAddressThatCannotBeUsedLeavesNoSocket() {
+    void unusableAddressLeaksNoSocket() {
         try (ZContext own = new ZContext(1)) {
-            List<Throwable> told = new CopyOnWriteArrayList<>();
-            new ZmqFeed(own, own.createPoller(1), UNUSABLE, hints::add, (where, error, fatal) -> told.add(error))
+            List<Throwable> reportedErrors = new CopyOnWriteArrayList<>();
+            new ZmqFeed(
+                            own,
+                            own.createPoller(1),
+                            UNUSABLE,
+                            hints::add,
+                            (where, error, fatal) -> reportedErrors.add(error))
                     .poll();
 
-            assertThat(told).hasSize(1);
+            assertThat(reportedErrors).hasSize(1);
             assertThat(own.getSockets()).isEmpty();
         }
     }
@@ -182,7 +189,7 @@ class ZmqBlockSubscriberTest {
     /** On many hosts localhost resolves to both an IPv4 and an IPv6 address. */
     @ParameterizedTest
     @CsvSource({"tcp://localhost:28332, false", "tcp://127.0.0.1:28332, false", "tcp://[::1]:28332, true"})
-    void version6IsForAddressesThatHaveNoOther(String where, boolean expected) {
+    void ipv6IsUsedOnlyForHostsWithoutIpv4Address(String where, boolean expected) {
         assertThat(ZmqFeed.needsIPv6(where)).isEqualTo(expected);
     }
 

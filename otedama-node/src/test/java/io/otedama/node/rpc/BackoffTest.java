@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class BackoffTest {
     @Test
     @SuppressWarnings("deprecation")
-    void theOldFormStillWorks() {
+    void legacyConstructorStillWorks() {
         Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofMillis(150), new SplittableRandom(7));
         assertThat(backoff.failed()).isBetween(50_000_000L, 100_000_000L);
         assertThat(backoff.failed()).isBetween(75_000_000L, 150_000_000L);

@@ -17,13 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CallCircuitTest {
-    private final NodeException silence = new NodeException("h:1 did not answer x within 5000 ms");
+    private final NodeException timeout = new NodeException("h:1 did not answer x within 5000 ms");
 
     private final AtomicLong nowNs = new AtomicLong(-5);
     private final AtomicInteger sent = new AtomicInteger();
     private final CallCircuit circuit = new CallCircuit("h:1", CircuitLimits.DEFAULT, nowNs::get);
 
-    private String answer() {
+    private String respond() {
         return "answer " + sent.incrementAndGet();
     }
 
@@ -36,12 +36,12 @@ class CallCircuitTest {
 
     private void fail(int times) {
         for (int i = 0; i < times; i++) {
-            assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(silence))))
-                    .isSameAs(silence);
+            assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(timeout))))
+                    .isSameAs(timeout);
         }
     }
 
-    private void open() {
+    private void openCircuit() {
         fail(CircuitLimits.DEFAULT.minimumCalls());
         assertThat(circuit.state().word()).isEqualTo("open");
     }
@@ -50,9 +50,9 @@ class CallCircuitTest {
         nowNs.addAndGet(time.toNanos());
     }
 
-    private void isHeldBack(Kind kind) {
+    private void assertSuspended(Kind kind) {
         int before = sent.get();
-        assertThatThrownBy(() -> circuit.pass(kind, this::answer))
+        assertThatThrownBy(() -> circuit.pass(kind, this::respond))
                 .isInstanceOf(CircuitOpenException.class)
                 .hasMessageContaining("did not answer x")
                 .hasMessageContaining("calls are suspended");
@@ -66,15 +66,15 @@ class CallCircuitTest {
         fail(1);
         assertThat(circuit.state().word()).isEqualTo("open");
         assertThat(circuit.state().failureRatePercent()).isEqualTo(100);
-        assertThat(circuit.state().lastError()).isEqualTo(silence.getMessage());
-        isHeldBack(Kind.USUAL);
-        isHeldBack(Kind.PATIENT);
+        assertThat(circuit.state().lastError()).isEqualTo(timeout.getMessage());
+        assertSuspended(Kind.USUAL);
+        assertSuspended(Kind.PATIENT);
     }
 
     @Test
     void fourFailuresOfTenDoNotOpenAndFiveDo() {
         for (int i = 0; i < 6; i++) {
-            circuit.pass(Kind.USUAL, this::answer);
+            circuit.pass(Kind.USUAL, this::respond);
         }
         fail(4);
         assertThat(circuit.state().isClosed()).isTrue();
@@ -84,66 +84,66 @@ class CallCircuitTest {
     }
 
     @Test
-    void oneProbeGoesOutAfterThePauseAndItsAnswerCloses() {
-        open();
+    void sendsOneProbeAfterOpenIntervalAndClosesOnResponse() {
+        openCircuit();
         advance(CircuitLimits.DEFAULT.openFirst());
-        isHeldBack(Kind.USUAL);
+        assertSuspended(Kind.USUAL);
         advance(Duration.ofMillis(1));
-        String answered = circuit.pass(Kind.USUAL, () -> {
+        String response = circuit.pass(Kind.USUAL, () -> {
             assertThat(circuit.state().word()).isEqualTo("half-open");
-            isHeldBack(Kind.USUAL);
-            isHeldBack(Kind.PATIENT);
-            return answer();
+            assertSuspended(Kind.USUAL);
+            assertSuspended(Kind.PATIENT);
+            return respond();
         });
-        assertThat(answered).startsWith("answer");
+        assertThat(response).startsWith("answer");
         assertThat(circuit.state().isClosed()).isTrue();
         assertThat(circuit.state().answeredNs()).isEqualTo(nowNs.get());
-        circuit.pass(Kind.PATIENT, this::answer);
+        circuit.pass(Kind.PATIENT, this::respond);
     }
 
     @Test
-    void thePauseDoublesUpToItsLimit() {
-        open();
+    void openIntervalDoublesUpToLimit() {
+        openCircuit();
         Duration pause = CircuitLimits.DEFAULT.openFirst();
         for (int probe = 0; probe < 6; probe++) {
             advance(pause);
-            isHeldBack(Kind.USUAL);
+            assertSuspended(Kind.USUAL);
             advance(Duration.ofMillis(1));
             fail(1);
-            isHeldBack(Kind.USUAL);
+            assertSuspended(Kind.USUAL);
             Duration doubled = pause.multipliedBy(2);
             pause = doubled.compareTo(CircuitLimits.DEFAULT.openMax()) < 0 ? doubled : CircuitLimits.DEFAULT.openMax();
         }
         assertThat(pause).isEqualTo(CircuitLimits.DEFAULT.openMax());
         advance(pause.plusMillis(1));
-        circuit.pass(Kind.USUAL, this::answer);
-        open();
+        circuit.pass(Kind.USUAL, this::respond);
+        openCircuit();
         advance(CircuitLimits.DEFAULT.openFirst().plusMillis(1));
-        circuit.pass(Kind.USUAL, this::answer); // The open interval is back at its initial length.
+        circuit.pass(Kind.USUAL, this::respond); // The open interval is back at its initial length.
     }
 
     @Test
-    void rule13_urgentCallsAreNeverHeldBackAndAnAnswerCloses() {
-        open();
-        assertThatThrownBy(() -> circuit.pass(Kind.URGENT, throwing(silence))).isSameAs(silence);
-        isHeldBack(Kind.USUAL);
-        assertThat(circuit.pass(Kind.URGENT, this::answer)).startsWith("answer");
+    void rule13_urgentCallsBypassOpenCircuitAndCloseItOnResponse() {
+        openCircuit();
+        assertThatThrownBy(() -> circuit.pass(Kind.URGENT, throwing(timeout))).isSameAs(timeout);
+        assertSuspended(Kind.USUAL);
+        assertThat(circuit.pass(Kind.URGENT, this::respond)).startsWith("answer");
         assertThat(circuit.state().isClosed()).isTrue();
-        circuit.pass(Kind.USUAL, this::answer);
+        circuit.pass(Kind.USUAL, this::respond);
     }
 
     @Test
     void failuresOfUrgentCallsCount() {
         for (int i = 0; i < CircuitLimits.DEFAULT.minimumCalls(); i++) {
-            assertThatThrownBy(() -> circuit.pass(Kind.URGENT, throwing(silence)))
-                    .isSameAs(silence);
+            assertThatThrownBy(() -> circuit.pass(Kind.URGENT, throwing(timeout)))
+                    .isSameAs(timeout);
         }
-        isHeldBack(Kind.USUAL);
+        assertSuspended(Kind.USUAL);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {-1, -5, -10, -28, -32601})
-    void anErrorIsAnAnswer(int code) {
+    void rpcErrorIsNotACircuitFailure(int code) {
         RpcException error = new RpcException("h:1", "x", code, "no");
         for (int i = 0; i < 20; i++) {
             assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(error))))
@@ -154,57 +154,57 @@ class CallCircuitTest {
     }
 
     @Test
-    void aRefusedPasswordIsAnAnswer() {
-        UnauthorizedException refused = new UnauthorizedException("h:1");
+    void rejectedPasswordIsNotACircuitFailure() {
+        UnauthorizedException rejection = new UnauthorizedException("h:1");
         for (int i = 0; i < 20; i++) {
-            assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(refused))))
-                    .isSameAs(refused);
+            assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(rejection))))
+                    .isSameAs(rejection);
         }
         assertThat(circuit.state().isClosed()).isTrue();
     }
 
     @Test
-    void theSilenceOfALongPollCountsForNothing() {
+    void longPollTimeoutIsNotCounted() {
         for (int i = 0; i < 20; i++) {
-            assertThat(catchThrowable(() -> circuit.pass(Kind.PATIENT, throwing(silence))))
-                    .isSameAs(silence);
+            assertThat(catchThrowable(() -> circuit.pass(Kind.PATIENT, throwing(timeout))))
+                    .isSameAs(timeout);
         }
         assertThat(circuit.state().isClosed()).isTrue();
         assertThat(circuit.state().answered()).isFalse();
     }
 
     @Test
-    void whatWeBreakOffCountsForNothingAndGivesItsTurnBack() {
-        open();
+    void cancelledCallIsNotCountedAndReleasesProbe() {
+        openCircuit();
         advance(CircuitLimits.DEFAULT.openFirst().plusMillis(1));
-        BrokenOffException ours = new BrokenOffException("closed");
-        assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(ours))))
-                .isSameAs(ours);
+        BrokenOffException cancelled = new BrokenOffException("closed");
+        assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(cancelled))))
+                .isSameAs(cancelled);
         assertThat(circuit.state().word()).isEqualTo("half-open");
-        IllegalArgumentException mistake = new IllegalArgumentException("ours, too");
-        assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(mistake))))
-                .isSameAs(mistake);
-        circuit.pass(Kind.USUAL, this::answer);
+        IllegalArgumentException callerError = new IllegalArgumentException("ours, too");
+        assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(callerError))))
+                .isSameAs(callerError);
+        circuit.pass(Kind.USUAL, this::respond);
         assertThat(circuit.state().isClosed()).isTrue();
     }
 
     @Test
-    void theWalletsWordsForAnOutageMeanTheSame() {
-        WalletException refused = new WalletException(Reason.REFUSED, "dust");
-        WalletException warm =
+    void walletExceptionsAreClassifiedLikeNodeExceptions() {
+        WalletException rejection = new WalletException(Reason.REFUSED, "dust");
+        WalletException warmingUp =
                 new WalletException(Reason.UNREACHABLE, "x", new RpcException("h:1", "x", RpcException.WARM_UP, "y"));
-        WalletException silent = new WalletException(Reason.UNREACHABLE, "h:1 did not answer x", silence);
+        WalletException unreachable = new WalletException(Reason.UNREACHABLE, "h:1 did not answer x", timeout);
         for (int i = 0; i < 20; i++) {
-            assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(refused))))
-                    .isSameAs(refused);
-            assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(warm))))
-                    .isSameAs(warm);
+            assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(rejection))))
+                    .isSameAs(rejection);
+            assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(warmingUp))))
+                    .isSameAs(warmingUp);
         }
         assertThat(circuit.state().failureRatePercent()).isZero();
         for (int i = 0; i < CircuitLimits.DEFAULT.minimumCalls(); i++) {
-            assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(silent))))
-                    .isSameAs(silent);
+            assertThat(catchThrowable(() -> circuit.pass(Kind.USUAL, throwing(unreachable))))
+                    .isSameAs(unreachable);
         }
-        isHeldBack(Kind.USUAL);
+        assertSuspended(Kind.USUAL);
     }
 }

@@ -11,7 +11,7 @@ class CallSlotsTest {
     private final CallSlots slots = CallSlots.of("a daemon of this test");
 
     @Test
-    void aWalletThatIsInterruptedWhileItWaitsLeavesRoomForTheNextCall() {
+    void interruptedWalletCallDoesNotLeakItsSlot() {
         Runnable work = Objects.requireNonNull(slots.take(Kind.USUAL, false, 0, () -> false));
         assertThat(slots.take(Kind.USUAL, false, 0, () -> false)).isNotNull();
 

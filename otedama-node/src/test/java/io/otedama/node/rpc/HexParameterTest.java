@@ -23,7 +23,7 @@ class HexParameterTest {
                 RpcMessage.CHUNK_BYTES + 1,
                 3 * RpcMessage.CHUNK_BYTES + 7
             })
-    void itIsTheWholeCallWithTheLengthThatItSays(int size) throws IOException {
+    void streamedBodyIsCompleteAndMatchesContentLength(int size) throws IOException {
         byte[] bytes = new byte[size];
         for (int i = 0; i < size; i++) {
             bytes[i] = (byte) (i * 31);

@@ -49,7 +49,7 @@ class JsonRpcClientTest {
         node.close();
     }
 
-    private static Set<String> threadsOfOthers() {
+    private static Set<String> threadsExceptFakeNode() {
         return Thread.getAllStackTraces().keySet().stream()
                 .map(Thread::getName)
                 .filter(name -> !name.startsWith("fake-node") && !name.startsWith("HTTP-Dispatcher"))
@@ -64,14 +64,14 @@ class JsonRpcClientTest {
 
     @Test
     void ownsNoThread() {
-        Set<String> before = threadsOfOthers();
+        Set<String> before = threadsExceptFakeNode();
 
         try (JsonRpcClient other = new JsonRpcClient(node.endpoint(), LIMITS)) {
             other.call("getblockhash", 0);
-            assertThat(threadsOfOthers()).isSubsetOf(before);
+            assertThat(threadsExceptFakeNode()).isSubsetOf(before);
         }
 
-        assertThat(threadsOfOthers()).isSubsetOf(before);
+        assertThat(threadsExceptFakeNode()).isSubsetOf(before);
     }
 
     @Test
@@ -90,18 +90,18 @@ class JsonRpcClientTest {
 
     @ParameterizedTest
     @CsvSource({"-28, still starting", "-9, no peers", "-10, downloading the block chain"})
-    void whatPassesByItselfIsMarked(int code, String sentence) {
+    void transientErrorsAreMarkedTransient(int code, String expectedMessage) {
         node.fault("*", error(code, "the node's own words"));
 
         assertThatThrownBy(() -> client.call("getblocktemplate"))
                 .isInstanceOfSatisfying(
                         RpcException.class, e -> assertThat(e.isTransient()).isTrue())
-                .hasMessageContaining(sentence)
+                .hasMessageContaining(expectedMessage)
                 .hasMessageContaining("the node's own words");
     }
 
     @Test
-    void softwareThatHasExpiredDoesNotPassByItself() {
+    void expiredSoftwareIsNotTransient() {
         node.fault("*", error(-9, "node software has expired"));
 
         assertThatThrownBy(() -> client.call("getblocktemplate"))
@@ -128,7 +128,7 @@ class JsonRpcClientTest {
                 "503 | Work queue depth exceeded | overloaded or shutting down",
                 "404 | {\"unexpected\":true} | HTTP 404"
             })
-    void nonsenseIsAClearError(int status, String body, String problem) {
+    void malformedResponseGivesClearError(int status, String body, String problem) {
         node.fault("*", status(status, body));
 
         assertThatThrownBy(() -> client.call("getbestblockhash"))
@@ -139,7 +139,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void aDaemonThatIsAskedForTlsIsNotSaidToRefuseThisMachine() {
+    void tlsFailureIsNotBlamedOnRpcallowip() {
         assertThat(Outage.of("a:1", new SSLException("Unsupported SSL message"), "getblockhash", Duration.ZERO)
                         .getMessage())
                 .contains("aborted TLS", "is it really https://?")
@@ -147,7 +147,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void aRefusedCallNamesBothSettingsThatRefuse() {
+    void forbiddenCallMentionsRpcwhitelistAndRpcallowip() {
         node.fault("*", status(403, ""));
 
         assertThatThrownBy(() -> client.call("getchaintips"))
@@ -157,14 +157,14 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void aNodeThatOnlyHangsUpMayNotKnowThisMachine() {
+    void closedConnectionSuggestsRpcallowip() {
         node.fault("*", FakeNode.hangUp());
 
         assertThatThrownBy(() -> client.call("getbestblockhash")).hasMessageContaining("rpcallowip");
     }
 
     @Test
-    void everyCallThatTheOldCookieWasRefusedToTriesTheNewOne(@TempDir Path dir) throws IOException {
+    void everyCallRejectedWithOldCookieRetriesWithNewOne(@TempDir Path dir) throws IOException {
         Path file = dir.resolve(".cookie");
         Files.writeString(file, "__cookie__:old");
         CookieFile cookie = new CookieFile(file);
@@ -177,7 +177,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void anEmptyAnswerIsAClearError() {
+    void emptyResponseGivesClearError() {
         node.fault("*", status(200, ""));
 
         assertThatThrownBy(() -> client.call("getbestblockhash"))
@@ -186,7 +186,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void anAnswerAtTheLimitIsReadAndOneByteMoreIsNot() {
+    void readsResponseAtSizeLimitAndRejectsOneByteMore() {
         int envelope = FakeNode.reply(
                         new com.fasterxml.jackson.databind.ObjectMapper().createObjectNode(), 200, "", null)
                 .body()
@@ -201,7 +201,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void aNodeThatHangsRunsIntoTheTimeOut() {
+    void hangingNodeTimesOut() {
         node.fault("*", node.hang());
 
         assertThatThrownBy(() -> client.call(Duration.ofSeconds(1), "getbestblockhash", List.of()))
@@ -210,7 +210,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void aNodeThatIsAwayIsSaidToBe() {
+    void stoppedNodeIsReportedAsConnectionRefused() {
         node.stop();
 
         assertThatThrownBy(() -> client.call("getbestblockhash"))
@@ -228,7 +228,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void aBlockReachesARestartedNodeOverTheConnectionThatWasKept() {
+    void blockReachesRestartedNodeDespiteStalePooledConnection() {
         CoinRpc rpc = new CoinRpc(client);
         rpc.chainState();
         node.stop();
@@ -239,18 +239,18 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void aBlockMeetsNoSecondConnectionThatTheNodeHasClosed() {
-        int kept = 4;
-        CountDownLatch together = new CountDownLatch(kept);
+    void blockRetrySkipsOtherStalePooledConnections() {
+        int pooledConnections = 4;
+        CountDownLatch allInFlight = new CountDownLatch(pooledConnections);
         node.fault("submitblock", request -> {
-            together.countDown();
-            together.await();
+            allInFlight.countDown();
+            allInFlight.await();
             return FakeNode.reply(request, 200, "taken", null);
         });
         Supplier<String> submit = () -> client.callUrgently(Duration.ofMinutes(5), "submitblock", new byte[80])
                 .asText();
         Stream.generate(() -> CompletableFuture.supplyAsync(submit, task -> new Thread(task).start()))
-                .limit(kept)
+                .limit(pooledConnections)
                 .toList()
                 .forEach(CompletableFuture::join);
         node.stop();
@@ -260,7 +260,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void closeBreaksACallUnderWay() throws Exception {
+    void closeAbortsCallInProgress() throws Exception {
         node.fault("*", node.hang());
         CompletableFuture<Object> call =
                 CompletableFuture.supplyAsync(() -> client.call(Duration.ofMinutes(5), "getblocktemplate", List.of()));
@@ -276,7 +276,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void cancelAllBreaksACallAndLeavesTheClientUsable() {
+    void cancelAllAbortsCallAndLeavesClientUsable() {
         node.fault("getblocktemplate", node.hang());
         CompletableFuture<Object> call =
                 CompletableFuture.supplyAsync(() -> client.call(Duration.ofMinutes(5), "getblocktemplate", List.of()));
@@ -289,7 +289,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void wrongPasswordIsATypeOfItsOwn() {
+    void wrongPasswordThrowsUnauthorizedException() {
         node.password("changed");
 
         assertThatThrownBy(() -> client.call("getbestblockhash"))
@@ -298,7 +298,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void theCookieIsReadAgainWhenTheNodeRefusesTheOldOne(@TempDir Path dir) throws IOException {
+    void cookieIsReloadedWhenNodeRejectsOldOne(@TempDir Path dir) throws IOException {
         Path cookie = dir.resolve(".cookie");
         try (JsonRpcClient byCookie = new JsonRpcClient(NodeEndpoint.cookie(node.plainUrl(), cookie), LIMITS)) {
             assertThatThrownBy(() -> byCookie.call("getbestblockhash")).hasMessageContaining("does not exist");
@@ -317,7 +317,7 @@ class JsonRpcClientTest {
     }
 
     @Test
-    void aCookieFileThatIsNoCookieIsAnError(@TempDir Path dir) throws IOException {
+    void rejectsMalformedCookieFile(@TempDir Path dir) throws IOException {
         Path cookie = dir.resolve(".cookie");
         Files.writeString(cookie, "x:" + "y".repeat(CookieFile.MAX_BYTES));
         try (JsonRpcClient byCookie = new JsonRpcClient(NodeEndpoint.cookie(node.plainUrl(), cookie), LIMITS)) {

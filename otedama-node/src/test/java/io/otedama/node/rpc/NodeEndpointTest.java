@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeEndpointTest {
-    private static String login(String url) {
+    private static String decodedCredentials(String url) {
         String header = NodeEndpoint.parse(url).credentials().authorization();
         byte[] text = Base64.getDecoder().decode(header.substring("Basic ".length()));
         return new String(text, StandardCharsets.UTF_8);
@@ -26,7 +26,7 @@ class NodeEndpointTest {
         assertThat(endpoint.name()).isEqualTo("node.example:8332");
         assertThat(endpoint.scheme()).isEqualTo("http");
         assertThat(endpoint.path()).isEqualTo("/");
-        assertThat(login("http://alice:secret@node.example:8332")).isEqualTo("alice:secret");
+        assertThat(decodedCredentials("http://alice:secret@node.example:8332")).isEqualTo("alice:secret");
     }
 
     @Test
@@ -48,12 +48,12 @@ class NodeEndpointTest {
         "http://u:100%@h:1/wallet/a@b, u:100%",
         "http://us%C3%A9r:p@h:1, usér:p"
     })
-    void decodesWhatPeopleUseAsPasswords(String url, String login) {
-        assertThat(login(url)).isEqualTo(login);
+    void decodesSpecialCharactersInPasswords(String url, String login) {
+        assertThat(decodedCredentials(url)).isEqualTo(login);
     }
 
     @Test
-    void aPasswordThatLooksEncodedIsTriedAsItIsToo() {
+    void percentEncodedPasswordIsAlsoTriedVerbatim() {
         Credentials credentials = NodeEndpoint.parse("http://u:a%41b@h:1").credentials();
         String decoded = UserPassword.basicAuthorization("u:aAb");
         assertThat(credentials.authorization()).isEqualTo(decoded);
@@ -80,7 +80,7 @@ class NodeEndpointTest {
         "http://u:hunter2@:8332, not a name or an address",
         "http://u:hunter2@::1:8332, not a name or an address"
     })
-    void saysWhatIsWrongWithoutShowingThePassword(String url, String problem) {
+    void parseErrorDoesNotRevealPassword(String url, String problem) {
         assertThatThrownBy(() -> NodeEndpoint.parse(url))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(problem)
@@ -88,14 +88,14 @@ class NodeEndpointTest {
     }
 
     @Test
-    void aCookieExcludesAUser() {
+    void rejectsCookieCombinedWithUser() {
         assertThatThrownBy(() -> NodeEndpoint.cookie("http://u:p@h:1", Path.of(".cookie")))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("Give one of the two");
     }
 
     @Test
-    void aWalletPathMayBeWrittenAsTheWalletIsCalled() {
+    void walletPathMayBeGivenUnencoded() {
         assertThat(NodeEndpoint.parse("http://a:b@h:1/wallet/my pool ü").path())
                 .isEqualTo("/wallet/my%20pool%20%C3%BC");
         assertThat(NodeEndpoint.parse("http://a:b@h:1/wallet/my%20pool").path()).isEqualTo("/wallet/my%20pool");
@@ -108,7 +108,7 @@ class NodeEndpointTest {
         "/wallet/100%, /wallet/100%25, 100%",
         "/wallet/a@b, /wallet/a@b, a@b"
     })
-    void everyPathIsOneThatHttpTakes(String written, String path, String wallet) {
+    void pathIsAlwaysAValidUriPath(String written, String path, String wallet) {
         NodeEndpoint endpoint = NodeEndpoint.parse("http://a:b@h:1" + written);
         assertThat(URI.create(endpoint.path()).getPath()).isNotNull();
         assertThat(endpoint.path()).isEqualTo(path);

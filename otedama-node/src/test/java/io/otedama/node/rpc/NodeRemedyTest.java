@@ -23,28 +23,28 @@ class NodeRemedyTest {
                 .endsWith("block templates (getblocktemplate returned -10: syncing)");
     }
 
-    private static String ofCookie(Path file) {
+    private static String cookieRemedy(Path file) {
         return catchThrowableOfType(NodeException.class, new CookieFile(file)::authorization)
                 .remedy();
     }
 
     @Test
-    void aCookieFileIsNoMatterOfPorts(@TempDir Path directory) throws IOException {
+    void cookieFileErrorsGetCookieSpecificRemedies(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("cookie");
-        assertThat(ofCookie(file)).startsWith("Start the node");
+        assertThat(cookieRemedy(file)).startsWith("Start the node");
         Files.writeString(file, "no colon");
-        assertThat(ofCookie(file)).startsWith("Give the path of the .cookie file");
+        assertThat(cookieRemedy(file)).startsWith("Give the path of the .cookie file");
         Path loop = Files.createSymbolicLink(directory.resolve("loop"), directory.resolve("loop"));
-        assertThat(ofCookie(loop))
+        assertThat(cookieRemedy(loop))
                 .as("the system does not let it be read")
                 .startsWith("Give the pool's user read access");
     }
 
     @Test
-    void whatADaemonSaysOfItsWorkDecides() {
-        assertThat(ofAnswer(-9, "Bitcoin is not connected!")).startsWith("Wait until it finds a peer");
-        assertThat(ofAnswer(-9, "node software has expired")).startsWith("Install a newer version");
-        assertThat(ofAnswer(-8, "getblocktemplate must be called with the segwit rule set"))
+    void remedyDependsOnDaemonErrorMessage() {
+        assertThat(rpcErrorRemedy(-9, "Bitcoin is not connected!")).startsWith("Wait until it finds a peer");
+        assertThat(rpcErrorRemedy(-9, "node software has expired")).startsWith("Install a newer version");
+        assertThat(rpcErrorRemedy(-8, "getblocktemplate must be called with the segwit rule set"))
                 .contains("rules in the chain definition");
         assertThat(catchThrowableOfType(
                                 NodeException.class, () -> new Fields("a:1: getblocktemplate", NullNode.instance))
@@ -53,13 +53,13 @@ class NodeRemedyTest {
     }
 
     @Test
-    void aDaemonsWordsAreQuotedOnce() {
+    void daemonMessageIsQuotedOnce() {
         assertThat(new RpcException("127.0.0.1:8332", "getblocktemplate", -10, "in initial sync"))
                 .hasMessageEndingWith("no block templates (getblocktemplate returned -10: in initial sync)");
     }
 
-    private static String ofAnswer(int code, String said) {
-        return new RpcException("127.0.0.1:8332", "getblocktemplate", code, said).remedy();
+    private static String rpcErrorRemedy(int code, String message) {
+        return new RpcException("127.0.0.1:8332", "getblocktemplate", code, message).remedy();
     }
 
     private static NodeException outage(int port, IOException cause) {
@@ -67,18 +67,18 @@ class NodeRemedyTest {
     }
 
     @Test
-    void aCertificateThatIsNotTrustedIsNoneEither() {
+    void untrustedCertificateGetsTlsRemedy() {
         assertThat(outage(8332, new SSLHandshakeException("self-signed")).remedy())
                 .contains("plain http", "trust the certificate");
     }
 
     @Test
-    void thePortForOtherNodesIsKnown() {
+    void p2pPortRemedySuggestsRpcPort() {
         assertThat(outage(8333, new SocketException()).remedy()).endsWith("RPC port 8332");
     }
 
     @Test
-    void aQuestionIsAskedOnce() {
+    void connectionRefusedSeparatesProblemFromRemedy() {
         NodeException refused = outage(8332, new ConnectException());
         assertThat(refused.getMessage()).isEqualTo(refused.problem() + "; is the node running?");
         assertThat(refused.remedy()).startsWith("Is it running");

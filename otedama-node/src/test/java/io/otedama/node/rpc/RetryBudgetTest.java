@@ -24,14 +24,14 @@ class RetryBudgetTest {
     }
 
     @Test
-    void whatIsSavedUpIsThereAtFirstAndNotOneMore() {
+    void initialBudgetAllowsExactlyMaxSavedRetries() {
         spend(RetryBudget.MAX_SAVED_RETRIES);
         assertThat(budget.tryRetry()).isFalse();
         assertThat(budget.left()).isZero();
     }
 
     @Test
-    void tenCallsPayForOneRetryAndNineDoNot() {
+    void tenCallsEarnOneRetry() {
         spend(RetryBudget.MAX_SAVED_RETRIES);
         call(RetryBudget.CALLS_PER_RETRY - 1);
         assertThat(budget.tryRetry()).isFalse();
@@ -42,7 +42,7 @@ class RetryBudgetTest {
     }
 
     @Test
-    void noMoreThanTheLimitIsSavedUp() {
+    void budgetIsCapped() {
         call(1_000);
         assertThat(budget.left()).isEqualTo(RetryBudget.MAX_SAVED_RETRIES);
         spend(RetryBudget.MAX_SAVED_RETRIES);
@@ -50,7 +50,7 @@ class RetryBudgetTest {
     }
 
     @Test
-    void aNodeThatBreaksEveryConnectionIsHardlyAskedTwice() {
+    void nodeThatDropsEveryConnectionIsRarelyRetried() {
         int calls = 100;
         try (FakeNode node = new FakeNode(Network.BITCOIN_REGTEST);
                 JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {

@@ -13,7 +13,7 @@ class RpcRightsTest {
     private static final int LIMIT = 1 << 20;
 
     @Test
-    void aProxyThatRefusesFullBlocksIsFound() {
+    void detectsProxyThatRejectsFullBlocks() {
         try (FakeNode node = new FakeNode(Network.BITCOIN);
                 JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
             RpcRights rights = new RpcRights(client);

@@ -79,7 +79,7 @@ class TemplateParserTest {
     }
 
     @Test
-    void fieldsThatOtherNodesLeaveOutHaveDefaults() {
+    void missingOptionalFieldsGetDefaults() {
         ObjectNode json = sample("bitcoin");
         json.set("transactions", MAPPER.createArrayNode());
         json.remove(List.of(
@@ -100,7 +100,7 @@ class TemplateParserTest {
 
     /** Bitcoin Cash Node sends such templates. */
     @Test
-    void withoutSegwitALimitIsInBytes() {
+    void sizeLimitInBytesAppliesWithoutSegwit() {
         ObjectNode json = sample("bitcoin");
         json.set("transactions", MAPPER.createArrayNode());
         json.remove(List.of("default_witness_commitment", "weightlimit"));
@@ -111,7 +111,7 @@ class TemplateParserTest {
 
     /** Dash forks send such templates before masternode payments begin. */
     @Test
-    void whereNobodyElseMustBePaidNothingIsDemanded() {
+    void emptyPayeeListsRequireNoOutputs() {
         ObjectNode json = sample("bitcoin");
         json.putArray("masternode");
         json.putArray("superblock");
@@ -121,7 +121,7 @@ class TemplateParserTest {
 
     /** Newer daemons may add fields, and the pool cannot know whether a block must obey them. */
     @Test
-    void whatIsNotKnownToBeHarmlessIsNamed() {
+    void reportsUnknownFieldsThatAreNotEmpty() {
         ObjectNode json = sample("litecoin");
         assertThat(parse(json).unknownFields()).isEmpty();
         json.put("devfund", 5).put("payee_amount", 0).put("superblocks_started", false);
@@ -133,7 +133,7 @@ class TemplateParserTest {
 
     /** DigiByte's chain file defines such an output and rule for its oracles. */
     @Test
-    void outputsAndRulesOfTheChainsFileAreObeyed() {
+    void appliesOutputsAndRulesFromChainFile() {
         ObjectNode json = sample("bitcoin").put("default_oracle_commitment", "6abf0301");
         ((ArrayNode) json.path("rules")).add("!digidollar-oracle");
 
@@ -222,7 +222,7 @@ class TemplateParserTest {
 
     @ParameterizedTest
     @MethodSource("contradictions")
-    void aTemplateThatContradictsItselfIsRefused(String problem, Consumer<ObjectNode> mutation) {
+    void rejectsInconsistentTemplate(String problem, Consumer<ObjectNode> mutation) {
         ObjectNode json = sample("bitcoin");
         mutation.accept(json);
 
@@ -233,7 +233,7 @@ class TemplateParserTest {
     }
 
     @Test
-    void anExtensionTransactionWithoutExtensionBlockIsRefused() {
+    void rejectsMwebTransactionWithoutExtensionBlock() {
         ObjectNode json = sample("litecoin");
         json.remove("mweb");
 

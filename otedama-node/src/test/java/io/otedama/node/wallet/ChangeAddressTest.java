@@ -54,7 +54,7 @@ class ChangeAddressTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "getrawchangeaddress", "validateaddress"})
-    void anyNumberOfFailedAttemptsTakesOneKey(String forbidden) {
+    void repeatedFailedAttemptsConsumeOnlyOneKey(String forbidden) {
         int before = keypool();
         daemon.server().forbid(Set.of(forbidden));
         try (CoreWallet withoutPassphrase = daemon.builder().build()) {

@@ -84,7 +84,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
-    void anAnswerThatIsLostIsAskedForByTheId() {
+    void lostBroadcastResponseIsResolvedByTxid() {
         PreparedTransaction prepared = wallet().prepare(plan());
         daemon.server().dropAnswers(SEND, TWICE);
         assertThat(send(prepared)).isEqualTo(BroadcastResult.KNOWN);
@@ -92,7 +92,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
-    void aCallThatIsLostIsUnknownAndMayBeRepeated() {
+    void lostBroadcastRequestIsUnknownAndMayBeRetried() {
         PreparedTransaction prepared = wallet().prepare(plan());
         daemon.server().dropCalls(SEND, TWICE);
         assertThat(failure(() -> send(prepared)).reason()).isEqualTo(Reason.UNREACHABLE);
@@ -100,16 +100,16 @@ class CoreWalletFaultsIT {
         assertThat(send(prepared)).isEqualTo(BroadcastResult.ACCEPTED);
     }
 
-    private CoreWallet hastyWallet() {
+    private CoreWallet shortTimeoutWallet() {
         return daemon.builder().timeout(Duration.ofSeconds(2)).build();
     }
 
     @Test
-    void aTimeOutMeansUnknownNeverFailed() {
+    void timeoutMeansUnknownNeverFailed() {
         PreparedTransaction prepared = wallet().prepare(plan());
         daemon.server().delayCalls(SEND, 1, Duration.ofSeconds(6));
-        try (CoreWallet hasty = hastyWallet()) {
-            WalletException e = failure(() -> hasty.broadcast(prepared.raw(), prepared.txid()));
+        try (CoreWallet shortTimeout = shortTimeoutWallet()) {
+            WalletException e = failure(() -> shortTimeout.broadcast(prepared.raw(), prepared.txid()));
             assertThat(e.reason()).isEqualTo(Reason.UNREACHABLE);
         }
         await().atMost(Duration.ofMinutes(5))
@@ -118,7 +118,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
-    void aDaemonThatDiesIsAskedAgainWhenItLives() {
+    void broadcastSucceedsAfterDaemonRestart() {
         PreparedTransaction prepared = wallet().prepare(plan());
         daemon.server().close();
         assertThat(failure(() -> send(prepared)).reason()).isEqualTo(Reason.UNREACHABLE);
@@ -139,7 +139,7 @@ class CoreWalletFaultsIT {
                 "decoderawtransaction",
                 "testmempoolaccept"
             })
-    void whateverFailsOnTheWayNothingStaysLockedOrOpen(String method) {
+    void failureAtAnyStepReleasesUtxosAndRelocksWallet(String method) {
         long before = wallet().spendable();
         daemon.server().failCalls(method, 1, -1, "no luck");
         assertThat(failure(() -> wallet().prepare(plan())))
@@ -175,29 +175,29 @@ class CoreWalletFaultsIT {
     }
 
     @Test
-    void aWalletThatCannotBeLockedLocksItself() {
+    void failedWalletlockDoesNotFailPayment() {
         daemon.server().failCalls("walletlock", 1, -1, "no luck");
         assertThat(send(wallet().prepare(plan())).isSuccess()).isTrue();
     }
 
     @Test
     void thePassphraseIsUsedForOneCallAndWiped() {
-        List<char[]> given = new ArrayList<>();
+        List<char[]> suppliedPassphrases = new ArrayList<>();
         try (CoreWallet wallet = daemon.builder()
                 .passphrase(() -> {
-                    given.add(RegtestDaemon.PASSPHRASE.toCharArray());
-                    return given.get(given.size() - 1);
+                    suppliedPassphrases.add(RegtestDaemon.PASSPHRASE.toCharArray());
+                    return suppliedPassphrases.get(suppliedPassphrases.size() - 1);
                 })
                 .build()) {
             wallet.prepare(plan());
         }
-        assertThat(given).hasSize(1);
-        assertThat(given.get(0)).containsOnly('\0');
+        assertThat(suppliedPassphrases).hasSize(1);
+        assertThat(suppliedPassphrases.get(0)).containsOnly('\0');
         assertThat(daemon.call("getwalletinfo").path("unlocked_until").asLong()).isZero();
     }
 
     @Test
-    void aMissingOrWrongPassphraseIsSaid() {
+    void reportsMissingOrWrongPassphrase() {
         try (CoreWallet none = daemon.builder().build();
                 CoreWallet wrong =
                         daemon.builder().passphrase(() -> "wrong".toCharArray()).build()) {
@@ -221,7 +221,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
-    void errorsSayWhatToDo() {
+    void errorsIncludeRemedy() {
         daemon.server().failCalls("listunspent", 1, -18, "Requested wallet does not exist or is not loaded");
         assertThat(failure(wallet()::spendable)).hasMessageContaining("load the wallet");
         daemon.server().failCalls("listunspent", 1, -19, "Wallet file not specified");
@@ -242,7 +242,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
-    void aRejectionIsNoConflict() {
+    void mempoolRejectionIsNotAConflict() {
         PreparedTransaction prepared = wallet().prepare(plan());
         daemon.server().failCalls(SEND, 1, -26, "mempool min fee not met");
         BroadcastResult result = send(prepared);
@@ -252,7 +252,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
-    void aDaemonThatContradictsUsIsRefused() {
+    void rejectsInconsistentDaemonResponses() {
         long before = wallet().spendable();
         PreparedTransaction other = wallet().prepare(plan());
         String hex = Hex.encode(other.raw());
@@ -276,7 +276,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
-    void theNodesEstimateIsTakenWhenItHasOne() {
+    void usesNodeFeeEstimateWhenAvailable() {
         PreparedTransaction fallback = wallet().prepare(plan());
         daemon.server().fakeAnswers("estimatesmartfee", 1, "{\"feerate\":0.00006000,\"blocks\":6}");
         PreparedTransaction estimated = wallet().prepare(plan());
@@ -286,7 +286,7 @@ class CoreWalletFaultsIT {
 
     /** This happens with blocksonly=1 since Bitcoin Core 22. */
     @Test
-    void aNodeThatMakesNoEstimateMeansTheFallbackRate() {
+    void usesFallbackRateWhenFeeEstimationIsDisabled() {
         PreparedTransaction fallback = wallet().prepare(plan());
         daemon.server().failCalls("estimatesmartfee", 1, -32603, "Fee estimation disabled");
         assertThat(wallet().prepare(plan()).fee()).isEqualTo(fallback.fee());
@@ -294,7 +294,7 @@ class CoreWalletFaultsIT {
 
     /** An rpcwhitelist written for an older version lacks these methods. */
     @Test
-    void aPaymentNeedsNoMethodThatOnlyRaisingNeeds() {
+    void paymentDoesNotNeedFeeBumpMethods() {
         daemon.server().forbid(Set.of("getmempoolinfo", "getnetworkinfo", "getrawchangeaddress", "validateaddress"));
         assertThat(wallet().prepare(plan()).fee()).isPositive();
         daemon.server().forbid(Set.of("fundrawtransaction"));
@@ -308,20 +308,20 @@ class CoreWalletFaultsIT {
         "Transaction amount too small, dust limit, true",
         "'Transaction needs a change address, but we can''t generate it.', run keypoolrefill, false",
     })
-    void errorMinusFourIsExplainedByWhatItSays(String words, String remedy, boolean isThePayments) {
-        daemon.server().failCalls("fundrawtransaction", 1, -4, words);
+    void errorMinusFourIsClassifiedByItsMessage(String daemonMessage, String remedy, boolean isPaymentSpecific) {
+        daemon.server().failCalls("fundrawtransaction", 1, -4, daemonMessage);
         WalletException e = failure(() -> wallet().prepare(plan()));
-        assertThat(e).hasMessageContaining(words).hasMessageContaining(remedy);
+        assertThat(e).hasMessageContaining(daemonMessage).hasMessageContaining(remedy);
         assertThat(e.reason()).isEqualTo(Reason.REFUSED);
-        assertThat(e instanceof PaymentRefusedException).isEqualTo(isThePayments);
+        assertThat(e instanceof PaymentRefusedException).isEqualTo(isPaymentSpecific);
     }
 
     @Test
-    void whatNobodyWouldPassOnIsTheFaultOfThePaymentUnlessItIsTheRate() {
-        String refused = "[{\"allowed\":false,\"reject-reason\":\"%s\"}]";
-        daemon.server().fakeAnswers("testmempoolaccept", 1, String.format(refused, "tx-size"));
+    void relayRejectionIsBlamedOnPaymentUnlessCausedByFeeRate() {
+        String rejectionJson = "[{\"allowed\":false,\"reject-reason\":\"%s\"}]";
+        daemon.server().fakeAnswers("testmempoolaccept", 1, String.format(rejectionJson, "tx-size"));
         assertThat(failure(() -> wallet().prepare(plan()))).isInstanceOf(PaymentRefusedException.class);
-        daemon.server().fakeAnswers("testmempoolaccept", 1, String.format(refused, "min relay fee not met"));
+        daemon.server().fakeAnswers("testmempoolaccept", 1, String.format(rejectionJson, "min relay fee not met"));
         assertThat(failure(() -> wallet().prepare(plan())))
                 .isNotInstanceOf(PaymentRefusedException.class)
                 .hasMessageContaining("higher feeRate");
@@ -335,14 +335,14 @@ class CoreWalletFaultsIT {
         "too-long-mempool-chain, wait for the next block",
         "scriptpubkey, scriptpubkey"
     })
-    void aRefusalEndsWithTheHintThatFitsItOrWithNone(String reason, String end) {
+    void rejectionEndsWithMatchingHintIfAny(String reason, String expectedEnding) {
         daemon.server()
                 .fakeAnswers("testmempoolaccept", 1, "[{\"allowed\":false,\"reject-reason\":\"" + reason + "\"}]");
-        assertThat(failure(() -> wallet().prepare(plan()))).hasMessageEndingWith(end);
+        assertThat(failure(() -> wallet().prepare(plan()))).hasMessageEndingWith(expectedEnding);
     }
 
     @Test
-    void aReorganisationTakesAConfirmationBack() {
+    void reorgRevertsConfirmation() {
         PreparedTransaction prepared = wallet().prepare(plan());
         send(prepared);
         daemon.mine(2);
@@ -355,7 +355,7 @@ class CoreWalletFaultsIT {
 
     /** These blocks encode their height as one byte in the coinbase. */
     @Test
-    void coinsThatAReorganisationHasTakenAreGoneAsDeepAsTheirBlocks() {
+    void inputsLostInReorgReportDepthOfTheirBlocks() {
         long all = wallet().spendable();
         PreparedTransaction prepared = wallet().prepare(new TransactionPlan(
                 List.of(new PaymentOutput(daemon.stranger(), all)),
@@ -376,7 +376,7 @@ class CoreWalletFaultsIT {
     }
 
     @Test
-    void settingsAreCheckedTogether() {
+    void reportsAllInvalidSettingsAtOnce() {
         assertThatThrownBy(() -> CoreWallet.builder().timeout(Duration.ZERO).build())
                 .isInstanceOfSatisfying(
                         ConfigurationException.class,

@@ -52,7 +52,7 @@ class CoreWalletVersionsIT {
     }
 
     @Test
-    void aDearerVersionTakesThePlaceOfTheFirst() {
+    void feeBumpReplacesOriginalTransaction() {
         try (RegtestDaemon daemon = new RegtestDaemon(directory, RegtestDaemon.PASSPHRASE, true)) {
             Wallet wallet = daemon.wallet();
             TransactionPlan plan = plan(daemon, 700_000);
@@ -76,7 +76,7 @@ class CoreWalletVersionsIT {
     }
 
     @Test
-    void whereTheChangeDoesNotSufficeAnotherCoinIsAdded() {
+    void feeBumpAddsInputWhenChangeIsInsufficient() {
         try (RegtestDaemon daemon = new RegtestDaemon(directory, "", true)) {
             Wallet wallet = daemon.wallet();
             long coin = wallet.spendable() / daemon.call("listunspent").size();
@@ -98,7 +98,7 @@ class CoreWalletVersionsIT {
     }
 
     @Test
-    void aNodeThatReplacesNothingSaysSoBeforeAnythingIsSent() {
+    void nodeWithoutRbfRejectsFeeBumpBeforeBroadcast() {
         try (RegtestDaemon daemon = new RegtestDaemon(directory, "", false)) {
             Wallet wallet = daemon.wallet();
             TransactionPlan plan = plan(daemon, 700_000);
@@ -115,7 +115,7 @@ class CoreWalletVersionsIT {
     }
 
     @Test
-    void theWalletTellsWhatItHasSent() {
+    void walletListsSentTransactions() {
         try (RegtestDaemon daemon = new RegtestDaemon(directory, "", false)) {
             Wallet wallet = daemon.wallet();
             assertThat(wallet.sentSince(0)).isEmpty();
@@ -143,20 +143,20 @@ class CoreWalletVersionsIT {
     }
 
     @Test
-    void whatAnotherWalletHasSentIsFoundInTheChain() throws Exception {
+    void transactionUnknownToWalletIsFoundInChain() throws Exception {
         try (RegtestDaemon daemon = new RegtestDaemon(directory, "", false)) {
             Wallet wallet = daemon.wallet();
             PreparedTransaction sent = send(wallet, plan(daemon, 700_000));
             daemon.mine(3);
-            TransactionState known = wallet.state(sent.txid(), sent.inputs());
+            TransactionState confirmed = wallet.state(sent.txid(), sent.inputs());
             daemon.server().failCalls("gettransaction", 2, -5, "Invalid or non-wallet transaction id");
-            assertThat(wallet.state(sent.txid(), sent.inputs())).isEqualTo(known);
-            assertThat(known.confirmations()).isEqualTo(3);
+            assertThat(wallet.state(sent.txid(), sent.inputs())).isEqualTo(confirmed);
+            assertThat(confirmed.confirmations()).isEqualTo(3);
         }
     }
 
     @Test
-    void twoPoolsOnOneWalletNeverTakeTheSameCoin() throws Exception {
+    void twoPoolsOnOneWalletNeverSelectSameUtxo() throws Exception {
         try (RegtestDaemon daemon = new RegtestDaemon(directory, "", false);
                 CoreWallet other = daemon.builder().build()) {
             daemon.mine(40);

@@ -22,7 +22,7 @@ class LockNotesTest {
     private Path directory;
 
     @Test
-    void theNextStartFreesThemAndACopyDoesNot() throws Exception {
+    void restartUnlocksLeftoverUtxosButCopiedDataDirectoryDoesNot() throws Exception {
         Path data = Files.createDirectory(directory.resolve("data"));
         Path copy = Files.createDirectory(directory.resolve("copy"));
         Path notes = data.resolve("wallet.locks");
@@ -46,16 +46,16 @@ class LockNotesTest {
 
     /** Two colliding payers both release their UTXOs, and the one that retries first takes the largest. */
     @Test
-    void aCoinThatWasGivenBackMayBeAnothersNow() throws Exception {
+    void releasedUtxoMayBeLockedByAnotherPayer() throws Exception {
         try (RegtestDaemon daemon = new RegtestDaemon(directory.resolve("chain"), "");
                 CoreWallet first = daemon.builder().build();
                 CoreWallet second = daemon.builder().build()) {
-            PreparedTransaction given = first.prepare(plan(daemon));
-            first.unlock(given.inputs());
+            PreparedTransaction released = first.prepare(plan(daemon));
+            first.unlock(released.inputs());
 
-            assertThat(second.prepare(plan(daemon)).inputs()).isEqualTo(given.inputs());
+            assertThat(second.prepare(plan(daemon)).inputs()).isEqualTo(released.inputs());
 
-            assertThat(first.lockedByOthers()).containsExactlyElementsOf(given.inputs());
+            assertThat(first.lockedByOthers()).containsExactlyElementsOf(released.inputs());
         }
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests where daemons derived from Bitcoin Core 0.14 differ: fees, small outputs, locks and missing RPC methods. */
 class OlderWalletRulesTest {
-    private static final long LEAST = 1_000_000;
+    private static final long MIN_OUTPUT = 1_000_000;
 
     @TempDir
     private Path directory;
@@ -50,16 +50,16 @@ class OlderWalletRulesTest {
         for (int i = 0; i < payees; i++) {
             outputs.add(new PaymentOutput(daemon.stranger(), amount));
         }
-        return new TransactionPlan(outputs, rate, payer, 1_000 * LEAST);
+        return new TransactionPlan(outputs, rate, payer, 1_000 * MIN_OUTPUT);
     }
 
-    private TransactionPlan usual(int payees, long amount) {
+    private TransactionPlan defaultPlan(int payees, long amount) {
         return plan(PaymentPolicy.defaults().feeRate(), FeePayer.WALLET, payees, amount);
     }
 
     @Test
-    void manySmallPayeesArePaidAtTheRateOfTheNetwork() {
-        PreparedTransaction prepared = wallet().prepare(usual(1_000, LEAST));
+    void manySmallPayeesArePaidAtNetworkFeeRate() {
+        PreparedTransaction prepared = wallet().prepare(defaultPlan(1_000, MIN_OUTPUT));
         assertThat(prepared.outputs()).hasSize(1_000);
         assertThat(prepared.fee())
                 .as("a hundredth of a coin for each thousand bytes")
@@ -69,15 +69,16 @@ class OlderWalletRulesTest {
     }
 
     @Test
-    void whatTheNetworkDoesNotPassOnIsRefusedBeforeItIsSigned() {
+    void unrelayablePaymentIsRejectedBeforeSigning() {
         long before = wallet().spendable();
-        assertThatThrownBy(() -> wallet().prepare(usual(2, LEAST - 1)))
+        assertThatThrownBy(() -> wallet().prepare(defaultPlan(2, MIN_OUTPUT - 1)))
                 .isInstanceOf(PaymentRefusedException.class)
                 .hasMessageContaining("too small");
-        assertThatThrownBy(() -> wallet().prepare(plan(FeeRate.fixed(LEAST), FeePayer.OUTPUTS, 2, LEAST + 10)))
+        assertThatThrownBy(
+                        () -> wallet().prepare(plan(FeeRate.fixed(MIN_OUTPUT), FeePayer.OUTPUTS, 2, MIN_OUTPUT + 10)))
                 .as("too small after the fee")
                 .isInstanceOf(PaymentRefusedException.class);
-        assertThatThrownBy(() -> wallet().prepare(plan(FeeRate.fixed(2_000), FeePayer.WALLET, 2, LEAST)))
+        assertThatThrownBy(() -> wallet().prepare(plan(FeeRate.fixed(2_000), FeePayer.WALLET, 2, MIN_OUTPUT)))
                 .isInstanceOf(WalletException.class)
                 .isNotInstanceOf(PaymentRefusedException.class)
                 .hasMessageContaining("higher feeRate");
@@ -86,8 +87,8 @@ class OlderWalletRulesTest {
     }
 
     @Test
-    void coinsThatTheWalletAddsByItselfAreNotTaken() {
-        TransactionPlan plan = usual(1, LEAST);
+    void inputsAddedByWalletAreNotUsed() {
+        TransactionPlan plan = defaultPlan(1, MIN_OUTPUT);
         PreparedTransaction usual = wallet().prepare(plan);
         wallet().unlock(usual.inputs());
         List<TxOutPoint> more = new ArrayList<>(usual.inputs());
@@ -102,20 +103,20 @@ class OlderWalletRulesTest {
     }
 
     @Test
-    void locksOfSpentCoinsDoNotPileUp() {
-        PreparedTransaction waiting = wallet().prepare(usual(1, LEAST));
-        PreparedTransaction sent = wallet().prepare(usual(1, LEAST));
+    void locksOfSpentUtxosDoNotAccumulate() {
+        PreparedTransaction unsent = wallet().prepare(defaultPlan(1, MIN_OUTPUT));
+        PreparedTransaction sent = wallet().prepare(defaultPlan(1, MIN_OUTPUT));
         assertThat(wallet().broadcast(sent.raw(), sent.txid()).isSuccess()).isTrue();
-        List<TxOutPoint> all = new ArrayList<>(waiting.inputs());
+        List<TxOutPoint> all = new ArrayList<>(unsent.inputs());
         all.addAll(sent.inputs());
         wallet().lock(all);
-        assertThat(daemon.call("listlockunspent")).hasSize(waiting.inputs().size());
-        assertThat(wallet().prepare(usual(1, LEAST)).inputs()).doesNotContainAnyElementsOf(all);
+        assertThat(daemon.call("listlockunspent")).hasSize(unsent.inputs().size());
+        assertThat(wallet().prepare(defaultPlan(1, MIN_OUTPUT)).inputs()).doesNotContainAnyElementsOf(all);
     }
 
     @Test
-    void aDearerVersionTakesThePlaceOfTheFirst() {
-        TransactionPlan plan = usual(3, LEAST);
+    void feeBumpReplacesOriginalTransaction() {
+        TransactionPlan plan = defaultPlan(3, MIN_OUTPUT);
         PreparedTransaction first = wallet().prepare(plan);
         assertThat(wallet().broadcast(first.raw(), first.txid()).isSuccess()).isTrue();
         PreparedTransaction second = wallet().raise(plan, first.raw(), first.fee());
@@ -125,7 +126,7 @@ class OlderWalletRulesTest {
     }
 
     @Test
-    void whatIsMissingIsNamedBeforeTheFirstPayment() {
+    void missingRpcMethodsAreReportedBeforeFirstPayment() {
         daemon.server().fakeAnswers("help", 1, "\"listunspent\\nsignrawtransaction\\ngettxout\"");
         assertThatThrownBy(() -> wallet().spendable())
                 .isInstanceOf(WalletException.class)

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class OrphanedBlockTest {
     @Test
-    void anUnknownBlockIsOrphanedOnceTheDaemonHasAnotherAtItsHeight(@TempDir Path directory) {
+    void unknownBlockIsOrphanedOnceDaemonHasAnotherAtItsHeight(@TempDir Path directory) {
         try (RegtestDaemon daemon = new RegtestDaemon(directory, "")) {
             Hash256 unknown = Hash256.ofDisplay("ab".repeat(32));
             int height = daemon.chain().height() + 1;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A payment that does not fit one transaction is reported as such, so that the pool pays it in parts. */
 class OversizedPaymentTest {
     @Test
-    void oneInputTooMany() {
+    void oneInputOverLimitIsTooLarge() {
         List<UnspentCoin> coins = IntStream.rangeClosed(0, CoinSelection.MAX_INPUTS)
                 .mapToObj(index -> new UnspentCoin(new TxOutPoint(Hash256.ZERO, index), 1))
                 .toList();
@@ -29,7 +29,7 @@ class OversizedPaymentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Transaction too large", "The inputs size exceeds the maximum weight."})
-    void theDaemonsOwnLimit(String message) {
+    void daemonSizeLimitErrorIsTooLarge(String message) {
         assertThat(WalletErrors.toPaymentRejection(
                         new RpcException("node", "fundrawtransaction", WalletErrors.WALLET, message)))
                 .isInstanceOf(PaymentTooLargeException.class);

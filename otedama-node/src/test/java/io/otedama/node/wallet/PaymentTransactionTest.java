@@ -28,7 +28,7 @@ class PaymentTransactionTest {
     private static final String LITECOIN_TXID = "2e614cf5656f3929c75a182cb1f3918a17e75e7939e9024d0577ab1c963c5490";
 
     @Test
-    void readsWhatLitecoinCoreSigned() {
+    void parsesTransactionSignedByLitecoinCore() {
         PaymentTransaction transaction = PaymentTransaction.parse(Hex.decode(LITECOIN));
         assertThat(transaction.txid()).hasToString(LITECOIN_TXID);
         assertThat(transaction.weight()).isEqualTo(968);
@@ -39,17 +39,17 @@ class PaymentTransactionTest {
     }
 
     @Test
-    void agreesWithTheChainsOwnReader() {
+    void agreesWithRegtestChainParser() {
         RegtestChain chain = RegtestChain.builder().transactionsPerBlock(200).build();
-        for (TemplateTransaction waiting : chain.template().transactions()) {
-            PaymentTransaction transaction = PaymentTransaction.parse(waiting.data());
-            assertThat(transaction.txid()).isEqualTo(waiting.txid());
-            assertThat(transaction.weight()).isEqualTo((int) waiting.weight());
+        for (TemplateTransaction pending : chain.template().transactions()) {
+            PaymentTransaction transaction = PaymentTransaction.parse(pending.data());
+            assertThat(transaction.txid()).isEqualTo(pending.txid());
+            assertThat(transaction.weight()).isEqualTo((int) pending.weight());
         }
     }
 
     @Test
-    void readsWhatItWrites() {
+    void serialisedTransactionRoundTrips() {
         List<TxOutPoint> inputs = List.of(new TxOutPoint(Hash256.ZERO, -1), new TxOutPoint(Hash256.ZERO, 7));
         List<PaymentOutput> outputs = List.of(new PaymentOutput(new byte[300], 5_000_000_000L));
         PaymentTransaction read = PaymentTransaction.parse(PaymentTransaction.serialise(inputs, outputs));
@@ -58,18 +58,18 @@ class PaymentTransactionTest {
     }
 
     @Test
-    void refusesWhatEndsEarlyOrGoesOn() {
+    void rejectsTruncatedOrOverlongBytes() {
         byte[] whole = Hex.decode(LITECOIN);
         for (int length = 0; length < whole.length; length++) {
-            byte[] part = Arrays.copyOf(whole, length);
-            assertThatThrownBy(() -> PaymentTransaction.parse(part)).isInstanceOf(IllegalArgumentException.class);
+            byte[] truncated = Arrays.copyOf(whole, length);
+            assertThatThrownBy(() -> PaymentTransaction.parse(truncated)).isInstanceOf(IllegalArgumentException.class);
         }
         assertThatThrownBy(() -> PaymentTransaction.parse(Arrays.copyOf(whole, whole.length + 1)))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void refusesPartsOutsideTheBaseChain() {
+    void rejectsMwebTransaction() {
         byte[] mweb = Hex.decode(LITECOIN);
         mweb[5] = 9;
         assertThatThrownBy(() -> PaymentTransaction.parse(mweb)).hasMessageContaining("MWEB");

@@ -30,9 +30,9 @@ final class RegtestDaemon implements WalletContract.Fixture {
 
     private final Path directory;
     private final String passphrase;
-    private final boolean replaces;
+    private final boolean allowsReplacement;
     private final Network network;
-    private final AtomicInteger strangers = new AtomicInteger();
+    private final AtomicInteger addressCount = new AtomicInteger();
     private RegtestChain chain;
     private RegtestServer server;
     private CoreWallet wallet;
@@ -42,14 +42,14 @@ final class RegtestDaemon implements WalletContract.Fixture {
         this(directory, passphrase, false);
     }
 
-    /** @param replaces whether the node accepts a higher-fee replacement for a mempool transaction (RBF) */
-    RegtestDaemon(Path directory, String passphrase, boolean replaces) {
-        this(directory, passphrase, replaces, Network.BITCOIN_REGTEST);
+    /** @param allowsReplacement whether the node accepts a higher-fee replacement for a mempool transaction (RBF) */
+    RegtestDaemon(Path directory, String passphrase, boolean allowsReplacement) {
+        this(directory, passphrase, allowsReplacement, Network.BITCOIN_REGTEST);
     }
 
-    private RegtestDaemon(Path directory, String passphrase, boolean replaces, Network network) {
+    private RegtestDaemon(Path directory, String passphrase, boolean allowsReplacement, Network network) {
         this.network = network;
-        this.replaces = replaces;
+        this.allowsReplacement = allowsReplacement;
         this.directory = directory;
         this.passphrase = passphrase;
         start();
@@ -73,7 +73,7 @@ final class RegtestDaemon implements WalletContract.Fixture {
                 .directory(directory)
                 .coinbaseMaturity(2)
                 .transactionsPerBlock(2)
-                .replacesTransactions(replaces)
+                .replacesTransactions(allowsReplacement)
                 .walletPassphrase(passphrase)
                 .build();
         server = RegtestServer.start(chain);
@@ -106,13 +106,13 @@ final class RegtestDaemon implements WalletContract.Fixture {
     public byte[] stranger() {
         if (isOlder()) {
             byte[] hash = new byte[20];
-            ByteBuffer.wrap(hash).putInt(strangers.incrementAndGet());
+            ByteBuffer.wrap(hash).putInt(addressCount.incrementAndGet());
             return Hex.decode("76a914" + Hex.encode(hash) + "88ac");
         }
         byte[] script = new byte[22];
         script[1] = 20;
         script[2] = 7;
-        script[3] = (byte) strangers.incrementAndGet();
+        script[3] = (byte) addressCount.incrementAndGet();
         return script;
     }
 
@@ -151,7 +151,7 @@ final class RegtestDaemon implements WalletContract.Fixture {
         for (int height = 1; height <= chain.height(); height++) {
             chain.blockAt(height).map(RegtestBlock::transactions).ifPresent(all::addAll);
         }
-        chain.template().transactions().forEach(waiting -> all.add(RegtestTransaction.parse(waiting.data())));
+        chain.template().transactions().forEach(pending -> all.add(RegtestTransaction.parse(pending.data())));
         return all.stream()
                 .flatMap(transaction -> transaction.outputs().stream())
                 .filter(output -> Arrays.equals(output.script(), script))

@@ -71,7 +71,7 @@ class SendHistoryTest {
     }
 
     @Test
-    void anOutputCountsOnceWhenTheWalletGetsAnotherBetweenTwoPages() {
+    void outputCountsOnceWhenNewEntryShiftsPages() {
         List<Map<String, Object>> entries = new ArrayList<>(Collections.nCopies(SendHistory.PAGE_SIZE - 1, RECEIVED));
         entries.add(sent(1));
         entries.add(sent(0));
@@ -104,7 +104,7 @@ class SendHistoryTest {
 
     /** Litecoin Core reports no vout for outputs that leave its extension block. */
     @Test
-    void outputsWithoutAPlaceAllCount() {
+    void outputsWithoutVoutAreAllCounted() {
         Map<String, Object> entry = new HashMap<>(sent(0));
         entry.remove("vout");
         node.fault("listtransactions", request -> page(request, List.of(entry, entry, entry)));
@@ -112,7 +112,7 @@ class SendHistoryTest {
     }
 
     @Test
-    void thePaymentBeforeAHundredThousandOthersIsFound() {
+    void findsPaymentBehindHundredThousandEntries() {
         List<Map<String, Object>> entries = new ArrayList<>(Collections.nCopies(100_000, RECEIVED));
         entries.add(sent(0));
         node.fault("listtransactions", request -> page(request, entries));
@@ -124,7 +124,7 @@ class SendHistoryTest {
      * new one.
      */
     @Test
-    void theHeightOfABlockIsAskedForOnce() {
+    void blockHeightIsQueriedOnlyOnce() {
         Map<String, Object> entry = new HashMap<>(sent(0));
         entry.put("confirmations", 7);
         entry.put("blockhash", "cd".repeat(32));
@@ -137,7 +137,7 @@ class SendHistoryTest {
 
     /** A wallet that has received for years and sent nothing is read in full only once. */
     @Test
-    void whatItReceivedTellsHowFarItWasRead() {
+    void knownReceivedTransactionEndsHistoryScan() {
         Map<String, Object> earned = new HashMap<>(RECEIVED);
         earned.put("confirmations", 7);
         earned.put("txid", "ef".repeat(32));
@@ -155,7 +155,7 @@ class SendHistoryTest {
     }
 
     @Test
-    void whatIsTooMuchToReadIsNotTakenForAll() {
+    void oversizedHistoryFailsInsteadOfBeingTruncated() {
         List<Map<String, Object>> page = Collections.nCopies(SendHistory.PAGE_SIZE, RECEIVED);
         node.fault("listtransactions", request -> FakeNode.reply(request, 200, page, null));
         assertThatThrownBy(() -> history.sentSince(0))
@@ -165,13 +165,13 @@ class SendHistoryTest {
     }
 
     @Test
-    void aSendThatCannotBeDecodedHasUnknownPayeesAndHidesNoOther() {
-        Map<String, Object> odd = new HashMap<>(sent(1));
-        odd.put("txid", "cd".repeat(32));
-        odd.put("amount", "confidential");
-        odd.put("confirmations", 7);
+    void undecodableSendHasUnknownPayeesAndDoesNotHideOthers() {
+        Map<String, Object> undecodable = new HashMap<>(sent(1));
+        undecodable.put("txid", "cd".repeat(32));
+        undecodable.put("amount", "confidential");
+        undecodable.put("confirmations", 7);
         Map<String, Object> withoutTxid = Map.of("category", "move", "confirmations", 7);
-        node.fault("listtransactions", request -> page(request, List.of(odd, withoutTxid, sent(0))));
+        node.fault("listtransactions", request -> page(request, List.of(undecodable, withoutTxid, sent(0))));
 
         List<WalletSend> sends = history.sentSince((Hash256 txid) -> false);
 
@@ -182,7 +182,7 @@ class SendHistoryTest {
 
     /** Every payment looks up the inputs of abandoned transactions. */
     @Test
-    void aTransactionThatTheDaemonCannotDecodeIsFoundWithoutItsContents() {
+    void undecodableTransactionIsFoundWithoutContents() {
         Map<String, Object> entry = new HashMap<>(sent(0));
         entry.put("abandoned", true);
         Map<String, Object> failure = Map.of("code", -22, "message", "TX decode failed");
@@ -199,7 +199,7 @@ class SendHistoryTest {
     }
 
     @Test
-    void aUtxoThatCannotBeDecodedIsLeftOut() {
+    void undecodableUtxoIsSkipped() {
         List<Map<String, Object>> utxos = List.of(
                 Map.of("txid", "ab".repeat(32), "vout", 0),
                 Map.of("txid", "cd".repeat(32), "vout", 0, "amount", "0.5"));

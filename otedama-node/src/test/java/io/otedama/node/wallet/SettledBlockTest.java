@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SettledBlockTest {
     @Test
-    void itIsSixBlocksBelowTheTipWhereTheDaemonTells(@TempDir Path directory) {
+    void settledBlockIsSixBelowTipIfDaemonReportsIt(@TempDir Path directory) {
         try (RegtestDaemon daemon = new RegtestDaemon(directory, "")) {
             assertThat(daemon.wallet().settledBlock()).as("of a young chain").isEmpty();
             daemon.mine(2);

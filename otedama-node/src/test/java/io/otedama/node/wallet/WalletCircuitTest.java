@@ -29,7 +29,7 @@ class WalletCircuitTest {
     private static final int OPENS_AT = CircuitLimits.DEFAULT.minimumCalls();
 
     /** After one successful operation and this many failures, one more failure opens the circuit. */
-    private static final int ALMOST = OPENS_AT - 2;
+    private static final int FAILURES_BEFORE_OPENING = OPENS_AT - 2;
 
     /** The client retries a call once if the connection breaks before the response. */
     private static final int TWICE = 2;
@@ -58,7 +58,7 @@ class WalletCircuitTest {
         return new TransactionPlan(outputs, FeeRate.estimated(6, 3_000), FeePayer.WALLET, 100_000);
     }
 
-    private static Reason failure(ThrowingCallable call) {
+    private static Reason failureReason(ThrowingCallable call) {
         WalletException e = catchThrowableOfType(WalletException.class, call);
         assertThat(e).isNotNull();
         return e.reason();
@@ -67,18 +67,18 @@ class WalletCircuitTest {
     private void fail(int times) {
         daemon.server().dropCalls("listunspent", TWICE * times);
         for (int i = 0; i < times; i++) {
-            assertThat(failure(wallet::spendable)).isEqualTo(Reason.UNREACHABLE);
+            assertThat(failureReason(wallet::spendable)).isEqualTo(Reason.UNREACHABLE);
         }
     }
 
     @Test
-    void rule26_aWalletThatIsLeftAloneHasCertainlySentNothing() {
+    void rule26_openCircuitGuaranteesNothingWasSent() {
         PreparedTransaction prepared = wallet.prepare(plan());
-        fail(ALMOST);
+        fail(FAILURES_BEFORE_OPENING);
         assertThat(wallet.health().status()).isEqualTo(Status.UP);
         fail(1);
 
-        assertThat(failure(() -> wallet.broadcast(prepared.raw(), prepared.txid())))
+        assertThat(failureReason(() -> wallet.broadcast(prepared.raw(), prepared.txid())))
                 .isEqualTo(Reason.NOT_ASKED);
         assertThat(daemon.wallet().state(prepared.txid(), prepared.inputs())).isEqualTo(TransactionState.UNKNOWN);
         assertThat(wallet.health().status()).isEqualTo(Status.DEGRADED);
@@ -93,37 +93,37 @@ class WalletCircuitTest {
     @Test
     void rule26_aLostSendIsUnknownEvenWhenItOpensTheCircuit() {
         PreparedTransaction prepared = wallet.prepare(plan());
-        fail(ALMOST);
+        fail(FAILURES_BEFORE_OPENING);
         daemon.server().dropAnswers("sendrawtransaction", TWICE);
         daemon.server().dropCalls("gettransaction", TWICE); // The follow-up lookup by txid gets no response either.
 
-        assertThat(failure(() -> wallet.broadcast(prepared.raw(), prepared.txid())))
+        assertThat(failureReason(() -> wallet.broadcast(prepared.raw(), prepared.txid())))
                 .as("it may have arrived, and it has")
                 .isEqualTo(Reason.UNREACHABLE);
-        assertThat(failure(() -> wallet.state(prepared.txid(), prepared.inputs())))
+        assertThat(failureReason(() -> wallet.state(prepared.txid(), prepared.inputs())))
                 .isEqualTo(Reason.NOT_ASKED);
         clock.advance(CircuitLimits.DEFAULT.openFirst().plusMillis(1));
         assertThat(wallet.state(prepared.txid(), prepared.inputs())).isEqualTo(TransactionState.IN_MEMPOOL);
     }
 
     @Test
-    void whatHasBegunIsEndedSoThatNoCoinStaysLocked() {
+    void startedOperationCleansUpSoNoUtxoStaysLocked() {
         long before = wallet.spendable();
-        fail(ALMOST);
+        fail(FAILURES_BEFORE_OPENING);
         daemon.server().dropAnswers("signrawtransactionwithwallet", TWICE);
-        assertThat(failure(() -> wallet.prepare(plan()))).isEqualTo(Reason.UNREACHABLE);
+        assertThat(failureReason(() -> wallet.prepare(plan()))).isEqualTo(Reason.UNREACHABLE);
 
-        assertThat(failure(wallet::spendable)).isEqualTo(Reason.NOT_ASKED);
+        assertThat(failureReason(wallet::spendable)).isEqualTo(Reason.NOT_ASKED);
         assertThat(daemon.call("listlockunspent")).isEmpty();
         clock.advance(Duration.ofSeconds(3));
         assertThat(wallet.spendable()).isEqualTo(before);
     }
 
     @Test
-    void refusalsOpenNothing() {
+    void rejectionsDoNotOpenCircuit() {
         daemon.server().failCalls("listunspent", 2 * OPENS_AT, -4, "no");
         for (int i = 0; i < 2 * OPENS_AT; i++) {
-            assertThat(failure(wallet::spendable)).isEqualTo(Reason.REFUSED);
+            assertThat(failureReason(wallet::spendable)).isEqualTo(Reason.REFUSED);
         }
         assertThat(wallet.health().facts()).containsEntry("circuit", "closed").doesNotContainKey("lastError");
     }

@@ -51,7 +51,7 @@ class WalletFeesTest {
     }
 
     @Test
-    void anEstimateGoesDownToTheMinimumOfTheNode() {
+    void feeEstimateIsFlooredAtMempoolMinimum() {
         long atOneSatoshi = feeWithEstimate("0.00001000");
         daemon.server().fakeAnswers("getmempoolinfo", 2, "{\"mempoolminfee\":0.00000200}");
         assertThat(feeWithEstimate("0.00000500")).isBetween(atOneSatoshi / 2, atOneSatoshi / 2 + 1);
@@ -79,7 +79,7 @@ class WalletFeesTest {
     }
 
     @Test
-    void theFeeLimitsOfTheDaemonAreNotBlamedOnPayees() {
+    void daemonFeeLimitsAreNotBlamedOnPayees() {
         TransactionPlan plan = plan(FeeRate.fixed(2_000), FeePayer.WALLET);
         daemon.server().failCalls("fundrawtransaction", 1, -4, "Fee exceeds maximum configured by user");
         assertThatThrownBy(() -> daemon.wallet().prepare(plan)).isInstanceOf(PaymentTooDearException.class);
@@ -107,7 +107,7 @@ class WalletFeesTest {
     }
 
     @Test
-    void aBumpThatTheLimitKeepsBelowTheMempoolMinimumNamesTheLimit() {
+    void bumpCappedBelowMempoolMinimumReportsTheLimit() {
         TransactionPlan plan = plan(FeeRate.fixed(2_000), FeePayer.WALLET);
         PreparedTransaction first = daemon.wallet().prepare(plan);
         daemon.server().fakeAnswers("getmempoolinfo", 1, "{\"mempoolminfee\":0.05}");

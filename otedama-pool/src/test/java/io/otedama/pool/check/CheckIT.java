@@ -67,12 +67,12 @@ class CheckIT {
     @Test
     void whoeverElseATemplateWantsToBePaidIsFoundByABlock() {
         try (FakeNode node = new FakeNode(Network.LITECOIN)) {
-            node.chain().say("treasury", "LTreasuryAddress");
+            node.chain().addTemplateField("treasury", "LTreasuryAddress");
             CommandRun taken = CommandRun.of("check", "--node", node.url(), "--address", LITECOIN);
             assertThat(taken.exitCode()).as(taken.err()).isZero();
             assertThat(taken.out().get(0)).endsWith(" work=yes block=taken");
 
-            node.chain().judgeProposals("bad-cb-treasury");
+            node.chain().respondToProposalsWith("bad-cb-treasury");
             CommandRun refused = CommandRun.of("check", "--node", node.url(), "--address", LITECOIN);
             assertThat(refused.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(refused.out().get(0)).endsWith(" work=no block=refused");
@@ -137,7 +137,7 @@ class CheckIT {
             node.fault(
                     "getblockhash",
                     request -> request.path("params").path(0).asInt() == 0
-                            ? node.answer(request)
+                            ? node.respond(request)
                             : FakeNode.reply(request, 200, "0a".repeat(32), null));
             CommandRun check = CommandRun.of("check", "--node", node.url(), "--address", LITECOIN);
 

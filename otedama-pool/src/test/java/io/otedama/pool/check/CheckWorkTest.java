@@ -31,12 +31,12 @@ class CheckWorkTest {
         Network chain = Network.named("digibyte-regtest").orElseThrow();
         List<String> asked = new CopyOnWriteArrayList<>();
         try (FakeNode daemon = new FakeNode(chain)) {
-            daemon.chain().say("pow_algo", "skein");
+            daemon.chain().addTemplateField("pow_algo", "skein");
             daemon.fault("getblocktemplate", request -> {
                 if (!request.at("/params/0").has("mode")) {
                     asked.add(request.at("/params/1").asText());
                 }
-                return daemon.answer(request);
+                return daemon.respond(request);
             });
 
             CommandRun run = check(daemon, chain, "--algorithm", "skein");
@@ -54,11 +54,11 @@ class CheckWorkTest {
                         + "\nalgorithm: sha256d\npubkeyAddress: 47\nscriptAddress: 5\nrules: segwit\ntest: yes\n");
         Network chain = own.get(0);
         try (FakeNode daemon = new FakeNode(chain)) {
-            daemon.chain().say("version", 0x20130004);
+            daemon.chain().addTemplateField("version", 0x20130004);
             assertThat(check(daemon, chain).out().get(0)).endsWith("block=open");
 
-            daemon.chain().say("version", 0x30000000);
-            daemon.chain().say("vbavailable", Map.of("testdummy", 28));
+            daemon.chain().addTemplateField("version", 0x30000000);
+            daemon.chain().addTemplateField("vbavailable", Map.of("testdummy", 28));
             assertThat(check(daemon, chain).out().get(0)).as("a vote").endsWith("block=taken");
         }
     }
@@ -67,7 +67,7 @@ class CheckWorkTest {
     void aCoinbaseThatIsTooLargeForTheSmallestMachinesIsNoProblem() {
         Network chain = Network.named("digibyte-regtest").orElseThrow();
         try (FakeNode daemon = new FakeNode(chain)) {
-            daemon.chain().say("default_oracle_commitment", "6a".repeat(175));
+            daemon.chain().addTemplateField("default_oracle_commitment", "6a".repeat(175));
 
             assertThat(check(daemon, chain).out().get(0)).endsWith("block=taken");
         }

@@ -13,13 +13,13 @@ import io.otedama.spi.MergedWork;
  * Solves blocks of a merge-mined chain by assembling the AuxPoW byte by byte, with the header of a made-up parent
  * chain.
  */
-final class AuxWorkshop {
+final class AuxPowSolver {
     /** An address that is valid on the regtest networks. */
     static final String ADDRESS = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
 
     private static final int PARENT_VERSION = 0x20000000;
 
-    private AuxWorkshop() {}
+    private AuxPowSolver() {}
 
     static byte[] solve(MergedWork work, ProofOfWork algorithm) {
         String zeros = "00".repeat(Hash256.BYTES);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * proposes.
  */
 @SuppressWarnings("removal")
-class DemandedOutputsTest {
+class RequiredOutputsTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final long VALUE = 312_500_000L;
     private static final String FUND = "a914d37c4c809fe9840e7bfa77b86bd47163f6fb6c6087";
@@ -47,18 +47,18 @@ class DemandedOutputsTest {
             CompactSize.read(in);
             int version = in.getInt();
             in.position(in.position() + 1 + 36);
-            take(in, (int) CompactSize.read(in) + 4);
+            readBytes(in, (int) CompactSize.read(in) + 4);
             Map<String, Long> outputs = new LinkedHashMap<>();
             for (long left = CompactSize.read(in); left > 0; left--) {
                 long value = in.getLong();
-                outputs.put(Hex.encode(take(in, (int) CompactSize.read(in))), value);
+                outputs.put(Hex.encode(readBytes(in, (int) CompactSize.read(in))), value);
             }
             in.getInt();
             return new Coinbase(
-                    version, outputs, in.hasRemaining() ? Hex.encode(take(in, (int) CompactSize.read(in))) : "");
+                    version, outputs, in.hasRemaining() ? Hex.encode(readBytes(in, (int) CompactSize.read(in))) : "");
         }
 
-        private static byte[] take(ByteBuffer in, int count) {
+        private static byte[] readBytes(ByteBuffer in, int count) {
             byte[] bytes = new byte[count];
             in.get(bytes);
             return bytes;
@@ -84,13 +84,13 @@ class DemandedOutputsTest {
     }
 
     /** Proposes a block built from the template, as {@code check} does, and returns its coinbase. */
-    private static Coinbase proposed(Network network, ObjectNode json) {
-        AtomicReference<String> shown = new AtomicReference<>("");
+    private static Coinbase proposedCoinbase(Network network, ObjectNode json) {
+        AtomicReference<String> proposal = new AtomicReference<>("");
         try (FakeNode fake = new FakeNode(network);
                 JsonRpcClient client = new JsonRpcClient(fake.endpoint(), RpcLimits.DEFAULT)) {
             fake.fault("getblocktemplate", request -> {
                 String data = request.path("params").path(0).path("data").asText("");
-                shown.set(data);
+                proposal.set(data);
                 return FakeNode.reply(request, 200, data.isEmpty() ? json : null, null);
             });
             CoinRpc rpc = new CoinRpc(client);
@@ -98,46 +98,46 @@ class DemandedOutputsTest {
             assertThat(template.unknownFields()).isEmpty();
             assertThat(BlockTrial.of(rpc, template.template()).outcome()).isEqualTo(BlockTrial.Outcome.TAKEN);
         }
-        return Coinbase.ofBlock(Hex.decode(shown.get()));
+        return Coinbase.ofBlock(Hex.decode(proposal.get()));
     }
 
     /** Bitcoin ABC, src/rpc/mining.cpp; the address is that of its miner fund. */
     @Test
     void ecashPaysItsMinerFundAndAStaker() {
         ObjectNode json = template(ECASH);
-        ObjectNode demanded = json.putObject("coinbasetxn");
-        demanded.putObject("minerfund")
+        ObjectNode required = json.putObject("coinbasetxn");
+        required.putObject("minerfund")
                 .put("minimumvalue", 100_000_000)
                 .putArray("addresses")
                 .add(Address.ofScript(Hex.decode(FUND), ECASH).orElseThrow().toString());
-        demanded.putObject("stakingrewards")
+        required.putObject("stakingrewards")
                 .put("minimumvalue", 31_250_000)
                 .putObject("payoutscript")
                 .put("hex", STAKER);
         json.putObject("rtt").put("nexttarget", "207fffff").put("nodetime", 1_790_000_100);
 
-        Coinbase coinbase = proposed(ECASH, json);
+        Coinbase coinbase = proposedCoinbase(ECASH, json);
 
         assertThat(coinbase.outputs()).containsEntry(FUND, 100_000_000L).containsEntry(STAKER, 31_250_000L);
         assertThat(coinbase.sum()).isEqualTo(VALUE);
 
         json.remove("coinbasetxn");
         json.putObject("minerfund").put("script", FUND).put("amount", 7);
-        assertThat(proposed(ECASH, json).outputs())
+        assertThat(proposedCoinbase(ECASH, json).outputs())
                 .as("with -simplegbt")
                 .containsEntry(FUND, 7L)
                 .hasSize(2);
     }
 
     @Test
-    void aFundWithoutAddressesDemandsNothing() {
+    void fundWithoutAddressesRequiresNoOutput() {
         ObjectNode json = template(ECASH);
         json.putObject("coinbasetxn")
                 .putObject("minerfund")
                 .put("minimumvalue", 100_000_000)
                 .putArray("addresses");
 
-        assertThat(proposed(ECASH, json).outputs().values()).containsExactly(VALUE);
+        assertThat(proposedCoinbase(ECASH, json).outputs().values()).containsExactly(VALUE);
     }
 
     /** The values come from the example in Dash's getblocktemplate documentation. */
@@ -159,7 +159,7 @@ class DemandedOutputsTest {
                 .put("script", "6a")
                 .put("amount", 5);
 
-        Coinbase coinbase = proposed(DASH, json);
+        Coinbase coinbase = proposedCoinbase(DASH, json);
 
         assertThat(coinbase.outputs()).containsEntry(masternode, 133_282_498L).containsEntry("6a", 5L);
         assertThat(coinbase.sum()).isEqualTo(VALUE);
@@ -168,28 +168,28 @@ class DemandedOutputsTest {
     }
 
     @Test
-    void whatTheChainsFileDoesNotExplainIsStillRefused() {
+    void rejectsRequiredOutputThatChainFileDoesNotDefine() {
         ObjectNode json = template(ECASH);
         json.putObject("coinbasetxn").putObject("newfund").put("minimumvalue", 1);
-        assertThatThrownBy(() -> proposed(ECASH, json)).hasMessageContaining("coinbasetxn demands a coinbase");
+        assertThatThrownBy(() -> proposedCoinbase(ECASH, json)).hasMessageContaining("coinbasetxn demands a coinbase");
         json.putObject("coinbasetxn")
                 .putObject("minerfund")
                 .put("minimumvalue", VALUE + 1)
                 .putArray("addresses")
                 .add(STAKER);
-        assertThatThrownBy(() -> proposed(ECASH, json))
+        assertThatThrownBy(() -> proposedCoinbase(ECASH, json))
                 .hasMessageContaining("less than the mandatory coinbase outputs");
         json.putObject("coinbasetxn")
                 .putObject("minerfund")
                 .put("minimumvalue", 5)
                 .putArray("addresses")
                 .add("nobody");
-        assertThatThrownBy(() -> proposed(ECASH, json)).hasMessageContaining("invalid payee");
+        assertThatThrownBy(() -> proposedCoinbase(ECASH, json)).hasMessageContaining("invalid payee");
     }
 
     /** Nodes park a block that arrives earlier than its proof of work allows. */
     @Test
-    void aBlockWaitsUntilItsWorkIsEnoughForTheMoment() {
+    void ecashBlockIsHeldUntilItMeetsRealTimeTarget() {
         byte[] block = new byte[BlockHeader.BYTES + 1];
         ECASH.genesis().writeTo(block, 4);
         Hash256 hash = Hash256.ofDisplay("00".repeat(8) + "01" + "00".repeat(23));
@@ -200,7 +200,10 @@ class DemandedOutputsTest {
             fake.fault(
                     "getblockhash",
                     request -> FakeNode.reply(
-                            request, 200, blockOf(request.path("params").path(0).asInt()), null));
+                            request,
+                            200,
+                            blockHashAt(request.path("params").path(0).asInt()),
+                            null));
             fake.fault("getblocktemplate", request -> FakeNode.reply(request, 200, json, null));
             fake.fault("submitblock", request -> FakeNode.reply(request, 200, null, null));
             assertThat(node.network()).isEqualTo(ECASH);
@@ -219,7 +222,7 @@ class DemandedOutputsTest {
         }
     }
 
-    private static String blockOf(int height) {
+    private static String blockHashAt(int height) {
         return height == 0
                 ? ECASH.genesis().toString()
                 : Objects.requireNonNull(ECASH.rules().landmark()).hash().toString();

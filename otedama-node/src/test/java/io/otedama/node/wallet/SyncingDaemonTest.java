@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests a wallet whose daemon does not have all blocks yet, during initial sync or a reindex. */
-class YoungDaemonTest {
+class SyncingDaemonTest {
     private static final Hash256 PAYMENT = Hash256.ofDisplay("ab".repeat(32));
     private static final TxOutPoint COIN = new TxOutPoint(Hash256.ofDisplay("cd".repeat(32)), 1);
 
@@ -31,7 +31,7 @@ class YoungDaemonTest {
     }
 
     @Test
-    void theBlockThatTellsItsChainFromOthersMayBeMissing() {
+    void missingLandmarkBlockIsReportedAsInitialBlockDownload() {
         try (CoreWallet wallet = CoreWallet.builder()
                 .endpoint(node.url())
                 .network(Network.BITCOIN)
@@ -45,14 +45,14 @@ class YoungDaemonTest {
     }
 
     @Test
-    void aCoinThatIsNotThereYetIsNotSpent() {
+    void utxoNotYetSyncedIsNotTreatedAsSpent() {
         node.fault("getmempoolentry", FakeNode.error(-5, "Transaction not in mempool"));
         node.fault("gettxout", request -> FakeNode.reply(request, 200, null, null));
         node.fault("listtransactions", request -> FakeNode.reply(request, 200, List.of(), null));
         try (JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
             WalletRpc rpc = new WalletRpc(client, Network.LITECOIN_REGTEST.rules());
             TransactionTracker tracker = new TransactionTracker(rpc, new WalletLag(rpc));
-            confirmations(0);
+            setFundingConfirmations(0);
             assertThat(tracker.find(PAYMENT, List.of(COIN)))
                     .as("the payer's block was orphaned")
                     .isEqualTo(TransactionState.conflicted(null));
@@ -63,42 +63,42 @@ class YoungDaemonTest {
                             WalletException.class, e -> assertThat(e.reason()).isEqualTo(Reason.UNREACHABLE))
                     .hasMessageContaining("does not have the inputs of transaction " + PAYMENT);
 
-            confirmations(120);
+            setFundingConfirmations(120);
             assertThat(tracker.find(PAYMENT, List.of(COIN))).isEqualTo(TransactionState.conflicted(null));
         }
     }
 
     @Test
-    void itsWalletMayHaveSentWhatItDoesNotKnowYet() {
-        answer("getnetworkinfo", Map.of("connections", 1));
-        answer("getwalletinfo", Map.of("scanning", false));
+    void reportsLagWhileWalletHistoryMayBeIncomplete() {
+        stubResult("getnetworkinfo", Map.of("connections", 1));
+        stubResult("getwalletinfo", Map.of("scanning", false));
         try (JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
             WalletLag lag = new WalletLag(new WalletRpc(client, Network.LITECOIN_REGTEST.rules()));
             assertThat(lag.explain(null, 0)).isEmpty();
             assertThat(lag.explain(PAYMENT, 9_000_000)).get().asString().contains("block 9000000");
-            answer("getblockheader", Map.of("confirmations", -1));
+            stubResult("getblockheader", Map.of("confirmations", -1));
             assertThat(lag.explain(PAYMENT, 9_000_000)).as("it was orphaned").isEmpty();
 
-            answer("getwalletinfo", Map.of("scanning", Map.of("duration", 9, "progress", 0.25)));
+            stubResult("getwalletinfo", Map.of("scanning", Map.of("duration", 9, "progress", 0.25)));
             assertThat(lag.explain(null, 0)).get().asString().contains("25 %");
-            answer("getwalletinfo", Map.of("scanning", false));
-            answer("getnetworkinfo", Map.of("connections", 0));
+            stubResult("getwalletinfo", Map.of("scanning", false));
+            stubResult("getnetworkinfo", Map.of("connections", 0));
             assertThat(lag.explain(null, 0))
                     .as("nobody has told it of new blocks")
                     .isPresent();
         }
     }
 
-    private void answer(String method, Map<String, Object> result) {
+    private void stubResult(String method, Map<String, Object> result) {
         node.fault(method, request -> FakeNode.reply(request, 200, result, null));
     }
 
     /** Sets the confirmations of the transaction that funded the UTXO; the payment itself has none. */
-    private void confirmations(int ofPayer) {
+    private void setFundingConfirmations(int fundingConfirmations) {
         node.fault("gettransaction", request -> {
-            boolean isPayer =
+            boolean isFunding =
                     request.path("params").path(0).asText().equals(COIN.txid().toString());
-            return FakeNode.reply(request, 200, Map.of("confirmations", isPayer ? ofPayer : 0), null);
+            return FakeNode.reply(request, 200, Map.of("confirmations", isFunding ? fundingConfirmations : 0), null);
         });
     }
 }

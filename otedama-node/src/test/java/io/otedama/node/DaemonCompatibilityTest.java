@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the pool handles daemons that return unknown template fields or predate their chain's newest rules. */
-class DaemonJudgementTest {
-    private static CoreNode started(FakeNode fake, Recorder recorder) {
+class DaemonCompatibilityTest {
+    private static CoreNode startNode(FakeNode fake, Recorder recorder) {
         CoreNode node = TestNodes.builder(fake).build();
         node.templates().subscribe(recorder);
         node.start();
@@ -24,17 +24,17 @@ class DaemonJudgementTest {
 
     /** A harmless field added by a newer daemon must not stop mining. */
     @Test
-    void aFieldThatNobodyKnowsKeepsNoMinerFromWorkThatTheDaemonTakes() {
+    void unknownFieldDoesNotBlockWorkIfDaemonAcceptsProposal() {
         try (FakeNode fake = new FakeNode(Network.LITECOIN_REGTEST)) {
-            fake.chain().say("clusterlimit", 64);
+            fake.chain().addTemplateField("clusterlimit", 64);
             Recorder recorder = new Recorder();
-            try (CoreNode node = started(fake, recorder)) {
+            try (CoreNode node = startNode(fake, recorder)) {
                 await().atMost(SOON).until(() -> !recorder.isEmpty());
-                int asked = fake.calls("getblocktemplate");
+                int templateCalls = fake.calls("getblocktemplate");
                 fake.chain().mine(1);
                 await().atMost(SOON)
                         .until(() -> recorder.lastHeight() == fake.chain().height() + 1);
-                assertThat(asked).as("a template and a proposal").isEqualTo(2);
+                assertThat(templateCalls).as("a template and a proposal").isEqualTo(2);
                 assertThat(fake.calls("getblocktemplate")).isEqualTo(3);
                 assertThat(node.health().status()).isEqualTo(Status.UP);
             }
@@ -43,18 +43,18 @@ class DaemonJudgementTest {
 
     /** Simulates a template that requires payments to third parties in an unknown field. */
     @Test
-    void workWhoseBlocksTheDaemonRefusesReachesNoMiner() {
+    void workIsWithheldWhileDaemonRejectsProposal() {
         try (FakeNode fake = new FakeNode(Network.LITECOIN_REGTEST)) {
-            fake.chain().say("treasury", List.of(Map.of("script", "6a", "amount", 5)));
-            fake.chain().judgeProposals("bad-cb-treasury");
+            fake.chain().addTemplateField("treasury", List.of(Map.of("script", "6a", "amount", 5)));
+            fake.chain().respondToProposalsWith("bad-cb-treasury");
             Recorder recorder = new Recorder();
-            try (CoreNode node = started(fake, recorder)) {
+            try (CoreNode node = startNode(fake, recorder)) {
                 await().atMost(SOON)
                         .untilAsserted(() -> assertThat(node.health().detail())
                                 .contains("it rejects the pool's blocks: bad-cb-treasury")
                                 .contains("fields that this pool does not support: treasury"));
                 assertThat(recorder.isEmpty()).isTrue();
-                fake.chain().judgeProposals("");
+                fake.chain().respondToProposalsWith("");
                 await().atMost(SOON).until(() -> !recorder.isEmpty());
             }
         }
@@ -62,15 +62,15 @@ class DaemonJudgementTest {
 
     /** Some daemons do not support proposals, and a slow one may time out. */
     @Test
-    void whoDoesNotJudgeHasNotRefused() {
+    void failedProposalCallDoesNotCountAsRejection() {
         try (FakeNode fake = new FakeNode(Network.LITECOIN_REGTEST)) {
-            fake.chain().say("clusterlimit", 64);
+            fake.chain().addTemplateField("clusterlimit", 64);
             fake.fault("getblocktemplate", request -> {
-                boolean asked = request.path("params").path(0).has("mode");
-                return asked ? FakeNode.hangUp().answer(request) : fake.answer(request);
+                boolean isProposal = request.path("params").path(0).has("mode");
+                return isProposal ? FakeNode.hangUp().respond(request) : fake.respond(request);
             });
             Recorder recorder = new Recorder();
-            try (CoreNode node = started(fake, recorder)) {
+            try (CoreNode node = startNode(fake, recorder)) {
                 await().atMost(SOON).until(() -> !recorder.isEmpty());
                 assertThat(node.health().status()).isEqualTo(Status.UP);
             }
@@ -78,11 +78,11 @@ class DaemonJudgementTest {
     }
 
     @Test
-    void aDaemonOlderThanTheRulesOfItsMainNetworkIsNamedAndStillUsed() {
+    void outdatedMainnetDaemonIsReportedButStillUsed() {
         try (FakeNode fake = new FakeNode(Network.LITECOIN)) {
             fake.chain().version("/LitecoinCore:0.21.2.1/");
             Recorder recorder = new Recorder();
-            try (CoreNode node = started(fake, recorder)) {
+            try (CoreNode node = startNode(fake, recorder)) {
                 await().atMost(SOON).until(() -> !recorder.isEmpty());
                 assertThat(node.health().status()).isEqualTo(Status.DEGRADED);
                 assertThat(node.health().detail())
@@ -94,11 +94,11 @@ class DaemonJudgementTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/LitecoinCore:0.21.5.7/", "/OwnCore:0.1.0/", ""})
-    void aDaemonThatIsNewEnoughOrAnotherOneIsLeftInPeace(String version) {
+    void currentOrUnrecognizedDaemonRaisesNoWarning(String version) {
         try (FakeNode fake = new FakeNode(Network.LITECOIN)) {
             fake.chain().version(version);
             Recorder recorder = new Recorder();
-            try (CoreNode node = started(fake, recorder)) {
+            try (CoreNode node = startNode(fake, recorder)) {
                 await().atMost(SOON).until(() -> !recorder.isEmpty());
                 assertThat(node.health().status()).isEqualTo(Status.UP);
             }
@@ -106,11 +106,11 @@ class DaemonJudgementTest {
     }
 
     @Test
-    void testNetworksStayFree() {
+    void versionIsNotCheckedOnTestNetworks() {
         try (FakeNode fake = new FakeNode(Network.LITECOIN_REGTEST)) {
             fake.chain().version("/LitecoinCore:0.18.1/");
             Recorder recorder = new Recorder();
-            try (CoreNode node = started(fake, recorder)) {
+            try (CoreNode node = startNode(fake, recorder)) {
                 await().atMost(SOON).until(() -> !recorder.isEmpty());
                 assertThat(node.health().status()).isEqualTo(Status.UP);
             }
