@@ -44,13 +44,13 @@ class BlockExchangeTest {
     private final ScriptedLink third = new ScriptedLink("02");
     private long nowNs;
 
-    private final FetchContext with = nodes.context(Network.BITCOIN_REGTEST, Runnable::run, () -> nowNs);
-    private final BlockExchange exchange = new BlockExchange(with, true);
+    private final FetchContext context = nodes.context(Network.BITCOIN_REGTEST, Runnable::run, () -> nowNs);
+    private final BlockExchange exchange = new BlockExchange(context, true);
 
     private static final class ScriptedLink implements Link {
         private final PeerKey key;
         private final List<LinkMessage> sent = new ArrayList<>();
-        private String closed = "";
+        private String closeReason = "";
 
         private ScriptedLink(String digits) {
             key = new PeerKey(digits.repeat(32));
@@ -68,7 +68,7 @@ class BlockExchangeTest {
 
         @Override
         public void close(String reason) {
-            closed = reason;
+            closeReason = reason;
         }
 
         private <T extends LinkMessage> T last(Class<T> type) {
@@ -99,7 +99,7 @@ class BlockExchangeTest {
         return all;
     }
 
-    private void template(List<TemplateTransaction> transactions) {
+    private void publishTemplate(List<TemplateTransaction> transactions) {
         exchange.onTemplate(BlockTemplate.builder()
                 .height(1)
                 .previousBlock(Hash256.ZERO)
@@ -121,7 +121,7 @@ class BlockExchangeTest {
         do {
             header = new BlockHeader(4, previous, MerkleTree.root(leaves), 5, EASY_BITS, nonce++);
         } while (!header.target().isMetBy(header.hash()));
-        with.knownHeaders().add(header.hash(), header); // Peers send the header of each new tip in the same way.
+        context.knownHeaders().add(header.hash(), header); // Peers send the header of each new tip in the same way.
         return new FoundBlock(height, header.hash(), header.toBytes(), coinbase, false, transactions, new byte[0]);
     }
 
@@ -132,9 +132,9 @@ class BlockExchangeTest {
     }
 
     @Test
-    void aBlockOfKnownTransactionsTravelsInFewBytes() {
+    void blockOfKnownTransactionsIsRelayedInFewBytes() {
         List<TemplateTransaction> transactions = transactions(4_000, 500);
-        template(transactions);
+        publishTemplate(transactions);
         FoundBlock block = block(1, Hash256.ZERO, transactions);
         CompactBlock compact = CompactBlock.of(block);
         assertThat(block.sizeBytes()).isGreaterThan(2_000_000);
@@ -148,13 +148,13 @@ class BlockExchangeTest {
     }
 
     @Test
-    void whatIsMissingIsAskedFor() {
+    void requestsMissingTransactions() {
         List<TemplateTransaction> transactions = transactions(10, 100);
-        template(transactions.subList(0, 8));
+        publishTemplate(transactions.subList(0, 8));
         FoundBlock block = block(1, Hash256.ZERO, transactions);
         exchange.onCompactBlock(sender, CompactBlock.of(block));
-        AskForTransactions question = sender.last(AskForTransactions.class);
-        assertThat(question.indexes()).containsExactly(8, 9);
+        AskForTransactions request = sender.last(AskForTransactions.class);
+        assertThat(request.indexes()).containsExactly(8, 9);
         exchange.onTransactions(
                 sender,
                 new Transactions(
@@ -166,9 +166,9 @@ class BlockExchangeTest {
     }
 
     @Test
-    void anAnswerThatIsWrongOrNeverComesLeadsToTheWholeBlock() {
+    void requestsFullBlockAfterWrongOrMissingResponse() {
         List<TemplateTransaction> transactions = transactions(3, 100);
-        template(List.of());
+        publishTemplate(List.of());
         FoundBlock first = block(1, Hash256.ZERO, transactions);
         exchange.onCompactBlock(sender, CompactBlock.of(first));
         exchange.onTransactions(sender, new Transactions(first.hash(), List.of()));
@@ -187,45 +187,45 @@ class BlockExchangeTest {
     }
 
     @Test
-    void aBlockWhoseLinkBreaksOnTheWayIsTakenWhenItIsOfferedAgain() {
-        template(List.of());
+    void blockInterruptedByDisconnectIsFetchedWhenOfferedAgain() {
+        publishTemplate(List.of());
         FoundBlock block = block(1, Hash256.ZERO, transactions(3, 100));
         exchange.onCompactBlock(sender, CompactBlock.of(block));
         exchange.onClosed(sender);
-        ScriptedLink again = new ScriptedLink("01");
-        exchange.onOpen(again);
-        exchange.onCompactBlock(again, CompactBlock.of(block));
-        again.last(AskForTransactions.class);
-        exchange.onTransactions(again, new Transactions(block.hash(), List.of()));
-        again.last(AskForBlock.class);
-        exchange.onClosed(again);
+        ScriptedLink reconnected = new ScriptedLink("01");
+        exchange.onOpen(reconnected);
+        exchange.onCompactBlock(reconnected, CompactBlock.of(block));
+        reconnected.last(AskForTransactions.class);
+        exchange.onTransactions(reconnected, new Transactions(block.hash(), List.of()));
+        reconnected.last(AskForBlock.class);
+        exchange.onClosed(reconnected);
         exchange.onOpen(sender);
         exchange.onCompactBlock(sender, CompactBlock.of(block));
         assertThat(sender.sent).filteredOn(AskForTransactions.class::isInstance).hasSize(2);
     }
 
     @Test
-    void whoDoesNotHaveTheTransactionsSaysSoAtOnce() {
+    void requestForUnknownTransactionsGetsEmptyResponse() {
         exchange.onTransactionsRequest(sender, new AskForTransactions(Hash256.ZERO, new int[] {0}));
         assertThat(sender.last(Transactions.class).transactions()).isEmpty();
     }
 
     @Test
-    void withoutWorkNothingIsLookedAt() {
-        template(List.of());
+    void closesLinkOnBlockWithoutProofOfWork() {
+        publishTemplate(List.of());
         FoundBlock block = block(1, Hash256.ZERO, List.of());
         byte[] header = block.header().clone();
         do {
             header[BlockHeader.NONCE_OFFSET]++;
         } while (BlockHeader.parse(header, 0).target().isMetBy(Sha256d.of(header)));
         exchange.onCompactBlock(sender, new CompactBlock(1, header, false, block.coinbase(), new byte[0], new byte[0]));
-        assertThat(sender.closed).contains("proof of work");
+        assertThat(sender.closeReason).contains("proof of work");
         assertThat(submitted).isEmpty();
     }
 
     @Test
-    void aBlockThatOurNodesRefuseGoesNoFurther() {
-        template(List.of());
+    void blockRejectedByOwnNodesIsNotRelayed() {
+        publishTemplate(List.of());
         nodes.verdict = new SubmitResult(SubmitResult.Outcome.REJECTED, "bad-cb-amount");
         FoundBlock block = block(1, Hash256.ZERO, List.of());
         exchange.onCompactBlock(sender, CompactBlock.of(block));
@@ -234,71 +234,72 @@ class BlockExchangeTest {
     }
 
     @Test
-    void aLongWayIsGoneBlockByBlock() {
-        template(List.of());
-        List<FoundBlock> theirs = new ArrayList<>();
+    void catchesUpLongChainBlockByBlock() {
+        publishTemplate(List.of());
+        List<FoundBlock> peerBlocks = new ArrayList<>();
         Hash256 previous = Hash256.ZERO;
         for (int height = 1; height <= 30; height++) {
             FoundBlock block = block(height, previous, transactions(1, 3_000_000));
-            theirs.add(block);
+            peerBlocks.add(block);
             previous = block.hash();
         }
-        FoundBlock tip = theirs.get(29);
+        FoundBlock tip = peerBlocks.get(29);
         exchange.onMessage(sender, new Tip(30, tip.hash()));
-        Map<Hash256, FoundBlock> known = new HashMap<>();
-        theirs.forEach(block -> known.put(block.hash(), block));
+        Map<Hash256, FoundBlock> peerBlocksByHash = new HashMap<>();
+        peerBlocks.forEach(block -> peerBlocksByHash.put(block.hash(), block));
         for (int i = 0; i < 1_000 && !chain.containsKey(tip.hash()); i++) {
             nowNs += TimeUnit.SECONDS.toNanos(1);
             exchange.tick();
-            answerQuestions(known, Integer.MAX_VALUE);
+            serveBlockRequests(peerBlocksByHash, Integer.MAX_VALUE);
         }
-        assertThat(submitted).containsAll(known.keySet()).doesNotHaveDuplicates();
+        assertThat(submitted).containsAll(peerBlocksByHash.keySet()).doesNotHaveDuplicates();
     }
 
-    private int answerQuestions(Map<Hash256, FoundBlock> theirs, int refusedEach) {
-        int asked = 0;
-        for (List<LinkMessage> questions = List.copyOf(sender.sent); !questions.isEmpty(); ) {
+    private int serveBlockRequests(Map<Hash256, FoundBlock> peerBlocks, int denyEveryNth) {
+        int requestCount = 0;
+        for (List<LinkMessage> requests = List.copyOf(sender.sent); !requests.isEmpty(); ) {
             sender.sent.clear();
-            for (LinkMessage message : questions) {
-                if (message instanceof AskForBlock question) {
-                    boolean refused = ++asked % refusedEach == 0;
-                    byte[] raw =
-                            refused ? new byte[0] : theirs.get(question.hash()).toBytes();
-                    exchange.onMessage(sender, new WholeBlock(question.hash(), raw));
+            for (LinkMessage message : requests) {
+                if (message instanceof AskForBlock request) {
+                    boolean denied = ++requestCount % denyEveryNth == 0;
+                    byte[] raw = denied
+                            ? new byte[0]
+                            : peerBlocks.get(request.hash()).toBytes();
+                    exchange.onMessage(sender, new WholeBlock(request.hash(), raw));
                 }
             }
-            questions = List.copyOf(sender.sent);
+            requests = List.copyOf(sender.sent);
         }
-        return asked;
+        return requestCount;
     }
 
     @Test
-    void aMemberThatGivesSoManyBlocksInASecondIsAskedForTheRestLater() {
-        template(List.of());
-        Map<Hash256, FoundBlock> theirs = new HashMap<>();
+    void retriesBlocksThatRateLimitedPeerDenied() {
+        publishTemplate(List.of());
+        Map<Hash256, FoundBlock> peerBlocks = new HashMap<>();
         Hash256 tip = Hash256.ZERO;
         for (int height = 1; height <= 12; height++) {
             FoundBlock block = block(height, tip, List.of());
-            theirs.put(block.hash(), block);
+            peerBlocks.put(block.hash(), block);
             tip = block.hash();
         }
         exchange.onMessage(sender, new Tip(12, tip));
         for (int i = 0; i < 20; i++) {
             nowNs += TimeUnit.SECONDS.toNanos(1);
             exchange.tick();
-            answerQuestions(theirs, 4);
+            serveBlockRequests(peerBlocks, 4);
         }
         assertThat(chain).containsKey(tip);
     }
 
     @Test
-    void aTipThatAllMembersHaveIsFetchedFromTwoAtATime() {
-        template(List.of());
+    void fetchesCommonTipFromAtMostTwoPeersAtOnce() {
+        publishTemplate(List.of());
         FoundBlock block = block(2, Hash256.ZERO, List.of());
-        List<ScriptedLink> members = new ArrayList<>();
+        List<ScriptedLink> peers = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             ScriptedLink member = new ScriptedLink("a" + i);
-            members.add(member);
+            peers.add(member);
             exchange.onOpen(member);
             exchange.onMessage(member, new Tip(2, block.hash()));
         }
@@ -306,31 +307,31 @@ class BlockExchangeTest {
             nowNs += TimeUnit.SECONDS.toNanos(1);
             exchange.tick();
         }
-        assertThat(members)
+        assertThat(peers)
                 .filteredOn(member -> member.sent.contains(new AskForBlock(block.hash())))
                 .hasSize(2);
         nowNs += TimeUnit.MINUTES.toNanos(2); // Neither peer responds.
         exchange.tick();
         exchange.tick();
-        assertThat(members)
+        assertThat(peers)
                 .filteredOn(member -> member.sent.contains(new AskForBlock(block.hash())))
                 .hasSize(4);
     }
 
-    private int askedInAnHour(FoundBlock tip, int refusedEach) {
+    private int blockRequestsInOneHour(FoundBlock tip, int denyEveryNth) {
         exchange.onMessage(sender, new Tip(2, tip.hash()));
-        int asked = 0;
+        int requestCount = 0;
         for (int second = 0; second < 3_600; second++) {
             nowNs += TimeUnit.SECONDS.toNanos(1);
             exchange.tick();
-            asked += answerQuestions(Map.of(tip.hash(), tip), refusedEach);
+            requestCount += serveBlockRequests(Map.of(tip.hash(), tip), denyEveryNth);
         }
-        return asked;
+        return requestCount;
     }
 
     @Test
-    void aMemberWhoseBlocksComeQuicklyIsAskedToo() {
-        template(List.of());
+    void requestsBlocksFromPeerWhoseTipChangesRapidly() {
+        publishTemplate(List.of());
         for (int height = 2; height < 8; height++) {
             exchange.onMessage(
                     sender,
@@ -342,24 +343,24 @@ class BlockExchangeTest {
     }
 
     @Test
-    void aTipThatOurNodesRefuseIsFetchedOnce() {
-        template(List.of());
+    void tipRejectedByOwnNodesIsFetchedOnlyOnce() {
+        publishTemplate(List.of());
         nodes.verdict = new SubmitResult(SubmitResult.Outcome.REJECTED, "bad-prevblk");
-        assertThat(askedInAnHour(block(2, Hash256.ZERO, List.of()), Integer.MAX_VALUE))
+        assertThat(blockRequestsInOneHour(block(2, Hash256.ZERO, List.of()), Integer.MAX_VALUE))
                 .isEqualTo(1);
-        assertThat(askedInAnHour(block(2, Hash256.ZERO, List.of()), Integer.MAX_VALUE))
+        assertThat(blockRequestsInOneHour(block(2, Hash256.ZERO, List.of()), Integer.MAX_VALUE))
                 .isEqualTo(1);
     }
 
     @Test
-    void aMemberThatHasNoBlockOfItsTipIsAskedLessAndLessOften() {
-        template(List.of());
-        assertThat(askedInAnHour(block(2, Hash256.ZERO, List.of()), 1)).isBetween(2, 20);
+    void backsOffFromPeerThatCannotServeItsTip() {
+        publishTemplate(List.of());
+        assertThat(blockRequestsInOneHour(block(2, Hash256.ZERO, List.of()), 1)).isBetween(2, 20);
     }
 
     @Test
-    void aMemberMayAskForSoManyBlocksAndNoMore() {
-        template(List.of());
+    void peerRequestsAreLimitedByBudget() {
+        publishTemplate(List.of());
         FoundBlock block = block(1, Hash256.ZERO, transactions(1, 100));
         AskForTransactions first = new AskForTransactions(block.hash(), new int[] {0});
         exchange.onFound(block);
@@ -378,7 +379,7 @@ class BlockExchangeTest {
     }
 
     @Test
-    void aFoundBlockIsOfferedUntilAMemberHasTakenIt() {
+    void foundBlockIsOfferedUntilPeerAcceptsIt() {
         exchange.onClosed(sender);
         FoundBlock block = block(1, Hash256.ZERO, List.of());
         exchange.onFound(block);

@@ -30,13 +30,13 @@ class CatchupTest {
     private static final int EASY_BITS = 0x207fffff;
     private static final int BLOCKS = 400;
 
-    private final Queue<Runnable> mail = new ArrayDeque<>();
+    private final Queue<Runnable> pendingTasks = new ArrayDeque<>();
     private final List<Hash256> chain = new ArrayList<>();
     private final Pool behind = new Pool();
     private final Pool ahead = new Pool();
     private final Wire toAhead = new Wire("0a", ahead);
     private final Wire toBehind = new Wire("0b", behind);
-    private UnaryOperator<LinkMessage> onTheWay = message -> message;
+    private UnaryOperator<LinkMessage> interceptor = message -> message;
     private long nowNs;
 
     /** One pool and its node. */
@@ -44,7 +44,7 @@ class CatchupTest {
         private final ScriptedNodes nodes = new ScriptedNodes();
         private final Map<Hash256, byte[]> blocks = nodes.chain;
         private final BlockExchange exchange =
-                new BlockExchange(nodes.context(Network.BITCOIN_REGTEST, mail::add, () -> nowNs), true);
+                new BlockExchange(nodes.context(Network.BITCOIN_REGTEST, pendingTasks::add, () -> nowNs), true);
     }
 
     /** A link that delivers messages to a pool. */
@@ -52,7 +52,7 @@ class CatchupTest {
         private final PeerKey key;
         private final Pool to;
         private final List<LinkMessage> sent = new ArrayList<>();
-        private String closed = "";
+        private String closeReason = "";
 
         private Wire(String digits, Pool to) {
             this.key = new PeerKey(digits.repeat(32));
@@ -67,24 +67,24 @@ class CatchupTest {
         @Override
         public void send(LinkMessage message) {
             sent.add(message);
-            LinkMessage arrives = onTheWay.apply(message);
-            mail.add(() -> deliver(arrives));
+            LinkMessage delivered = interceptor.apply(message);
+            pendingTasks.add(() -> deliver(delivered));
         }
 
         private void deliver(LinkMessage message) {
-            Link back = to == ahead ? toBehind : toAhead;
+            Link replyLink = to == ahead ? toBehind : toAhead;
             if (message instanceof HeaderMessage m) {
-                to.exchange.onHeaders(back, m);
+                to.exchange.onHeaders(replyLink, m);
             } else if (message instanceof AskForBlock m) {
-                to.exchange.onBlockRequest(back, m);
+                to.exchange.onBlockRequest(replyLink, m);
             } else if (message instanceof WholeBlock m) {
-                to.exchange.onMessage(back, m);
+                to.exchange.onMessage(replyLink, m);
             }
         }
 
         @Override
         public void close(String reason) {
-            closed = reason;
+            closeReason = reason;
         }
     }
 
@@ -103,12 +103,12 @@ class CatchupTest {
     }
 
     /** Links the pools. The lagging pool has only the first blocks and is notified of the other's tip. */
-    private void linkWith(int known) {
+    private void linkWith(int commonBlocks) {
         mineBlocks();
-        chain.subList(0, known).forEach(block -> behind.blocks.put(block, ahead.blocks.get(block)));
+        chain.subList(0, commonBlocks).forEach(block -> behind.blocks.put(block, ahead.blocks.get(block)));
         behind.exchange.onTemplate(BlockTemplate.builder()
-                .height(known + 1)
-                .previousBlock(chain.get(known - 1))
+                .height(commonBlocks + 1)
+                .previousBlock(chain.get(commonBlocks - 1))
                 .bits(EASY_BITS)
                 .minTime(1)
                 .curTime(2)
@@ -120,68 +120,72 @@ class CatchupTest {
     }
 
     /** Advances time until the lagging pool has all blocks. */
-    private void awaitAll() {
+    private void awaitCatchUp() {
         for (int second = 0; second < 300 && !behind.blocks.containsKey(chain.get(BLOCKS - 1)); second++) {
             nowNs += TimeUnit.SECONDS.toNanos(1);
             behind.exchange.tick();
-            runMail();
+            runPendingTasks();
         }
     }
 
-    private void runMail() {
-        while (!mail.isEmpty()) {
-            mail.remove().run();
+    private void runPendingTasks() {
+        while (!pendingTasks.isEmpty()) {
+            pendingTasks.remove().run();
         }
     }
 
-    private long given() {
+    private long blocksServed() {
         return toBehind.sent.stream()
                 .filter(message -> message instanceof WholeBlock block && block.rawBlock().length > 0)
                 .count();
     }
 
     @Test
-    void eachMissingBlockTravelsOnce() {
+    void eachMissingBlockIsTransferredOnce() {
         linkWith(50);
-        awaitAll(); // Blocks are served in an initial burst, then at a limited rate.
+        awaitCatchUp(); // Blocks are served in an initial burst, then at a limited rate.
         assertThat(behind.blocks.keySet()).containsAll(chain);
-        assertThat(given()).isEqualTo(BLOCKS - 50);
+        assertThat(blocksServed()).isEqualTo(BLOCKS - 50);
     }
 
     @Test
-    void headersThatLeadNowhereAreNotFollowed() {
-        onTheWay = message -> message instanceof Headers headers
+    void ignoresHeadersThatDoNotConnect() {
+        interceptor = message -> message instanceof Headers headers
                 ? new Headers(headers.last(), Arrays.copyOfRange(headers.headers(), 80, headers.headers().length))
                 : message;
         linkWith(390);
-        awaitAll();
+        awaitCatchUp();
         assertThat(behind.blocks).hasSize(390);
         assertThat(toAhead.sent).hasSizeLessThan(12); // Requests back off.
-        assertThat(toAhead.closed).isEmpty();
+        assertThat(toAhead.closeReason).isEmpty();
     }
 
     @Test
-    void aBlockThatComesTwiceIsNotKept() {
+    void duplicateBlockIsNotRetained() {
         mineBlocks();
-        int known = BLOCKS - 10;
-        chain.subList(0, known).forEach(block -> behind.blocks.put(block, ahead.blocks.get(block)));
+        int commonBlocks = BLOCKS - 10;
+        chain.subList(0, commonBlocks).forEach(block -> behind.blocks.put(block, ahead.blocks.get(block)));
         List<Catchup.Outcome> ends = new ArrayList<>();
         Hash256 last = chain.get(BLOCKS - 1);
         Catchup catchup = new Catchup(
-                toAhead, last, false, behind.nodes.context(Network.BITCOIN_REGTEST, mail::add, () -> nowNs), ends::add);
+                toAhead,
+                last,
+                false,
+                behind.nodes.context(Network.BITCOIN_REGTEST, pendingTasks::add, () -> nowNs),
+                ends::add);
         catchup.start();
         ByteBuffer headers = ByteBuffer.allocate(12 * BlockHeader.BYTES);
         for (int i = BLOCKS - 1; headers.hasRemaining(); i--) {
             headers.put(ahead.blocks.get(chain.get(i)), 0, BlockHeader.BYTES);
         }
         catchup.onHeaders(new Headers(last, headers.array()));
-        for (int i = known; i < BLOCKS; i++) {
-            runMail();
+        for (int i = commonBlocks; i < BLOCKS; i++) {
+            runPendingTasks();
             WholeBlock block = new WholeBlock(chain.get(i), ahead.blocks.get(chain.get(i)));
             catchup.onBlock(block);
             catchup.onBlock(block);
         }
-        runMail();
+        runPendingTasks();
         assertThat(ends).containsExactly(Catchup.Outcome.DONE);
         assertThat(catchup.received).isEmpty();
     }

@@ -73,7 +73,7 @@ class ClosedExchangeTest {
     }
 
     @Test
-    void questionsAreAnsweredWithNothing() {
+    void requestsGetEmptyResponses() {
         exchange.onBlockRequest(member, new AskForBlock(BLOCK));
         exchange.onHeaders(member, new AskForHeaders(BLOCK));
         exchange.onTransactionsRequest(member, new AskForTransactions(BLOCK, new int[] {0}));
@@ -84,8 +84,8 @@ class ClosedExchangeTest {
     }
 
     @Test
-    void aMembersBlockIsNotWantedAgain() {
-        List<CompactBlock> passedOver = new ArrayList<>();
+    void peerBlockIsSkippedAndNotRequestedAgain() {
+        List<CompactBlock> skipped = new ArrayList<>();
         exchange.setForwarder(new BlockExchange.Forwarder() {
             @Override
             public void forward(CompactBlock block, @Nullable PeerKey from) {
@@ -94,17 +94,17 @@ class ClosedExchangeTest {
 
             @Override
             public void ignore(CompactBlock block) {
-                passedOver.add(block);
+                skipped.add(block);
             }
         });
         CompactBlock block = new CompactBlock(8, new byte[80], false, new byte[0], new byte[0], new byte[0]);
         exchange.onCompactBlock(member, block);
-        assertThat(passedOver).containsExactly(block);
+        assertThat(skipped).containsExactly(block);
         assertThat(sent).isEmpty();
     }
 
     @Test
-    void aMemberThatIsAheadIsAskedForNothing() {
+    void requestsNothingFromPeerThatIsAhead() {
         exchange.onMessage(member, new Tip(9, Hash256.ZERO));
         nowNs += TimeUnit.HOURS.toNanos(1);
         exchange.tick();

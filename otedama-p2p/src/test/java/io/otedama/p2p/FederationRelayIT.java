@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three pools on loopback, one of which has relay disabled: it neither accepts the others' blocks nor sends its own.
  */
 class FederationRelayIT {
-    private static final Duration GENEROUS = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final List<Site> sites = new ArrayList<>();
 
@@ -47,9 +47,9 @@ class FederationRelayIT {
             federation.onTemplate(node.template(height + 1, tip));
         }
 
-        private void awaitMember(Site other, Predicate<MemberState> state) {
+        private void awaitPeer(Site other, Predicate<MemberState> state) {
             String key = other.federation.key();
-            await().atMost(GENEROUS)
+            await().atMost(TIMEOUT)
                     .until(() -> federation.members().stream()
                             .anyMatch(member -> member.key().equals(key) && state.test(member)));
         }
@@ -70,14 +70,14 @@ class FederationRelayIT {
         return site;
     }
 
-    private Site dialling(Site hub, String name, boolean relay) {
+    private Site connectToHub(Site hub, String name, boolean relay) {
         String at = "@127.0.0.1:" + hub.federation.address().orElseThrow().getPort();
         Site site = open(Federation.builder()
                 .keyFile(key(name))
                 .member(hub.federation.key() + at)
                 .relay(relay));
-        hub.awaitMember(site, MemberState::linked);
-        site.awaitMember(hub, MemberState::linked);
+        hub.awaitPeer(site, MemberState::linked);
+        site.awaitPeer(hub, MemberState::linked);
         return site;
     }
 
@@ -99,40 +99,40 @@ class FederationRelayIT {
     }
 
     @Test
-    void blocksPassByAPoolWithoutRelayInBothDirections() throws IOException {
+    void poolWithRelayDisabledNeitherSendsNorAcceptsBlocks() throws IOException {
         Site hub = open(Federation.builder()
                 .keyFile(key("hub"))
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .member(Federation.keyOf(key("closed")))
                 .member(Federation.keyOf(key("open"))));
-        Site closed = dialling(hub, "closed", false);
-        Site open = dialling(hub, "open", true);
+        Site closed = connectToHub(hub, "closed", false);
+        Site open = connectToHub(hub, "open", true);
 
-        FoundBlock kept = block(1);
-        closed.federation.onFound(kept);
-        closed.buildOn(1, kept.hash());
-        hub.awaitMember(closed, FederationRelayIT::isAhead); // Any earlier message from that pool has arrived too.
+        FoundBlock unrelayed = block(1);
+        closed.federation.onFound(unrelayed);
+        closed.buildOn(1, unrelayed.hash());
+        hub.awaitPeer(closed, FederationRelayIT::isAhead); // Any earlier message from that pool has arrived too.
 
-        FoundBlock told = block(2);
-        open.federation.onFound(told);
-        await().atMost(GENEROUS).until(() -> !hub.node.submitted.isEmpty());
-        assertThat(hub.node.submittedHashes()).containsExactly(told.hash());
+        FoundBlock relayed = block(2);
+        open.federation.onFound(relayed);
+        await().atMost(TIMEOUT).until(() -> !hub.node.submitted.isEmpty());
+        assertThat(hub.node.submittedHashes()).containsExactly(relayed.hash());
 
-        hub.buildOn(2, told.hash());
-        closed.awaitMember(hub, FederationRelayIT::isAhead);
+        hub.buildOn(2, relayed.hash());
+        closed.awaitPeer(hub, FederationRelayIT::isAhead);
         assertThat(closed.node.submitted).isEmpty();
     }
 
     @Test
-    void aBlockFromBeforeTheFirstLinkReachesTheMemberThatLinks() throws IOException {
+    void blockFoundBeforeFirstLinkReachesPeerOnConnect() throws IOException {
         Site hub = open(Federation.builder()
                 .keyFile(key("hub"))
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .member(Federation.keyOf(key("late"))));
-        FoundBlock left = block(3);
-        hub.federation.onFound(left);
-        Site late = dialling(hub, "late", true);
-        await().atMost(GENEROUS).until(() -> !late.node.submitted.isEmpty());
-        assertThat(late.node.submittedHashes()).containsExactly(left.hash());
+        FoundBlock earlyBlock = block(3);
+        hub.federation.onFound(earlyBlock);
+        Site late = connectToHub(hub, "late", true);
+        await().atMost(TIMEOUT).until(() -> !late.node.submitted.isEmpty());
+        assertThat(late.node.submittedHashes()).containsExactly(earlyBlock.hash());
     }
 }

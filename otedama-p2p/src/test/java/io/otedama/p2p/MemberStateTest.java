@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class MemberStateTest {
-    private static MemberState at(int height) {
+    private static MemberState stateAtHeight(int height) {
         return new MemberState("key", "k", "", height >= 0, height, "", "", false);
     }
 
     @Test
-    void aHeightThatIsNotKnownIsNoFact() {
-        assertThat(at(-1).health().facts()).isEmpty();
-        assertThat(at(0).health().facts()).containsEntry("height", "0");
+    void unknownHeightIsOmittedFromHealthFacts() {
+        assertThat(stateAtHeight(-1).health().facts()).isEmpty();
+        assertThat(stateAtHeight(0).health().facts()).containsEntry("height", "0");
     }
 }

@@ -37,10 +37,10 @@ class MergedExchangeTest {
     private static final Hash256 HASH = Hash256.ofInternal(BLOCK.bytes("hash"));
 
     private final WorkQueue work = new WorkQueue(100);
-    private final Daemon finders = new Daemon();
-    private final Daemon members = new Daemon();
-    private final MergedExchange finder = new MergedExchange(finders, PEPECOIN, work);
-    private final MergedExchange member = new MergedExchange(members, PEPECOIN, work);
+    private final Daemon finderDaemon = new Daemon();
+    private final Daemon peerDaemon = new Daemon();
+    private final MergedExchange finder = new MergedExchange(finderDaemon, PEPECOIN, work);
+    private final MergedExchange member = new MergedExchange(peerDaemon, PEPECOIN, work);
 
     /** A fake daemon that stores every submitted block. */
     private static final class Daemon implements MergedNode, BlockSubmitter {
@@ -95,11 +95,11 @@ class MergedExchangeTest {
     }
 
     /** A link that records the messages sent, without delivering them. */
-    private class Line implements Link {
-        final List<LinkMessage> said = new CopyOnWriteArrayList<>();
+    private class RecordingLink implements Link {
+        final List<LinkMessage> sent = new CopyOnWriteArrayList<>();
         private final boolean readsMerged;
 
-        private Line(boolean readsMerged) {
+        private RecordingLink(boolean readsMerged) {
             this.readsMerged = readsMerged;
         }
 
@@ -117,7 +117,7 @@ class MergedExchangeTest {
         public void send(LinkMessage message) {
             ByteBuf bytes = Unpooled.buffer();
             MessageCodec.write(message, bytes);
-            said.add(Objects.requireNonNull(MessageCodec.read(bytes)));
+            sent.add(Objects.requireNonNull(MessageCodec.read(bytes)));
         }
 
         @Override
@@ -127,9 +127,9 @@ class MergedExchangeTest {
     }
 
     /** One direction of a link. */
-    private final class Direction extends Line {
+    private final class Direction extends RecordingLink {
         private final MergedExchange to;
-        private Direction back = this;
+        private Direction reverse = this;
 
         private Direction(MergedExchange to) {
             super(true);
@@ -139,8 +139,8 @@ class MergedExchangeTest {
         @Override
         public void send(LinkMessage message) {
             super.send(message);
-            Merged last = (Merged) said.get(said.size() - 1);
-            work.execute(() -> to.onMessage(back, last));
+            Merged last = (Merged) sent.get(sent.size() - 1);
+            work.execute(() -> to.onMessage(reverse, last));
         }
     }
 
@@ -151,38 +151,40 @@ class MergedExchangeTest {
         member.close();
     }
 
-    private static void soon(Callable<Boolean> event) {
-        await().atMost(Duration.ofMinutes(5)).until(event);
+    private static void awaitCondition(Callable<Boolean> condition) {
+        await().atMost(Duration.ofMinutes(5)).until(condition);
     }
 
     private void link() {
-        Direction there = new Direction(member);
-        Direction here = new Direction(finder);
-        there.back = here;
-        here.back = there;
+        Direction toPeer = new Direction(member);
+        Direction toFinder = new Direction(finder);
+        toPeer.reverse = toFinder;
+        toFinder.reverse = toPeer;
         work.execute(() -> {
-            finder.onOpen(there);
-            member.onOpen(here);
+            finder.onOpen(toPeer);
+            member.onOpen(toFinder);
         });
     }
 
     @Test
-    void aFoundBlockReachesAMemberThatLinksWhenItsDaemonIsGone() {
-        finders.blocks.put(HASH, BLOCK.bytes("block"));
-        Line old = new Line(false);
-        Line deaf = new Line(true);
-        work.execute(() -> finder.onOpen(old));
-        work.execute(() -> finder.onOpen(deaf));
+    void foundBlockReachesLatePeerEvenIfFinderDaemonLostIt() {
+        finderDaemon.blocks.put(HASH, BLOCK.bytes("block"));
+        RecordingLink legacyLink = new RecordingLink(false);
+        RecordingLink unresponsiveLink = new RecordingLink(true);
+        work.execute(() -> finder.onOpen(legacyLink));
+        work.execute(() -> finder.onOpen(unresponsiveLink));
         work.execute(() -> finder.onFound(HASH, 3));
-        soon(() -> !deaf.said.isEmpty());
-        assertThat(deaf.said)
+        awaitCondition(() -> !unresponsiveLink.sent.isEmpty());
+        assertThat(unresponsiveLink.sent)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Merged.class, told -> assertThat(told.message()).isInstanceOf(CompactBlock.class));
-        finders.blocks.clear();
+        finderDaemon.blocks.clear();
         link();
-        soon(() -> !members.blocks.isEmpty());
-        assertThat(members.blocks.get(HASH)).isEqualTo(BLOCK.bytes("block"));
-        assertThat(old.said).as("to a pool that does not read such messages").isEmpty();
+        awaitCondition(() -> !peerDaemon.blocks.isEmpty());
+        assertThat(peerDaemon.blocks.get(HASH)).isEqualTo(BLOCK.bytes("block"));
+        assertThat(legacyLink.sent)
+                .as("to a pool that does not read such messages")
+                .isEmpty();
     }
 }

@@ -23,16 +23,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class OwnDaemonsTest {
-    private final FakeNode well = new FakeNode(FakeNode.EASY_BITS);
+    private final FakeNode healthyDaemon = new FakeNode(FakeNode.EASY_BITS);
 
     /** A node with two daemons, the first of which hangs. */
-    private class HalfHanging implements CoinNode, BlockSubmitter {
-        private final CountDownLatch end = new CountDownLatch(1);
+    private class HalfHangingNode implements CoinNode, BlockSubmitter {
+        private final CountDownLatch release = new CountDownLatch(1);
 
         @Override
         public SubmitResult submit(byte[] rawBlock, Hash256 blockHash) {
             try {
-                end.await();
+                release.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -41,17 +41,17 @@ class OwnDaemonsTest {
 
         @Override
         public List<BlockSubmitter> submitters() {
-            return List.of(this, well);
+            return List.of(this, healthyDaemon);
         }
 
         @Override
         public Network network() {
-            return well.network();
+            return healthyDaemon.network();
         }
 
         @Override
         public TemplateSource templates() {
-            return well;
+            return healthyDaemon;
         }
 
         @Override
@@ -60,7 +60,7 @@ class OwnDaemonsTest {
                 @Override
                 public BlockPosition find(Hash256 blockHash) {
                     submit(new byte[0], blockHash); // Lookups hang too.
-                    return well.find(blockHash);
+                    return healthyDaemon.find(blockHash);
                 }
 
                 @Override
@@ -81,34 +81,34 @@ class OwnDaemonsTest {
 
         @Override
         public ComponentHealth health() {
-            return well.health();
+            return healthyDaemon.health();
         }
 
         @Override
         public void close() {
-            end.countDown();
+            release.countDown();
         }
     }
 
     @Test
-    void aDaemonThatHangsKeepsNoBlockFromTheOthers() throws Exception {
-        HalfHanging node = new HalfHanging();
-        try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
+    void hangingDaemonDoesNotDelaySubmissionToOthers() throws Exception {
+        HalfHangingNode node = new HalfHangingNode();
+        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+            BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
             for (int block = 0; block < 20; block++) {
-                submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
-                assertThat(answers.poll(60, TimeUnit.SECONDS))
+                daemons.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, responses::add);
+                assertThat(responses.poll(60, TimeUnit.SECONDS))
                         .isEqualTo(new SubmitResponse.Evaluated(SubmitResult.ACCEPTED));
             }
-            assertThat(well.submitted).hasSize(20);
+            assertThat(healthyDaemon.submitted).hasSize(20);
         } finally {
             node.close();
         }
     }
 
     @Test
-    void anErrorOnTheWayToADaemonKeepsNoBlockBack() throws Exception {
-        HalfHanging node = new HalfHanging() {
+    void errorDuringSubmissionIsReportedAsNoResponse() throws Exception {
+        HalfHangingNode node = new HalfHangingNode() {
             @Override
             public SubmitResult submit(byte[] rawBlock, Hash256 blockHash) {
                 throw new NoClassDefFoundError("gone");
@@ -119,17 +119,17 @@ class OwnDaemonsTest {
                 return List.of(this);
             }
         };
-        try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
-            submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
-            assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new SubmitResponse.Unreachable("gone"));
+        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+            BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
+            daemons.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, responses::add);
+            assertThat(responses.poll(60, TimeUnit.SECONDS)).isEqualTo(new SubmitResponse.Unreachable("gone"));
         }
     }
 
     @Test
-    void aDaemonThatIsBusyIsAskedAgain() throws Exception {
+    void retriesBusyDaemon() throws Exception {
         AtomicInteger calls = new AtomicInteger();
-        HalfHanging node = new HalfHanging() {
+        HalfHangingNode node = new HalfHangingNode() {
             @Override
             public SubmitResult submit(byte[] rawBlock, Hash256 blockHash) {
                 if (calls.incrementAndGet() == 1) {
@@ -148,19 +148,19 @@ class OwnDaemonsTest {
                 return block -> ChainView.BlockPosition.inChain(1);
             }
         };
-        try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
+        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+            BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
 
-            submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
+            daemons.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, responses::add);
 
-            assertThat(answers.poll(60, TimeUnit.SECONDS))
+            assertThat(responses.poll(60, TimeUnit.SECONDS))
                     .isEqualTo(new SubmitResponse.Evaluated(SubmitResult.ACCEPTED));
         }
     }
 
     @Test
-    void aDaemonThatDownloadsTheChainStillSaysWhichBlockItLacks() throws Exception {
-        HalfHanging node = new HalfHanging() {
+    void syncingDaemonStillReportsMissingParent() throws Exception {
+        HalfHangingNode node = new HalfHangingNode() {
             @Override
             public SubmitResult submit(byte[] rawBlock, Hash256 blockHash) {
                 throw new NodeException("it does not know the block before it");
@@ -178,63 +178,63 @@ class OwnDaemonsTest {
                 };
             }
         };
-        try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
-            submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
-            assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new SubmitResponse.ParentMissing());
-            assertThat(well.submitted).isEmpty();
+        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+            BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
+            daemons.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, responses::add);
+            assertThat(responses.poll(60, TimeUnit.SECONDS)).isEqualTo(new SubmitResponse.ParentMissing());
+            assertThat(healthyDaemon.submitted).isEmpty();
         }
     }
 
     @Test
-    void blocksThatMembersAskForKeepNoNewOneOut() throws Exception {
-        HalfHanging node = new HalfHanging();
-        try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
-            for (int question = 0; question < 2 * OwnDaemons.MAX_QUEUED; question++) {
-                submission.fetch(Hash256.ZERO, raw -> {});
+    void pendingFetchesDoNotBlockNewSubmissions() throws Exception {
+        HalfHangingNode node = new HalfHangingNode();
+        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+            BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
+            for (int request = 0; request < 2 * OwnDaemons.MAX_QUEUED; request++) {
+                daemons.fetch(Hash256.ZERO, raw -> {});
             }
-            submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
-            assertThat(answers.poll(60, TimeUnit.SECONDS))
+            daemons.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, responses::add);
+            assertThat(responses.poll(60, TimeUnit.SECONDS))
                     .isEqualTo(new SubmitResponse.Evaluated(SubmitResult.ACCEPTED));
         }
     }
 
     @Test
-    void beyondTheReadsThatWaitAMemberIsToldAtOnceThatThereIsNoBlock() {
-        try (OwnDaemons submission = OwnDaemons.of(new HalfHanging())) {
-            BlockingQueue<byte[]> answers = new LinkedBlockingQueue<>();
-            for (int question = 0; question < 1 + OwnDaemons.MAX_QUEUED_READS; question++) {
-                submission.fetch(Hash256.ZERO, answers::add); // The first fetch hangs.
+    void fetchBeyondQueueLimitGetsEmptyResponseAtOnce() {
+        try (OwnDaemons daemons = OwnDaemons.of(new HalfHangingNode())) {
+            BlockingQueue<byte[]> responses = new LinkedBlockingQueue<>();
+            for (int request = 0; request < 1 + OwnDaemons.MAX_QUEUED_READS; request++) {
+                daemons.fetch(Hash256.ZERO, responses::add); // The first fetch hangs.
             }
-            assertThat(answers).isEmpty();
+            assertThat(responses).isEmpty();
 
-            submission.header(Hash256.ZERO, answers::add);
+            daemons.header(Hash256.ZERO, responses::add);
 
-            assertThat(answers).containsExactly(new byte[0]);
+            assertThat(responses).containsExactly(new byte[0]);
         }
     }
 
     @Test
-    void largeBlocksThatWaitHaveABoundInBytes() throws Exception {
-        HalfHanging node = new HalfHanging() {
+    void pendingSubmissionsAreBoundedInBytes() throws Exception {
+        HalfHangingNode node = new HalfHangingNode() {
             @Override
             public List<BlockSubmitter> submitters() {
                 return List.of(this);
             }
         };
-        try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
-            submission.submit(new byte[0], Hash256.ZERO, Hash256.ZERO, answer -> {}); // This submission hangs.
+        try (OwnDaemons daemons = OwnDaemons.of(node)) {
+            BlockingQueue<SubmitResponse> responses = new LinkedBlockingQueue<>();
+            daemons.submit(new byte[0], Hash256.ZERO, Hash256.ZERO, answer -> {}); // This submission hangs.
             byte[] large = new byte[(int) (OwnDaemons.MAX_QUEUED_BYTES / 8)];
             for (int block = 0; block < 20; block++) {
-                submission.submit(large, Hash256.ZERO, Hash256.ZERO, answers::add);
+                daemons.submit(large, Hash256.ZERO, Hash256.ZERO, responses::add);
             }
-            assertThat(answers).hasSize(12).allMatch(SubmitResponse.Unreachable.class::isInstance);
-            answers.clear();
+            assertThat(responses).hasSize(12).allMatch(SubmitResponse.Unreachable.class::isInstance);
+            responses.clear();
             node.close();
             for (int block = 0; block < 8; block++) {
-                assertThat(answers.poll(60, TimeUnit.SECONDS))
+                assertThat(responses.poll(60, TimeUnit.SECONDS))
                         .isEqualTo(new SubmitResponse.Evaluated(SubmitResult.ACCEPTED));
             }
         }

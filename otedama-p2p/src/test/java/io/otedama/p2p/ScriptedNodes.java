@@ -24,58 +24,58 @@ class ScriptedNodes implements OwnNodes {
     final Set<Hash256> headers = new HashSet<>();
 
     final List<Hash256> submitted = new ArrayList<>();
-    final Set<Hash256> refused = new HashSet<>();
+    final Set<Hash256> rejected = new HashSet<>();
     SubmitResult verdict = SubmitResult.ACCEPTED;
     BigInteger workAbove = BigInteger.ZERO;
 
     /** Returns a fetch context for these nodes, with a tip watch that nobody observes. */
-    FetchContext context(Network network, Executor own, LongSupplier clock) {
-        return context(network, own, clock, new TipWatch(clock, true, true));
+    FetchContext context(Network network, Executor executor, LongSupplier clock) {
+        return context(network, executor, clock, new TipWatch(clock, true, true));
     }
 
-    FetchContext context(Network network, Executor own, LongSupplier clock, TipWatch tips) {
-        return new FetchContext(this, own, clock, new ProofCheck(network), new KnownHeaders(), tips);
+    FetchContext context(Network network, Executor executor, LongSupplier clock, TipWatch tips) {
+        return new FetchContext(this, executor, clock, new ProofCheck(network), new KnownHeaders(), tips);
     }
 
     @Override
-    public void submit(byte[] raw, Hash256 hash, Hash256 parent, Consumer<SubmitResponse> then) {
+    public void submit(byte[] raw, Hash256 hash, Hash256 parent, Consumer<SubmitResponse> callback) {
         if (!parent.equals(Hash256.ZERO) && !chain.containsKey(parent)) {
-            then.accept(new SubmitResponse.ParentMissing());
+            callback.accept(new SubmitResponse.ParentMissing());
             return;
         }
         submitted.add(hash);
         if (verdict.isSuccess()) {
             chain.put(hash, raw);
         } else {
-            refused.add(hash);
+            rejected.add(hash);
         }
-        then.accept(new SubmitResponse.Evaluated(verdict));
+        callback.accept(new SubmitResponse.Evaluated(verdict));
     }
 
     @Override
-    public void fetch(Hash256 hash, Consumer<byte[]> then) {
-        then.accept(chain.getOrDefault(hash, new byte[0]));
+    public void fetch(Hash256 hash, Consumer<byte[]> callback) {
+        callback.accept(chain.getOrDefault(hash, new byte[0]));
     }
 
     @Override
-    public void header(Hash256 hash, Consumer<byte[]> then) {
-        fetch(hash, raw -> then.accept(Arrays.copyOf(raw, Math.min(raw.length, BlockHeader.BYTES))));
+    public void header(Hash256 hash, Consumer<byte[]> callback) {
+        fetch(hash, raw -> callback.accept(Arrays.copyOf(raw, Math.min(raw.length, BlockHeader.BYTES))));
     }
 
     @Override
-    public void lookUp(Hash256 block, Hash256 parent, Consumer<BlockStatus> then) {
-        boolean known = chain.containsKey(block);
+    public void lookUp(Hash256 block, Hash256 parent, Consumer<BlockStatus> callback) {
+        boolean inChain = chain.containsKey(block);
         BlockState standing =
-                known ? BlockState.CHAIN : headers.contains(block) ? BlockState.HEADER : BlockState.NOTHING;
-        if (refused.contains(block) || refused.contains(parent)) {
-            refused.add(block);
+                inChain ? BlockState.CHAIN : headers.contains(block) ? BlockState.HEADER : BlockState.NOTHING;
+        if (rejected.contains(block) || rejected.contains(parent)) {
+            rejected.add(block);
             standing = BlockState.REFUSED;
         }
-        then.accept(new BlockStatus(standing, known));
+        callback.accept(new BlockStatus(standing, inChain));
     }
 
     @Override
-    public void workAbove(Hash256 block, Consumer<BigInteger> then) {
-        then.accept(workAbove);
+    public void workAbove(Hash256 block, Consumer<BigInteger> callback) {
+        callback.accept(workAbove);
     }
 }

@@ -41,16 +41,16 @@ class SplitChainTest {
     private static final int HARD_BITS = 0x2001ffff;
     private static final Hash256 ORIGIN = Hash256.ZERO;
 
-    private final Queue<Runnable> mail = new ArrayDeque<>();
+    private final Queue<Runnable> pendingTasks = new ArrayDeque<>();
     private final Pool left = new Pool("0a");
     private final Pool right = new Pool("0b");
     private long nowNs;
 
     /** A daemon that keeps every branch that it has received. */
     private static final class Branches extends ScriptedNodes {
-        private final Map<Hash256, BigInteger> sums = new HashMap<>(Map.of(ORIGIN, BigInteger.ZERO));
+        private final Map<Hash256, BigInteger> cumulativeWork = new HashMap<>(Map.of(ORIGIN, BigInteger.ZERO));
         private final ArrayDeque<Hash256> best = new ArrayDeque<>();
-        private Hash256 bestOf = ORIGIN;
+        private Hash256 cachedTip = ORIGIN;
         private Hash256 tip = ORIGIN;
 
         private BlockHeader header(Hash256 block) {
@@ -58,67 +58,67 @@ class SplitChainTest {
         }
 
         private BigInteger work(Hash256 block) {
-            BigInteger known = sums.get(block);
-            if (known == null) {
-                known = work(header(block).previousBlock()).add(ProofCheck.work(header(block)));
-                sums.put(block, known);
+            BigInteger cached = cumulativeWork.get(block);
+            if (cached == null) {
+                cached = work(header(block).previousBlock()).add(ProofCheck.work(header(block)));
+                cumulativeWork.put(block, cached);
             }
-            return known;
+            return cached;
         }
 
         private List<Hash256> best() {
-            if (!bestOf.equals(tip)) {
+            if (!cachedTip.equals(tip)) {
                 best.clear();
                 for (Hash256 at = tip; !at.equals(ORIGIN); at = header(at).previousBlock()) {
                     best.addFirst(at);
                 }
-                bestOf = tip;
+                cachedTip = tip;
             }
             return List.copyOf(best);
         }
 
         @Override
-        public void submit(byte[] raw, Hash256 hash, Hash256 parent, Consumer<SubmitResponse> then) {
+        public void submit(byte[] raw, Hash256 hash, Hash256 parent, Consumer<SubmitResponse> callback) {
             super.submit(raw, hash, parent, answer -> {
                 if (chain.containsKey(hash) && work(hash).compareTo(work(tip)) > 0) {
                     tip = hash;
                 }
-                then.accept(answer);
+                callback.accept(answer);
             });
         }
 
         @Override
-        public void lookUp(Hash256 block, Hash256 parent, Consumer<BlockStatus> then) {
+        public void lookUp(Hash256 block, Hash256 parent, Consumer<BlockStatus> callback) {
             super.lookUp(block, parent, holding -> {
-                boolean aside = holding.state() == BlockState.CHAIN && !best().contains(block);
-                then.accept(aside ? new BlockStatus(BlockState.BLOCK, true) : holding);
+                boolean isSideBranch = holding.state() == BlockState.CHAIN && !best().contains(block);
+                callback.accept(isSideBranch ? new BlockStatus(BlockState.BLOCK, true) : holding);
             });
         }
 
         @Override
-        public void workAbove(Hash256 block, Consumer<BigInteger> then) {
-            then.accept(work(tip).subtract(work(block)));
+        public void workAbove(Hash256 block, Consumer<BigInteger> callback) {
+            callback.accept(work(tip).subtract(work(block)));
         }
     }
 
     private final class Pool {
         private final Branches nodes = new Branches();
         private final TipWatch watch = new TipWatch(() -> nowNs, true, true);
-        private final FetchContext with = nodes.context(Network.BITCOIN, mail::add, () -> nowNs, watch);
-        private final TipProofs proofs = new TipProofs(with);
-        private final BlockExchange exchange = new BlockExchange(with, true);
+        private final FetchContext context = nodes.context(Network.BITCOIN, pendingTasks::add, () -> nowNs, watch);
+        private final TipProofs proofs = new TipProofs(context);
+        private final BlockExchange exchange = new BlockExchange(context, true);
         private final Wire wire;
-        private Hash256 told = ORIGIN;
+        private Hash256 publishedTip = ORIGIN;
 
         private Pool(String digits) {
             wire = new Wire(new PeerKey(digits.repeat(32)), this);
         }
 
         /** Publishes a template if the tip has changed, as a node does. */
-        private void follow(int nextBits) {
+        private void publishTip(int nextBits) {
             List<Hash256> best = nodes.best();
-            if (!told.equals(nodes.tip)) {
-                told = nodes.tip;
+            if (!publishedTip.equals(nodes.tip)) {
+                publishedTip = nodes.tip;
                 BlockTemplate template = BlockTemplate.builder()
                         .height(best.size() + 1)
                         .previousBlock(nodes.tip)
@@ -149,19 +149,19 @@ class SplitChainTest {
             }
         }
 
-        private void hear(Link back, LinkMessage message) {
+        private void receive(Link replyLink, LinkMessage message) {
             if (message instanceof Tip m) {
-                watch.onTip(back.peerKey(), m);
-                proofs.onTip(back, m);
-                exchange.onMessage(back, m);
+                watch.onTip(replyLink.peerKey(), m);
+                proofs.onTip(replyLink, m);
+                exchange.onMessage(replyLink, m);
             } else if (message instanceof TipProof m) {
-                proofs.onProof(back, m);
+                proofs.onProof(replyLink, m);
             } else if (message instanceof HeaderMessage m) {
-                exchange.onHeaders(back, m);
+                exchange.onHeaders(replyLink, m);
             } else if (message instanceof AskForBlock m) {
-                exchange.onBlockRequest(back, m);
+                exchange.onBlockRequest(replyLink, m);
             } else if (message instanceof WholeBlock m) {
-                exchange.onMessage(back, m);
+                exchange.onMessage(replyLink, m);
             }
         }
     }
@@ -171,7 +171,7 @@ class SplitChainTest {
         private final PeerKey key;
         private final Pool to;
         private final List<LinkMessage> sent = new ArrayList<>();
-        private String closed = "";
+        private String closeReason = "";
 
         private Wire(PeerKey key, Pool to) {
             this.key = key;
@@ -186,12 +186,12 @@ class SplitChainTest {
         @Override
         public void send(LinkMessage message) {
             sent.add(message);
-            mail.add(() -> to.hear(to == left ? right.wire : left.wire, message));
+            pendingTasks.add(() -> to.receive(to == left ? right.wire : left.wire, message));
         }
 
         @Override
         public void close(String reason) {
-            closed = reason;
+            closeReason = reason;
         }
     }
 
@@ -201,28 +201,28 @@ class SplitChainTest {
             pool.exchange.onOpen(other);
             pool.proofs.onOpen(other);
         }
-        runMail();
+        runPendingTasks();
     }
 
-    private void runMail() {
-        while (!mail.isEmpty()) {
-            mail.remove().run();
+    private void runPendingTasks() {
+        while (!pendingTasks.isEmpty()) {
+            pendingTasks.remove().run();
         }
     }
 
-    private void pass(int seconds, int leftBits, int rightBits) {
+    private void advanceSeconds(int seconds, int leftBits, int rightBits) {
         for (int second = 0; second < seconds; second++) {
             nowNs += TimeUnit.SECONDS.toNanos(1);
             left.exchange.tick();
             right.exchange.tick();
-            runMail();
-            left.follow(leftBits);
-            right.follow(rightBits);
-            runMail();
+            runPendingTasks();
+            left.publishTip(leftBits);
+            right.publishTip(rightBits);
+            runPendingTasks();
         }
     }
 
-    private void common(int blocks) {
+    private void mineCommonBlocks(int blocks) {
         left.mine(blocks, USUAL_BITS, 1);
         right.nodes.chain.putAll(left.nodes.chain);
         right.nodes.tip = left.nodes.tip;
@@ -234,16 +234,16 @@ class SplitChainTest {
      */
     @ParameterizedTest
     @CsvSource({"20, 45, 21", "60, 45, 31", "5, 9, 21"})
-    void theBranchWithTheMostWorkWinsOnBothSides(int easy, int hard, int common) {
-        common(common);
+    void branchWithMostWorkWinsOnBothSides(int easy, int hard, int common) {
+        mineCommonBlocks(common);
         left.mine(easy, EASY_BITS, 2);
         right.mine(hard, HARD_BITS, 3);
-        left.follow(EASY_BITS);
-        right.follow(HARD_BITS);
+        left.publishTip(EASY_BITS);
+        right.publishTip(HARD_BITS);
         link();
         Hash256 best = right.nodes.tip;
-        pass(60, EASY_BITS, HARD_BITS);
-        assertThat(left.wire.closed + right.wire.closed).isEmpty();
+        advanceSeconds(60, EASY_BITS, HARD_BITS);
+        assertThat(left.wire.closeReason + right.wire.closeReason).isEmpty();
         assertThat(left.nodes.tip).isEqualTo(best);
         assertThat(right.nodes.tip).isEqualTo(best);
         assertThat(right.watch.describeTip(left.wire.peerKey())).isEqualTo("same block");
@@ -256,15 +256,15 @@ class SplitChainTest {
     /** The node's operator has invalidated the other branch, or the node has different consensus rules. */
     @ParameterizedTest
     @CsvSource({"10", "230"})
-    void aSplitThatANodeWantsIsNamedByBoth(int blocks) {
-        common(21);
+    void deliberateChainSplitIsReportedByBothPools(int blocks) {
+        mineCommonBlocks(21);
         left.mine(blocks, EASY_BITS, 2);
         right.mine(blocks, HARD_BITS, 3);
-        left.nodes.refused.add(right.nodes.best().get(21));
-        left.follow(EASY_BITS);
-        right.follow(HARD_BITS);
+        left.nodes.rejected.add(right.nodes.best().get(21));
+        left.publishTip(EASY_BITS);
+        right.publishTip(HARD_BITS);
         link();
-        pass(200, EASY_BITS, HARD_BITS);
+        advanceSeconds(200, EASY_BITS, HARD_BITS);
         String split = "the chain has split at or before block 22: ";
         assertThat(left.watch.describeTip(right.wire.peerKey())).startsWith(split);
         assertThat(right.watch.describeTip(left.wire.peerKey())).startsWith(split);
@@ -272,23 +272,23 @@ class SplitChainTest {
                 .as("what a node has refused is not fetched")
                 .filteredOn(AskForBlock.class::isInstance)
                 .isEmpty();
-        left.nodes.refused.clear();
+        left.nodes.rejected.clear();
         left.mine(1, EASY_BITS, 2);
-        pass(200, EASY_BITS, HARD_BITS);
+        advanceSeconds(200, EASY_BITS, HARD_BITS);
         assertThat(left.nodes.tip).isEqualTo(right.nodes.tip);
     }
 
     /** A long fork from an old block costs almost nothing to mine, and the daemon would store its blocks forever. */
     @Test
-    void cheapBlocksAreNeitherFetchedNorBelieved() {
-        common(100);
+    void lowWorkForkIsNeitherFetchedNorTrusted() {
+        mineCommonBlocks(100);
         right.nodes.tip = right.nodes.best().get(9);
         right.mine(150, EASY_BITS, 2);
         left.mine(50, HARD_BITS, 1);
-        left.follow(HARD_BITS);
-        right.follow(EASY_BITS);
+        left.publishTip(HARD_BITS);
+        right.publishTip(EASY_BITS);
         link();
-        pass(60, HARD_BITS, EASY_BITS);
+        advanceSeconds(60, HARD_BITS, EASY_BITS);
         assertThat(right.wire.sent).filteredOn(AskForBlock.class::isInstance).isEmpty();
         assertThat(left.nodes.best()).hasSize(150);
     }

@@ -27,10 +27,10 @@ class TipProofsTest {
     private static final int EASY_BITS = 0x207fffff;
     private static final PeerKey OTHER = new PeerKey("0a".repeat(32));
 
-    private final Map<Hash256, byte[]> known = new HashMap<>();
+    private final Map<Hash256, byte[]> storedHeaders = new HashMap<>();
     private final List<LinkMessage> sent = new ArrayList<>();
     private final List<String> alarms = new ArrayList<>();
-    private String closed = "";
+    private String closeReason = "";
     private boolean isBusy;
     private long nowNs;
 
@@ -49,14 +49,14 @@ class TipProofsTest {
 
         @Override
         public void close(String reason) {
-            closed = reason;
+            closeReason = reason;
         }
     };
 
     private final class Nodes extends ScriptedNodes {
         @Override
-        public void fetch(Hash256 hash, Consumer<byte[]> then) {
-            then.accept(isBusy ? new byte[0] : known.getOrDefault(hash, new byte[0]));
+        public void fetch(Hash256 hash, Consumer<byte[]> callback) {
+            callback.accept(isBusy ? new byte[0] : storedHeaders.getOrDefault(hash, new byte[0]));
         }
     }
 
@@ -65,7 +65,7 @@ class TipProofsTest {
     }
 
     /** Returns the chain extended by the given number of blocks. Different times give different branches. */
-    private static List<BlockHeader> grow(List<BlockHeader> chain, int blocks, int time, boolean worked) {
+    private static List<BlockHeader> grow(List<BlockHeader> chain, int blocks, int time, boolean validWork) {
         List<BlockHeader> longer = new ArrayList<>(chain);
         for (int i = 0; i < blocks; i++) {
             Hash256 previous = longer.isEmpty()
@@ -75,7 +75,7 @@ class TipProofsTest {
             int nonce = 0;
             do {
                 header = new BlockHeader(4, previous, Hash256.ZERO, time, EASY_BITS, nonce++);
-            } while (header.target().isMetBy(header.hash()) != worked);
+            } while (header.target().isMetBy(header.hash()) != validWork);
             longer.add(header);
         }
         return longer;
@@ -91,14 +91,14 @@ class TipProofsTest {
         return new TipProof(chain.size() - 1, headers.toByteArray());
     }
 
-    private void ours(List<BlockHeader> chain) {
-        chain.forEach(header -> known.put(header.hash(), header.toBytes()));
+    private void setOwnTip(List<BlockHeader> chain) {
+        chain.forEach(header -> storedHeaders.put(header.hash(), header.toBytes()));
         Tip tip = tip(chain);
         watch.onOwnTip(tip);
         proofs.onOwnTip(tip);
     }
 
-    private void theirs(List<BlockHeader> chain) {
+    private void setPeerTip(List<BlockHeader> chain) {
         watch.onTip(OTHER, tip(chain));
         proofs.onTip(link, tip(chain));
     }
@@ -134,29 +134,29 @@ class TipProofsTest {
     }
 
     @Test
-    void ourHeadersGoToMembersAsFarBackAsTheyNeedThem() {
+    void sendsHeadersAsFarBackAsPeerNeeds() {
         List<BlockHeader> chain = grow(List.of(), 150, 1, true);
         proofs.onOpen(link);
         assertThat(sent).isEmpty();
-        ours(chain);
+        setOwnTip(chain);
         assertThat(sent).usingRecursiveFieldByFieldElementComparator().containsExactly(proof(chain, 150 - 32));
-        theirs(chain.subList(0, 100));
+        setPeerTip(chain.subList(0, 100));
         assertThat(sent).hasSize(2);
         assertThat(((TipProof) sent.get(1)).headers())
                 .isEqualTo(proof(chain, 99 - 6).headers());
         List<BlockHeader> longer = grow(chain, 1, 1, true);
-        ours(longer);
+        setOwnTip(longer);
         assertThat(((TipProof) sent.get(2)).headers())
                 .isEqualTo(proof(longer, 149 - 6).headers());
     }
 
     @Test
-    void aTipIsAFactOnceItsHeadersLeadToABlockThatWeKnow() {
+    void peerTipIsProvenOnceItsHeadersConnectToKnownBlock() {
         List<BlockHeader> chain = grow(List.of(), 50, 1, true);
-        ours(chain);
+        setOwnTip(chain);
         proofs.onOpen(link);
         List<BlockHeader> longer = grow(chain, 5, 1, true);
-        theirs(longer);
+        setPeerTip(longer);
         assertThat(watch.provenTip(OTHER)).isEmpty();
         assertThat(watch.describeTip(OTHER)).isEqualTo("it claims to be at block 54, without proof");
         alarm();
@@ -173,54 +173,54 @@ class TipProofsTest {
         assertThat(watch.describeTip(OTHER)).isEqualTo("5 blocks ahead");
         alarm();
         assertThat(alarms).singleElement().asString().startsWith("pool 0a0a0a0a: pool 0a0a0a0a builds on block 54");
-        assertThat(closed).isEmpty();
+        assertThat(closeReason).isEmpty();
     }
 
     @Test
-    void aSplitBeforeTheLinkBeganIsSeenInTheHeaders() {
+    void headersRevealSplitThatPredatesLink() {
         List<BlockHeader> common = grow(List.of(), 40, 1, true);
-        ours(grow(common, 10, 1, true));
+        setOwnTip(grow(common, 10, 1, true));
         proofs.onOpen(link);
         List<BlockHeader> other = grow(common, 10, 2, true);
-        theirs(other);
+        setPeerTip(other);
         proofs.onProof(link, proof(other, 20));
         alarm();
         assertThat(alarms).singleElement().asString().contains("the chain has split at or before block 40");
     }
 
     @Test
-    void headersWithoutWorkEndTheLink() {
+    void closesLinkOnHeadersWithoutProofOfWork() {
         List<BlockHeader> chain = grow(List.of(), 10, 1, true);
-        ours(chain);
+        setOwnTip(chain);
         proofs.onOpen(link);
-        List<BlockHeader> idle = grow(chain, 1, 1, false);
-        theirs(idle);
-        proofs.onProof(link, proof(idle, 5));
-        assertThat(closed).contains("without valid proof of work");
+        List<BlockHeader> withoutWork = grow(chain, 1, 1, false);
+        setPeerTip(withoutWork);
+        proofs.onProof(link, proof(withoutWork, 5));
+        assertThat(closeReason).contains("without valid proof of work");
         assertThat(watch.provenTip(OTHER)).isEmpty();
     }
 
     /** The proof of work may use another algorithm, or be in the header of a parent chain. */
     @ParameterizedTest
     @ValueSource(strings = {"digibyte-regtest", "dogecoin-regtest"})
-    void whereWorkCannotBeSeenInAHeaderItsLackIsNoFraud(String chain) {
+    void keepsLinkWhenChainProofOfWorkCannotBeCheckedFromHeader(String chain) {
         proofs = proofs(Network.named(chain).orElseThrow());
         List<BlockHeader> blocks = grow(List.of(), 10, 1, true);
-        ours(blocks);
+        setOwnTip(blocks);
         proofs.onOpen(link);
         List<BlockHeader> longer = grow(blocks, 1, 1, false);
-        theirs(longer);
+        setPeerTip(longer);
         proofs.onProof(link, proof(longer, 5));
-        assertThat(closed).isEmpty();
+        assertThat(closeReason).isEmpty();
     }
 
     @Test
-    void headersBeforeAGapProveNothing() {
+    void ignoresHeadersBeforeGap() {
         List<BlockHeader> chain = grow(List.of(), 10, 1, true);
-        ours(chain);
+        setOwnTip(chain);
         proofs.onOpen(link);
         List<BlockHeader> longer = grow(chain, 5, 1, true);
-        theirs(longer);
+        setPeerTip(longer);
         ByteArrayOutputStream gap = new ByteArrayOutputStream();
         List.of(longer.get(8), longer.get(9), longer.get(13), longer.get(14))
                 .forEach(header -> gap.writeBytes(header.toBytes()));
@@ -231,19 +231,19 @@ class TipProofsTest {
         gap.writeBytes(proof(longer, 9).headers());
         proofs.onProof(link, new TipProof(14, gap.toByteArray()));
         assertThat(watch.provenTip(OTHER).map(Tip::height)).contains(14);
-        assertThat(closed).isEmpty();
+        assertThat(closeReason).isEmpty();
     }
 
     @Test
-    void headersHaveNoGapAfterManyBlocksAtOnce() {
+    void proofHasNoGapAfterManyBlocksAtOnce() {
         List<BlockHeader> chain = grow(List.of(), 150, 1, true);
-        ours(chain.subList(0, 50));
+        setOwnTip(chain.subList(0, 50));
         proofs.onOpen(link);
-        ours(chain);
+        setOwnTip(chain);
         assertThat(((TipProof) sent.get(1)).headers())
                 .isEqualTo(proof(chain, 49 - 6).headers());
         List<BlockHeader> other = grow(chain.subList(0, 100), 60, 2, true);
-        ours(other);
+        setOwnTip(other);
         proofs.onOpen(link);
         byte[] headers = ((TipProof) sent.get(sent.size() - 1)).headers();
         assertThat(headers)
@@ -252,14 +252,14 @@ class TipProofsTest {
     }
 
     @Test
-    void aNodeThatIsBusyIsAskedAgain() {
+    void retriesBusyNode() {
         List<BlockHeader> chain = grow(List.of(), 10, 1, true);
         proofs.onOpen(link);
-        ours(chain);
+        setOwnTip(chain);
         sent.clear();
         List<BlockHeader> longer = grow(chain, 1, 1, true);
         isBusy = true;
-        ours(longer);
+        setOwnTip(longer);
         proofs.tick();
         assertThat(sent).isEmpty();
         isBusy = false;
@@ -268,10 +268,10 @@ class TipProofsTest {
     }
 
     @Test
-    void aTipOfOurOwnChainNeedsNoProof() {
+    void tipOnOwnChainNeedsNoProof() {
         List<BlockHeader> chain = grow(List.of(), 50, 1, true);
-        ours(chain);
-        theirs(chain.subList(0, 30));
+        setOwnTip(chain);
+        setPeerTip(chain.subList(0, 30));
         assertThat(watch.provenTip(OTHER).map(Tip::height)).contains(29);
         alarm();
         assertThat(alarms).singleElement().asString().contains("its node may have stalled");

@@ -21,19 +21,19 @@ class TipWatchTest {
         return new Tip(height, Hash256.ofInternal(hash));
     }
 
-    private void pass(long minutes) {
+    private void advanceMinutes(long minutes) {
         nowNs += TimeUnit.MINUTES.toNanos(minutes);
     }
 
     @Test
-    void aNodeThatStandsStillWhileAnotherGoesOnIsNamedAfterAWhile() {
+    void stalledNodeIsReportedAfterDelay() {
         watch.onOwnTip(tip(100, 0));
         watch.onTip(OTHER, tip(102, 0));
-        pass(60);
+        advanceMinutes(60);
         assertThat(watch.lastingDifference(OTHER)).isEmpty(); // Two blocks in quick succession are common.
         watch.onTip(OTHER, tip(103, 0));
         assertThat(watch.lastingDifference(OTHER)).isEmpty();
-        pass(TipWatch.ALERT_AFTER_MINUTES);
+        advanceMinutes(TipWatch.ALERT_AFTER_MINUTES);
         assertThat(watch.lastingDifference(OTHER).orElseThrow())
                 .contains("builds on block 103, this pool on 100")
                 .contains("has peers");
@@ -42,48 +42,48 @@ class TipWatchTest {
     }
 
     @Test
-    void aWatchThatIsSwitchedOffSaysNothing() {
-        TipWatch off = new TipWatch(() -> nowNs, false, true);
-        off.onOwnTip(tip(100, 0));
-        off.onTip(OTHER, tip(110, 0));
-        pass(TipWatch.ALERT_AFTER_MINUTES);
-        assertThat(off.lastingDifference(OTHER)).isEmpty();
+    void disabledWatchReportsNothing() {
+        TipWatch disabled = new TipWatch(() -> nowNs, false, true);
+        disabled.onOwnTip(tip(100, 0));
+        disabled.onTip(OTHER, tip(110, 0));
+        advanceMinutes(TipWatch.ALERT_AFTER_MINUTES);
+        assertThat(disabled.lastingDifference(OTHER)).isEmpty();
     }
 
     @Test
-    void aPoolWithoutWorkIsOnNoBlock() {
+    void poolWithoutTemplateIsReportedAsHavingNoTip() {
         watch.onTip(OTHER, tip(103, 0));
-        pass(TipWatch.ALERT_AFTER_MINUTES);
+        advanceMinutes(TipWatch.ALERT_AFTER_MINUTES);
         assertThat(watch.lastingDifference(OTHER).orElseThrow())
                 .contains("on block 103, this pool on none yet; check that");
     }
 
     @Test
-    void aForkThatOneOfTheTwoHasLeftIsNoSplit() {
+    void resolvedForkIsNotReportedAsSplit() {
         watch.onOwnTip(tip(5, 1));
         watch.onTip(OTHER, tip(5, 0));
         // These build on the peer's block 5, which our node never reported as its tip.
         for (int height = 6; height <= 8; height++) {
             watch.onOwnTip(tip(height, 0));
             watch.onTip(OTHER, tip(height, 0));
-            pass(60);
+            advanceMinutes(60);
             assertThat(watch.lastingDifference(OTHER)).isEmpty();
         }
     }
 
     @Test
-    void aSplitIsNamedWithItsHeightAPassingForkIsNot() {
+    void reportsLastingSplitWithItsHeightButNotBriefFork() {
         for (int height = 1; height <= 5; height++) {
             watch.onOwnTip(tip(height, 0));
             watch.onTip(OTHER, tip(height, height < 5 ? 0 : 1));
         }
-        pass(60);
+        advanceMinutes(60);
         assertThat(watch.lastingDifference(OTHER)).isEmpty();
         for (int height = 6; height <= 7; height++) {
             watch.onOwnTip(tip(height, 0));
             watch.onTip(OTHER, tip(height, 1));
         }
-        pass(TipWatch.ALERT_AFTER_MINUTES);
+        advanceMinutes(TipWatch.ALERT_AFTER_MINUTES);
         assertThat(watch.lastingDifference(OTHER).orElseThrow()).contains("split at or before block 5");
         watch.onOwnTip(tip(5, 1)); // Our node has switched to the peer's branch.
         watch.onOwnTip(tip(6, 1));

@@ -35,15 +35,15 @@ class WorkQueueTest {
         queue.close();
     }
 
-    private int fill(String member, int bytes) {
-        int taken = 0;
-        while (queue.offer(member, bytes, () -> done.add(member))) {
-            taken++;
+    private int fill(String peer, int bytes) {
+        int accepted = 0;
+        while (queue.offer(peer, bytes, () -> done.add(peer))) {
+            accepted++;
         }
-        return taken;
+        return accepted;
     }
 
-    private void finish() throws InterruptedException {
+    private void releaseAndDrain() throws InterruptedException {
         CountDownLatch last = new CountDownLatch(1);
         queue.execute(last::countDown);
         busy.countDown();
@@ -51,33 +51,33 @@ class WorkQueueTest {
     }
 
     @Test
-    void aFoundBlockOvertakesWhatMembersHaveSent() throws Exception {
+    void foundBlockOvertakesQueuedPeerMessages() throws Exception {
         assertThat(fill("a", 1)).isEqualTo(BOUND);
         queue.executeFirst(() -> done.add("found"));
-        finish();
+        releaseAndDrain();
         assertThat(done).hasSize(BOUND + 1).startsWith("found");
     }
 
     @Test
-    void aTaskThatThrowsTakesNoTurnFromAnother() throws Exception {
+    void failingTaskDoesNotAffectOtherTasks() throws Exception {
         fill("a", 1);
         queue.executeFirst(() -> {
             throw new AssertionError("a bug");
         });
-        finish();
+        releaseAndDrain();
         assertThat(done).hasSize(BOUND);
     }
 
     @Test
-    void aMemberThatFloodsKeepsNoOtherOut() throws Exception {
+    void floodingPeerDoesNotStarveOthers() throws Exception {
         fill("a", 1);
         assertThat(fill("b", 1)).isEqualTo(1);
-        finish();
+        releaseAndDrain();
         assertThat(queue.offer("a", 1, () -> {})).isTrue();
     }
 
     @Test
-    void largeMessagesAreBoundedByTheirBytes() {
+    void largeMessagesAreBoundedByTotalBytes() {
         int large = (int) (WorkQueue.MAX_BYTES / 4);
         assertThat(fill("a", large)).isEqualTo(4);
         assertThat(fill("b", large)).isEqualTo(1);

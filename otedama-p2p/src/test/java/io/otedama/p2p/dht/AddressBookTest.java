@@ -19,7 +19,7 @@ class AddressBookTest {
     }
 
     @Test
-    void whatWasSavedIsThereAgainButForWhatNobodyHasSigned(@TempDir Path directory) throws IOException {
+    void loadsSavedRecordsExceptThoseWithInvalidSignatures(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("addresses");
         AddressBook book = new AddressBook(file);
         assertThat(book.load()).isEmpty();
@@ -29,7 +29,7 @@ class AddressBookTest {
         assertThat(book.load()).isEqualTo(records);
         Files.write(file, "no record\n00ff\n\n\u00e4".getBytes(StandardCharsets.UTF_8), StandardOpenOption.APPEND);
         assertThat(book.load()).isEqualTo(records);
-        book.save(List.of(Records.withOtherSignature(records.get(0)), records.get(1)));
+        book.save(List.of(Records.withInvalidSignature(records.get(0)), records.get(1)));
         assertThat(book.load()).containsExactly(records.get(1));
         assertThat(directory)
                 .isDirectoryContaining(path -> path.equals(file))
@@ -37,7 +37,7 @@ class AddressBookTest {
     }
 
     @Test
-    void aFileThatCannotBeUsedDoesNoHarm(@TempDir Path directory) throws IOException {
+    void unusableFileIsIgnored(@TempDir Path directory) throws IOException {
         Path file = Files.createDirectories(directory.resolve("addresses").resolve("inside"));
         AddressBook book = new AddressBook(file.getParent());
         book.save(List.of(record()));

@@ -10,32 +10,32 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AddressesTest {
-    private static final long NOW_MS = Neighbours.EPOCH_MS;
+    private static final long NOW_MS = SimulatedDht.EPOCH_MS;
 
     private final TlsIdentity other = TlsIdentity.create();
-    private final Set<PeerKey> members = new HashSet<>(Set.of(other.key()));
-    private final Addresses addresses = new Addresses(TlsIdentity.create(), () -> NOW_MS, () -> 0, 0, members);
+    private final Set<PeerKey> peers = new HashSet<>(Set.of(other.key()));
+    private final Addresses addresses = new Addresses(TlsIdentity.create(), () -> NOW_MS, () -> 0, 0, peers);
 
     /**
      * Receives a signed address from the other pool. The hosts are reserved for documentation, and no connection is
      * made.
      */
-    private SignedRecord says(long number, String host) {
+    private SignedRecord announce(long number, String host) {
         SignedRecord record = AddressRecord.sign(other, number, NOW_MS + AddressRecord.TTL_MS, host, 3340);
         var unused = addresses.onRequesterRecord(other.key(), record);
         return record;
     }
 
     @Test
-    void aFormerMemberThatMovesIsKnownByItsNewAddressAlone() {
-        PeerKey asker = TlsIdentity.create().key();
-        SignedRecord before = says(1, "192.0.2.1");
-        members.clear();
-        assertThat(addresses.responseRecords(NodeId.of(other.key()), asker)).containsExactly(before);
+    void formerPeerThatMovesIsKnownOnlyByItsNewAddress() {
+        PeerKey requester = TlsIdentity.create().key();
+        SignedRecord before = announce(1, "192.0.2.1");
+        peers.clear();
+        assertThat(addresses.responseRecords(NodeId.of(other.key()), requester)).containsExactly(before);
 
-        SignedRecord now = says(2, "192.0.2.2");
+        SignedRecord now = announce(2, "192.0.2.2");
 
-        assertThat(addresses.responseRecords(NodeId.of(other.key()), asker)).containsExactly(now);
+        assertThat(addresses.responseRecords(NodeId.of(other.key()), requester)).containsExactly(now);
         assertThat(addresses.recordsToSave()).doesNotContain(before);
     }
 }

@@ -3,7 +3,7 @@ package io.otedama.p2p.dht;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.SeededRandom;
-import io.otedama.p2p.dht.Neighbours.Tally;
+import io.otedama.p2p.dht.SimulatedDht.LookupStats;
 import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.sim.Simulation;
 import org.junit.jupiter.api.Test;
@@ -18,33 +18,33 @@ class DhtChurnTest {
      * Every two minutes one pool leaves permanently and a new one joins, so all are replaced a few times by the end.
      */
     @Test
-    void comingAndGoingLeavesNothingBehind() {
-        Simulation.of(world -> {
-            Neighbours pools = new Neighbours(world);
+    void churnKeepsLookupsWorkingAndTablesBounded() {
+        Simulation.of(simulation -> {
+            SimulatedDht pools = new SimulatedDht(simulation);
             for (int i = 0; i < POOLS; i++) {
                 pools.join();
-                world.run(100);
+                simulation.run(100);
             }
             SimulatedPool constant = pools.running().get(0);
-            int mostKept = 0;
+            int maxKept = 0;
             for (int hour = 0; hour < HOURS; hour++) {
                 for (int i = 0; i < 30; i++) {
-                    SimulatedPool leaves = pools.any();
-                    if (leaves != constant) {
-                        pools.stop(leaves);
+                    SimulatedPool leaving = pools.randomPool();
+                    if (leaving != constant) {
+                        pools.stop(leaving);
                         pools.join();
                     }
-                    world.run(HOUR_MS / 30);
+                    simulation.run(HOUR_MS / 30);
                 }
                 if (hour == HOURS / 2 - 1) {
-                    mostKept = pools.of(constant).size();
+                    maxKept = pools.of(constant).size();
                 }
             }
-            Tally tally = pools.search(200);
-            System.out.println(HOURS + " hours of churn: " + tally + ", kept " + mostKept + " at half time, "
-                    + pools.of(constant).size() + " at the end, " + world.messages() + " messages");
-            assertThat(tally.share()).as(tally.toString()).isGreaterThanOrEqualTo(0.97);
-            assertThat(pools.of(constant).size()).isLessThan(2 * mostKept);
+            LookupStats tally = pools.search(200);
+            System.out.println(HOURS + " hours of churn: " + tally + ", kept " + maxKept + " at half time, "
+                    + pools.of(constant).size() + " at the end, " + simulation.messages() + " messages");
+            assertThat(tally.successRate()).as(tally.toString()).isGreaterThanOrEqualTo(0.97);
+            assertThat(pools.of(constant).size()).isLessThan(2 * maxKept);
         });
     }
 }

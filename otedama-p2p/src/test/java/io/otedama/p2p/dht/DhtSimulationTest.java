@@ -3,45 +3,45 @@ package io.otedama.p2p.dht;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.SeededRandom;
-import io.otedama.p2p.dht.Neighbours.Tally;
+import io.otedama.p2p.dht.SimulatedDht.LookupStats;
 import io.otedama.p2p.sim.Simulation;
 import org.junit.jupiter.api.Test;
 
 class DhtSimulationTest {
     private static final int POOLS = Integer.getInteger("sim.pools", SeededRandom.rounds(300, 1_000));
     private static final int SEARCHES = SeededRandom.rounds(300, 1_000);
-    private static final double MOST_HOPS = Math.log(POOLS) / Math.log(2);
+    private static final double MAX_HOPS = Math.log(POOLS) / Math.log(2);
 
-    private static Neighbours pools(Simulation world) {
-        Neighbours pools = new Neighbours(world);
+    private static SimulatedDht pools(Simulation simulation) {
+        SimulatedDht pools = new SimulatedDht(simulation);
         for (int i = 0; i < POOLS; i++) {
             pools.join();
-            world.run(50);
+            simulation.run(50);
         }
-        world.run(60_000);
+        simulation.run(60_000);
         return pools;
     }
 
     /** All scenarios share one simulation, because joining takes the most time. */
     @Test
-    void everyPoolIsFoundByItsKey() {
-        Simulation.of(world -> {
-            Neighbours pools = pools(world);
-            expect("as it should be", pools.search(SEARCHES), 1);
-            world.loss(0.2);
-            expect("20 % of messages lost", pools.search(SEARCHES), 0.97);
-            world.loss(0);
-            Liar liar = new Liar(world.random());
-            pools.turn(liar, POOLS / 10);
-            expect("10 % hostile", pools.search(SEARCHES), 0.97);
-            pools.turn(liar, POOLS / 5);
-            expect("30 % hostile", pools.search(SEARCHES), 0.9);
+    void lookupsSucceedDespiteMessageLossAndHostilePools() {
+        Simulation.of(simulation -> {
+            SimulatedDht pools = pools(simulation);
+            assertSuccessRate("as it should be", pools.search(SEARCHES), 1);
+            simulation.loss(0.2);
+            assertSuccessRate("20 % of messages lost", pools.search(SEARCHES), 0.97);
+            simulation.loss(0);
+            HostilePools hostilePools = new HostilePools(simulation.random());
+            pools.makeHostile(hostilePools, POOLS / 10);
+            assertSuccessRate("10 % hostile", pools.search(SEARCHES), 0.97);
+            pools.makeHostile(hostilePools, POOLS / 5);
+            assertSuccessRate("30 % hostile", pools.search(SEARCHES), 0.9);
         });
     }
 
-    private static void expect(String world, Tally tally, double share) {
-        System.out.println(POOLS + " pools, " + world + ": " + tally);
-        assertThat(tally.share()).as(tally.toString()).isGreaterThanOrEqualTo(share);
-        assertThat(tally.mostHops()).as(tally.toString()).isLessThanOrEqualTo((int) MOST_HOPS);
+    private static void assertSuccessRate(String scenario, LookupStats tally, double minSuccessRate) {
+        System.out.println(POOLS + " pools, " + scenario + ": " + tally);
+        assertThat(tally.successRate()).as(tally.toString()).isGreaterThanOrEqualTo(minSuccessRate);
+        assertThat(tally.maxHops()).as(tally.toString()).isLessThanOrEqualTo((int) MAX_HOPS);
     }
 }

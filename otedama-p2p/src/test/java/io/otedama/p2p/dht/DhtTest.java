@@ -22,93 +22,96 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DhtTest {
     private static final long MINUTE_MS = 60_000;
 
-    private static Neighbours pools(Simulation world, int count) {
-        Neighbours pools = new Neighbours(world);
+    private static SimulatedDht pools(Simulation simulation, int count) {
+        SimulatedDht pools = new SimulatedDht(simulation);
         for (int i = 0; i < count; i++) {
             pools.join();
         }
-        world.run(MINUTE_MS);
+        simulation.run(MINUTE_MS);
         return pools;
     }
 
-    private static LookupResult find(Simulation world, Neighbours pools, SimulatedPool asker, SimulatedPool wanted) {
-        List<LookupResult> findings = new ArrayList<>();
-        pools.of(asker).find(wanted.key(), findings::add);
-        assertThat(world.runUntil(() -> !findings.isEmpty(), 10 * MINUTE_MS)).isTrue();
-        return findings.get(0);
+    private static LookupResult find(
+            Simulation simulation, SimulatedDht pools, SimulatedPool requester, SimulatedPool target) {
+        List<LookupResult> results = new ArrayList<>();
+        pools.of(requester).find(target.key(), results::add);
+        assertThat(simulation.runUntil(() -> !results.isEmpty(), 10 * MINUTE_MS))
+                .isTrue();
+        return results.get(0);
     }
 
     @Test
-    void aPoolThatHasMovedIsFoundAtItsNewAddress() {
-        Simulation.of(world -> {
-            Neighbours pools = pools(world, 20);
-            SimulatedPool moves = pools.running().get(7);
-            Contact old = moves.contact();
-            moves.move();
-            pools.of(moves).onOpen(pools.running().get(3).contact());
-            world.run(MINUTE_MS);
-            LookupResult finding = find(world, pools, pools.running().get(15), moves);
-            assertThat(finding.contact()).isEqualTo(moves.contact()).isNotEqualTo(old);
+    void movedPoolIsFoundAtItsNewAddress() {
+        Simulation.of(simulation -> {
+            SimulatedDht pools = pools(simulation, 20);
+            SimulatedPool moving = pools.running().get(7);
+            Contact old = moving.contact();
+            moving.move();
+            pools.of(moving).onOpen(pools.running().get(3).contact());
+            simulation.run(MINUTE_MS);
+            LookupResult result = find(simulation, pools, pools.running().get(15), moving);
+            assertThat(result.contact()).isEqualTo(moving.contact()).isNotEqualTo(old);
         });
     }
 
     @Test
-    void whatLostMembersSawDoesNotHoldAPoolAtItsOldAddress() {
-        Simulation.of(world -> {
-            Neighbours pools = pools(world, 20);
-            SimulatedPool moves = pools.running().get(7);
-            Dht table = pools.of(moves);
+    void addressObservedByDisconnectedPeersDoesNotPinOldAddress() {
+        Simulation.of(simulation -> {
+            SimulatedDht pools = pools(simulation, 20);
+            SimulatedPool moving = pools.running().get(7);
+            Dht table = pools.of(moving);
             List<Contact> members = pools.running().subList(8, 14).stream()
                     .map(SimulatedPool::contact)
                     .toList();
             members.forEach(table::onOpen);
-            world.run(MINUTE_MS);
-            moves.move();
+            simulation.run(MINUTE_MS);
+            moving.move();
             members.forEach(member -> table.onClosed(member.key()));
             table.onOpen(members.get(0)); // The other pools only dial out, and do not know the new address.
-            world.run(MINUTE_MS);
-            LookupResult finding = find(world, pools, pools.running().get(15), moves);
-            assertThat(finding.contact()).isEqualTo(moves.contact());
+            simulation.run(MINUTE_MS);
+            LookupResult result = find(simulation, pools, pools.running().get(15), moving);
+            assertThat(result.contact()).isEqualTo(moving.contact());
         });
     }
 
     @Test
-    void aPoolThatIsGoneIsNotFound() {
-        Simulation.of(world -> {
-            Neighbours pools = pools(world, 20);
-            SimulatedPool gone = pools.running().get(7);
-            pools.stop(gone);
-            assertThat(find(world, pools, pools.any(), gone).contact()).isNull();
+    void stoppedPoolIsNotFound() {
+        Simulation.of(simulation -> {
+            SimulatedDht pools = pools(simulation, 20);
+            SimulatedPool stopped = pools.running().get(7);
+            pools.stop(stopped);
+            assertThat(find(simulation, pools, pools.randomPool(), stopped).contact())
+                    .isNull();
         });
     }
 
     @Test
-    void theTwoSidesOfAPartitionFindEachOtherAfterwards() {
-        Simulation.of(world -> {
-            Neighbours pools = pools(world, 20);
+    void poolsFindEachOtherAfterPartitionHeals() {
+        Simulation.of(simulation -> {
+            SimulatedDht pools = pools(simulation, 20);
             SimulatedPool here = pools.running().get(2);
             SimulatedPool there = pools.running().get(3);
-            world.partition(pool -> pools.running().indexOf(pool) % 2);
-            world.run(5 * 60 * MINUTE_MS);
-            assertThat(find(world, pools, here, there).contact()).isNull();
-            world.partition(pool -> 0);
-            assertThat(find(world, pools, here, there).contact()).isEqualTo(there.contact());
+            simulation.partition(pool -> pools.running().indexOf(pool) % 2);
+            simulation.run(5 * 60 * MINUTE_MS);
+            assertThat(find(simulation, pools, here, there).contact()).isNull();
+            simulation.partition(pool -> 0);
+            assertThat(find(simulation, pools, here, there).contact()).isEqualTo(there.contact());
         });
     }
 
     /** After two days all records have expired, but they are still worth trying. */
     @Test
-    void aRestartFindsTheOthersWithoutItsMembers() {
-        Simulation.of(world -> {
-            Neighbours pools = pools(world, 6);
-            SimulatedPool restarts = pools.running().get(5);
-            List<SignedRecord> book = pools.of(restarts).recordsToSave();
-            pools.stop(restarts);
-            world.run(48 * 60 * MINUTE_MS);
-            pools.start(restarts, null, book);
-            world.run(MINUTE_MS);
+    void restartedPoolBootstrapsFromSavedAddresses() {
+        Simulation.of(simulation -> {
+            SimulatedDht pools = pools(simulation, 6);
+            SimulatedPool restarting = pools.running().get(5);
+            List<SignedRecord> savedRecords = pools.of(restarting).recordsToSave();
+            pools.stop(restarting);
+            simulation.run(48 * 60 * MINUTE_MS);
+            pools.start(restarting, null, savedRecords);
+            simulation.run(MINUTE_MS);
             SimulatedPool other = pools.running().get(1);
-            assertThat(find(world, pools, restarts, other).contact()).isEqualTo(other.contact());
+            assertThat(find(simulation, pools, restarting, other).contact()).isEqualTo(other.contact());
         });
     }
 
@@ -116,52 +119,54 @@ class DhtTest {
      * Returns the records that a pool passes on after another pool has sent it the given record, both in a request and
      * in a response.
      */
-    private static List<SignedRecord> namedAfter(Simulation world, SimulatedPool teller, SignedRecord told) {
-        Neighbours pools = new Neighbours(world);
+    private static List<SignedRecord> recordsPassedOnAfter(
+            Simulation simulation, SimulatedPool announcer, SignedRecord announced) {
+        SimulatedDht pools = new SimulatedDht(simulation);
         SimulatedPool pool = pools.join();
-        teller.start((from, message) -> {
+        announcer.start((from, message) -> {
             if (message instanceof Find find) {
-                teller.send(from, new Found(find.id(), from.host(), List.of(told)));
+                announcer.send(from, new Found(find.id(), from.host(), List.of(announced)));
             }
         });
-        pools.of(pool).onOpen(teller.contact());
-        teller.send(pool.contact(), new Find(1, Hash256.ZERO, told));
-        world.run(MINUTE_MS);
-        List<SignedRecord> named = new ArrayList<>();
-        SimulatedPool asks = world.pool();
-        asks.start((from, message) -> {
+        pools.of(pool).onOpen(announcer.contact());
+        announcer.send(pool.contact(), new Find(1, Hash256.ZERO, announced));
+        simulation.run(MINUTE_MS);
+        List<SignedRecord> passedOn = new ArrayList<>();
+        SimulatedPool requester = simulation.pool();
+        requester.start((from, message) -> {
             if (message instanceof Found found) {
-                named.addAll(found.records());
+                passedOn.addAll(found.records());
             }
         });
-        asks.send(pool.contact(), new Find(3, NodeId.of(teller.key()).toHash(), null));
-        assertThat(world.runUntil(() -> !named.isEmpty(), MINUTE_MS)).isTrue();
-        return named;
+        requester.send(pool.contact(), new Find(3, NodeId.of(announcer.key()).toHash(), null));
+        assertThat(simulation.runUntil(() -> !passedOn.isEmpty(), MINUTE_MS)).isTrue();
+        return passedOn;
     }
 
     private static SignedRecord address(SimulatedPool pool, String host, long expiresMs) {
         return AddressRecord.sign(pool, 1, expiresMs, host, SimulatedPool.PORT);
     }
 
-    private interface Word {
-        SignedRecord of(SimulatedPool teller);
+    private interface RecordFactory {
+        SignedRecord of(SimulatedPool announcer);
     }
 
-    private static void isPassedOn(Word word, boolean expected) {
-        Simulation.of(world -> {
-            SimulatedPool teller = world.pool();
-            SignedRecord told = word.of(teller);
-            assertThat(namedAfter(world, teller, told).contains(told)).isEqualTo(expected);
+    private static void assertPassedOn(RecordFactory factory, boolean expected) {
+        Simulation.of(simulation -> {
+            SimulatedPool announcer = simulation.pool();
+            SignedRecord announced = factory.of(announcer);
+            assertThat(recordsPassedOnAfter(simulation, announcer, announced).contains(announced))
+                    .isEqualTo(expected);
         });
     }
 
     @Test
-    void onlyWhatAPoolHasSignedOfItselfIsPassedOn() {
-        long tomorrow = Neighbours.EPOCH_MS + AddressRecord.TTL_MS;
-        isPassedOn(teller -> address(teller, "20.0.0.1", tomorrow), true);
-        isPassedOn(teller -> Records.withOtherSignature(address(teller, "20.0.0.1", tomorrow)), false);
-        isPassedOn(teller -> address(teller, "20.0.0.1", Neighbours.EPOCH_MS - 1), false);
-        isPassedOn(teller -> address(teller, "20.0.0.1", tomorrow + 2 * AddressRecord.TTL_MS), false);
+    void passesOnOnlyValidSelfSignedRecords() {
+        long tomorrow = SimulatedDht.EPOCH_MS + AddressRecord.TTL_MS;
+        assertPassedOn(announcer -> address(announcer, "20.0.0.1", tomorrow), true);
+        assertPassedOn(announcer -> Records.withInvalidSignature(address(announcer, "20.0.0.1", tomorrow)), false);
+        assertPassedOn(announcer -> address(announcer, "20.0.0.1", SimulatedDht.EPOCH_MS - 1), false);
+        assertPassedOn(announcer -> address(announcer, "20.0.0.1", tomorrow + 2 * AddressRecord.TTL_MS), false);
     }
 
     @ParameterizedTest
@@ -178,16 +183,16 @@ class DhtTest {
                 "64:ff9b::a00:1",
                 "pool.example"
             })
-    void noPoolIsLedIntoItsOwnNetwork(String host) {
-        isPassedOn(teller -> address(teller, host, Neighbours.EPOCH_MS + AddressRecord.TTL_MS), false);
+    void doesNotPassOnPrivateAddresses(String host) {
+        assertPassedOn(announcer -> address(announcer, host, SimulatedDht.EPOCH_MS + AddressRecord.TTL_MS), false);
     }
 
     @Test
-    void aSubnetHasAShareOfTheTable() {
-        Simulation.of(world -> {
-            RoutingTable table = new RoutingTable(NodeId.of(world.pool().key()));
+    void routingTableLimitsEntriesPerSubnet() {
+        Simulation.of(simulation -> {
+            RoutingTable table = new RoutingTable(NodeId.of(simulation.pool().key()));
             for (int i = 1; i < 200; i++) {
-                SimulatedPool pool = world.pool("20.0.0." + i);
+                SimulatedPool pool = simulation.pool("20.0.0." + i);
                 AddressRecord record = Objects.requireNonNull(AddressRecord.of(address(pool, "20.0.0." + i, 1)));
                 table.onResponse(record, 0);
             }
@@ -196,22 +201,23 @@ class DhtTest {
     }
 
     @Test
-    void aPoolThatListensNowhereAsksAndIsNotNamed() {
-        Simulation.of(world -> {
-            Neighbours pools = pools(world, 5);
-            SimulatedPool asks = world.pool();
-            Dht dht = new Dht(asks, asks, () -> Neighbours.EPOCH_MS + world.nowMs(), 0, Set.of());
-            asks.start((from, message) -> dht.onMessage(from, (LookupMessage) message));
+    void nonListeningPoolCanQueryButIsNotAdvertised() {
+        Simulation.of(simulation -> {
+            SimulatedDht pools = pools(simulation, 5);
+            SimulatedPool requester = simulation.pool();
+            Dht dht = new Dht(requester, requester, () -> SimulatedDht.EPOCH_MS + simulation.nowMs(), 0, Set.of());
+            requester.start((from, message) -> dht.onMessage(from, (LookupMessage) message));
             dht.start(List.of());
             dht.onOpen(pools.running().get(0).contact());
-            world.run(MINUTE_MS);
-            List<LookupResult> findings = new ArrayList<>();
-            dht.find(pools.running().get(4).key(), findings::add);
-            world.run(MINUTE_MS);
-            assertThat(findings)
+            simulation.run(MINUTE_MS);
+            List<LookupResult> results = new ArrayList<>();
+            dht.find(pools.running().get(4).key(), results::add);
+            simulation.run(MINUTE_MS);
+            assertThat(results)
                     .extracting(LookupResult::contact)
                     .containsExactly(pools.running().get(4).contact());
-            assertThat(find(world, pools, pools.running().get(1), asks).contact())
+            assertThat(find(simulation, pools, pools.running().get(1), requester)
+                            .contact())
                     .isNull();
         });
     }

@@ -8,7 +8,7 @@ import io.otedama.p2p.wire.SignedRecord;
 final class Records {
     private Records() {}
 
-    static SignedRecord withOtherSignature(SignedRecord record) {
+    static SignedRecord withInvalidSignature(SignedRecord record) {
         ByteBuf bytes = Unpooled.copiedBuffer(record.toBytes());
         int last = bytes.readableBytes() - 1;
         bytes.setByte(last - 40, bytes.getByte(last - 40) ^ 1);

@@ -39,11 +39,11 @@ class GossipSpreadTest {
     /** The number of peers that each pool dials. With incoming links, it has twice as many. */
     private static final int DIALLED = 20;
 
-    private static final int CONTENTS = 5;
-    private static final long ENOUGH_MS = 20_000;
-    private static final double REACHED = 0.999;
+    private static final int MESSAGES = 5;
+    private static final long PROPAGATION_MS = 20_000;
+    private static final double MIN_REACH = 0.999;
 
-    private enum Manner {
+    private enum Behaviour {
         HONEST,
         SILENT,
         /** Announces every ID that it sees, and made-up ones, but never delivers the content. */
@@ -54,17 +54,17 @@ class GossipSpreadTest {
 
     private static final class Site {
         private final SimulatedPool pool;
-        private final Manner manner;
+        private final Behaviour behaviour;
         private final Gossip gossip;
         private final List<Contact> links = new ArrayList<>();
         private final Map<Hash256, Long> arrivals = new HashMap<>();
-        private final Set<Hash256> heardOf = new HashSet<>();
+        private final Set<Hash256> seenIds = new HashSet<>();
 
-        private Site(SimulatedPool pool, Manner manner) {
+        private Site(SimulatedPool pool, Behaviour behaviour) {
             this.pool = pool;
-            this.manner = manner;
+            this.behaviour = behaviour;
             this.gossip = new Gossip(pool);
-            pool.start(this::hear);
+            pool.start(this::receive);
         }
 
         private void link(Site other) {
@@ -72,17 +72,17 @@ class GossipSpreadTest {
             gossip.join(new Contact(other.pool.key(), "", 0));
         }
 
-        private void hear(Contact from, LinkMessage message) {
-            if (manner != Manner.HONEST) {
-                disturb(message);
+        private void receive(Contact from, LinkMessage message) {
+            if (behaviour != Behaviour.HONEST) {
+                misbehave(message);
             } else if (message instanceof GossipRecord news) {
-                take(from.key(), news);
+                accept(from.key(), news);
             } else if (message instanceof GossipMessage other) {
                 gossip.onMessage(from.key(), other);
             }
         }
 
-        private void take(PeerKey from, GossipRecord news) {
+        private void accept(PeerKey from, GossipRecord news) {
             Hash256 id = news.id();
             if (!gossip.receive(from, id)) {
                 return;
@@ -96,22 +96,23 @@ class GossipSpreadTest {
             }
         }
 
-        private void disturb(LinkMessage message) {
+        private void misbehave(LinkMessage message) {
             Hash256 id = message instanceof GossipRecord news
                     ? news.id()
                     : message instanceof Have have && !have.ids().isEmpty()
                             ? have.ids().get(0)
                             : null;
-            if (manner == Manner.SILENT || id == null || !heardOf.add(id) || heardOf.size() > CONTENTS) {
+            if (behaviour == Behaviour.SILENT || id == null || !seenIds.add(id) || seenIds.size() > MESSAGES) {
                 return;
             }
-            LinkMessage answer = manner == Manner.LIAR ? new Have(List.of(id, anything(pool.random()))) : forged();
-            links.forEach(link -> pool.send(link, answer));
+            LinkMessage response =
+                    behaviour == Behaviour.LIAR ? new Have(List.of(id, randomHash(pool.random()))) : forged();
+            links.forEach(link -> pool.send(link, response));
         }
 
         private GossipRecord forged() {
             ByteBuf bytes = Unpooled.copiedBuffer(
-                    pool.sign(SignedRecord.SERVICE, anything(pool.random()).toBytes())
+                    pool.sign(SignedRecord.SERVICE, randomHash(pool.random()).toBytes())
                             .toBytes());
             int last = bytes.writerIndex() - 1;
             bytes.setByte(last, bytes.getByte(last) ^ 1);
@@ -119,22 +120,22 @@ class GossipSpreadTest {
         }
     }
 
-    private static Hash256 anything(RandomGenerator random) {
+    private static Hash256 randomHash(RandomGenerator random) {
         byte[] bytes = new byte[Hash256.BYTES];
         random.nextBytes(bytes);
         return Hash256.ofInternal(bytes);
     }
 
-    private static List<Site> sites(Simulation world, int hostilePercent) {
+    private static List<Site> sites(Simulation simulation, int hostilePercent) {
         List<Site> sites = new ArrayList<>();
-        Manner[] hostile = {Manner.SILENT, Manner.LIAR, Manner.RUBBISH};
+        Behaviour[] hostile = {Behaviour.SILENT, Behaviour.LIAR, Behaviour.RUBBISH};
         for (int i = 0; i < POOLS; i++) {
             boolean honest = i * 100L >= (long) POOLS * hostilePercent;
-            sites.add(new Site(world.pool(), honest ? Manner.HONEST : hostile[i % hostile.length]));
+            sites.add(new Site(simulation.pool(), honest ? Behaviour.HONEST : hostile[i % hostile.length]));
         }
         for (Site site : sites) {
             for (int i = 0; i < DIALLED; i++) {
-                Site other = sites.get(world.random().nextInt(POOLS));
+                Site other = sites.get(simulation.random().nextInt(POOLS));
                 if (other != site) {
                     site.link(other);
                     other.link(site);
@@ -151,30 +152,31 @@ class GossipSpreadTest {
 
     @ParameterizedTest(name = "{0} % lost, {1} % hostile")
     @MethodSource("worlds")
-    void newsReachesNearlyAll(int lostPercent, int hostilePercent) {
-        Simulation.of(world -> {
-            world.loss(lostPercent / 100.0);
-            List<Site> sites = sites(world, hostilePercent);
-            List<Site> honest =
-                    sites.stream().filter(site -> site.manner == Manner.HONEST).toList();
+    void gossipReachesNearlyAllHonestPools(int lostPercent, int hostilePercent) {
+        Simulation.of(simulation -> {
+            simulation.loss(lostPercent / 100.0);
+            List<Site> sites = sites(simulation, hostilePercent);
+            List<Site> honest = sites.stream()
+                    .filter(site -> site.behaviour == Behaviour.HONEST)
+                    .toList();
             List<Long> delays = new ArrayList<>();
-            for (int i = 0; i < CONTENTS; i++) {
-                Site source = honest.get(world.random().nextInt(honest.size()));
+            for (int i = 0; i < MESSAGES; i++) {
+                Site source = honest.get(simulation.random().nextInt(honest.size()));
                 GossipRecord news = new GossipRecord(source.pool.sign(
-                        SignedRecord.SERVICE, anything(world.random()).toBytes()));
-                long begun = world.nowMs();
-                source.arrivals.put(news.id(), begun);
+                        SignedRecord.SERVICE, randomHash(simulation.random()).toBytes()));
+                long startMs = simulation.nowMs();
+                source.arrivals.put(news.id(), startMs);
                 source.gossip.spread(news.id(), news, null);
-                world.run(ENOUGH_MS);
+                simulation.run(PROPAGATION_MS);
                 honest.forEach(site -> {
                     Long at = site.arrivals.get(news.id());
                     if (at != null) {
-                        delays.add(at - begun);
+                        delays.add(at - startMs);
                     }
                 });
             }
             delays.sort(Long::compare);
-            double reached = (double) delays.size() / honest.size() / CONTENTS;
+            double reached = (double) delays.size() / honest.size() / MESSAGES;
             System.out.printf(
                     Locale.ROOT,
                     "gossip: %d pools, %d %% lost, %d %% hostile: %.3f %% reached, half in %d ms, 99 %% in %d ms, %d"
@@ -185,8 +187,8 @@ class GossipSpreadTest {
                     100 * reached,
                     delays.get(delays.size() / 2),
                     delays.get(delays.size() * 99 / 100),
-                    world.messages() / POOLS / CONTENTS);
-            assertThat(reached).isGreaterThanOrEqualTo(REACHED);
+                    simulation.messages() / POOLS / MESSAGES);
+            assertThat(reached).isGreaterThanOrEqualTo(MIN_REACH);
             assertThat(honest).allMatch(site -> site.gossip.stateSize() < 4 * DIALLED + 2 * POOLS);
         });
     }

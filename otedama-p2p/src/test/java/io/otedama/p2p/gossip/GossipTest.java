@@ -22,18 +22,18 @@ class GossipTest {
 
     /** One pool with peers that record what it sends. */
     private static final class Rig {
-        private final Simulation world;
+        private final Simulation simulation;
         private final Gossip gossip;
         private final List<PeerKey> others = new ArrayList<>();
         private final List<LinkMessage> sent = new ArrayList<>();
 
-        private Rig(Simulation world, int others) {
-            this.world = world;
-            SimulatedPool own = world.pool();
+        private Rig(Simulation simulation, int others) {
+            this.simulation = simulation;
+            SimulatedPool own = simulation.pool();
             own.start((from, message) -> {});
             gossip = new Gossip(own);
             for (int i = 0; i < others; i++) {
-                SimulatedPool other = world.pool();
+                SimulatedPool other = simulation.pool();
                 other.start((from, message) -> sent.add(message));
                 this.others.add(other.key());
                 gossip.join(new Contact(other.key(), "", 0));
@@ -45,8 +45,8 @@ class GossipTest {
         }
     }
 
-    private static void among(int others, Consumer<Rig> test) {
-        Simulation.of(world -> test.accept(new Rig(world, others)));
+    private static void withPeers(int others, Consumer<Rig> test) {
+        Simulation.of(simulation -> test.accept(new Rig(simulation, others)));
     }
 
     private static Hash256 id(int number) {
@@ -57,64 +57,64 @@ class GossipTest {
     }
 
     @Test
-    void fewPoolsGetEverythingManySomeOfThem() {
-        among(Gossip.PUSHED_TO_ALL, rig -> {
+    void pushesToAllOfFewPeersButOnlySomeOfMany() {
+        withPeers(Gossip.PUSHED_TO_ALL, rig -> {
             rig.gossip.spread(id(1), new Ping(1), null);
             rig.gossip.spread(id(1), new Ping(1), null);
-            rig.world.run(500);
+            rig.simulation.run(500);
             assertThat(rig.sent(Ping.class)).hasSize(Gossip.PUSHED_TO_ALL);
         });
-        among(Gossip.PUSHED_TO_ALL + 2, rig -> {
+        withPeers(Gossip.PUSHED_TO_ALL + 2, rig -> {
             rig.gossip.spread(id(1), new Ping(1), rig.others.get(0));
-            rig.world.run(500);
+            rig.simulation.run(500);
             assertThat(rig.sent(Ping.class)).hasSize(Gossip.PUSHES);
             assertThat(rig.sent(Have.class)).hasSize(Gossip.PUSHED_TO_ALL + 1 - Gossip.PUSHES);
         });
     }
 
     @Test
-    void whatIsAnnouncedIsAskedForUntilSomebodyGivesIt() {
-        among(3, rig -> {
+    void requestsAnnouncedMessageUntilOnePeerDeliversIt() {
+        withPeers(3, rig -> {
             rig.others.forEach(other -> rig.gossip.onMessage(other, new Have(List.of(id(1)))));
-            rig.world.run(1_000);
+            rig.simulation.run(1_000);
             assertThat(rig.sent(Want.class)).hasSize(1);
-            rig.world.run(2_000);
+            rig.simulation.run(2_000);
             assertThat(rig.sent(Want.class)).hasSize(2);
             assertThat(rig.gossip.receive(rig.others.get(1), id(1))).isTrue();
-            rig.world.run(MINUTE_MS);
+            rig.simulation.run(MINUTE_MS);
             assertThat(rig.sent(Want.class)).hasSize(2);
             rig.gossip.drop(id(1));
             assertThat(rig.gossip.receive(rig.others.get(2), id(1))).isFalse();
             rig.gossip.spread(id(1), new Ping(1), null);
-            rig.world.run(MINUTE_MS);
+            rig.simulation.run(MINUTE_MS);
             assertThat(rig.sent(Ping.class)).isEmpty();
         });
     }
 
     @Test
-    void whoComesLateHearsOfTheLatest() {
-        among(1, rig -> {
+    void newPeerIsNotifiedOfRecentMessages() {
+        withPeers(1, rig -> {
             rig.gossip.markSent(id(1), new Ping(1));
             rig.gossip.join(new Contact(rig.others.get(0), "", 0));
-            rig.world.run(500);
+            rig.simulation.run(500);
             assertThat(rig.sent(Have.class)).containsExactly(new Have(List.of(id(1))));
             // Messages can be lost, so a peer may repeat its request, but only a limited number of times.
             for (int i = 0; i < 10; i++) {
                 rig.gossip.onMessage(rig.others.get(0), new Want(List.of(id(1), id(2))));
             }
-            rig.world.run(500);
+            rig.simulation.run(500);
             assertThat(rig.sent(Ping.class)).hasSize(3);
         });
     }
 
     @Test
-    void everythingThatIsRememberedIsBounded() {
-        among(2, rig -> {
+    void gossipStateIsBounded() {
+        withPeers(2, rig -> {
             for (int i = 0; i < 10_000; i++) {
                 rig.gossip.onMessage(rig.others.get(0), new Have(List.of(id(i))));
             }
             assertThat(rig.gossip.stateSize()).isEqualTo(2 + Gossip.MAX_FETCHES_PER_NEIGHBOUR);
-            rig.world.run(MINUTE_MS);
+            rig.simulation.run(MINUTE_MS);
             assertThat(rig.gossip.stateSize()).isEqualTo(2);
             LinkMessage content = new LinkMessage.WholeBlock(id(0), new byte[100_000]);
             for (int i = 0; i < 10_000; i++) {
@@ -122,7 +122,7 @@ class GossipTest {
             }
             long kept = Gossip.MAX_BYTES / 100_000;
             assertThat(rig.gossip.stateSize()).isEqualTo((int) (2 + Gossip.MAX_SEEN + kept));
-            rig.world.run(2 * Gossip.ITEM_TTL_MS);
+            rig.simulation.run(2 * Gossip.ITEM_TTL_MS);
             assertThat(rig.gossip.stateSize()).isEqualTo(2 + Gossip.MAX_SEEN);
         });
     }

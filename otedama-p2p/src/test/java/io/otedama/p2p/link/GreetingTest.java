@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class GreetingTest {
     @Test
-    void whatAnotherPoolCallsItselfStaysOnOneLineOfTheLog() {
+    void remoteFederationNameCannotInjectLogLines() {
         Greeting own = new Greeting(Network.BITCOIN, "ours", "test");
         Hello other = new Hello(1, Network.BITCOIN.genesis(), 7, "theirs\n12:00 ERROR all is lost", "");
         assertThat(own.incompatibility(other)).contains("'theirs?12:00 ERROR").contains("'ours'");

@@ -15,7 +15,7 @@ class HandshakeBudgetTest {
     }
 
     @Test
-    void aSubnetAndAllTogetherHaveTheirShareAndMembersHaveTheirOwn() throws UnknownHostException {
+    void limitsHandshakesPerSubnetAndOverallWithSeparateBudgetForPeers() throws UnknownHostException {
         HandshakeBudget budget = new HandshakeBudget(0);
         int admitted = 0;
         for (int i = 0; i < 1_000; i++) {
@@ -26,13 +26,13 @@ class HandshakeBudgetTest {
             admitted += budget.admits(address(21, i / 256, i % 256, 1), 0) ? 1 : 0;
         }
         assertThat(admitted).isEqualTo(HandshakeBudget.BURST);
-        InetAddress member = address(20, 0, 0, 9);
-        assertThat(budget.admits(member, 0)).isFalse();
-        budget.trust(member, 0);
+        InetAddress peer = address(20, 0, 0, 9);
+        assertThat(budget.admits(peer, 0)).isFalse();
+        budget.trust(peer, 0);
         for (int i = 0; i < HandshakeBudget.BURST; i++) {
-            assertThat(budget.admits(member, 0)).isTrue();
+            assertThat(budget.admits(peer, 0)).isTrue();
         }
-        assertThat(budget.admits(member, 0)).isFalse();
+        assertThat(budget.admits(peer, 0)).isFalse();
         assertThat(budget.admits(address(22, 0, 0, 1), SECOND_NS)).isTrue();
     }
 }

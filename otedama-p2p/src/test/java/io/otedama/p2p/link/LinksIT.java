@@ -46,30 +46,30 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LinksIT {
-    private static final Duration GENEROUS = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Greeting REGTEST = new Greeting(Network.BITCOIN_REGTEST, "", "test");
 
-    private final List<Links> all = new ArrayList<>();
+    private final List<Links> allLinks = new ArrayList<>();
 
     /** One pool's end of a link, which records what it receives. */
-    private final class End implements LinkListener {
+    private final class Endpoint implements LinkListener {
         private final TlsIdentity identity;
-        private final BlockingQueue<LinkMessage> heard = new LinkedBlockingQueue<>(100);
-        private final BlockingQueue<Link> lost = new LinkedBlockingQueue<>(100);
-        private Function<Member, InetSocketAddress> lookUp = Member::resolve;
+        private final BlockingQueue<LinkMessage> received = new LinkedBlockingQueue<>(100);
+        private final BlockingQueue<Link> closedLinks = new LinkedBlockingQueue<>(100);
+        private Function<Member, InetSocketAddress> resolver = Member::resolve;
         private Links links;
 
-        private End() {
+        private Endpoint() {
             this(TlsIdentity.create());
         }
 
-        private End(TlsIdentity identity) {
+        private Endpoint(TlsIdentity identity) {
             this.identity = identity;
         }
 
         private int listen(Greeting greeting, Member... members) {
-            links = new Links(identity, List.of(members), greeting, this, lookUp);
-            all.add(links);
+            links = new Links(identity, List.of(members), greeting, this, resolver);
+            allLinks.add(links);
             links.start(new InetSocketAddress("127.0.0.1", 0));
             return Objects.requireNonNull(links.address()).getPort();
         }
@@ -83,54 +83,54 @@ class LinksIT {
 
         @Override
         public void onMessage(Link link, LinkMessage message) {
-            heard.add(message);
+            received.add(message);
         }
 
         @Override
         public void onClosed(Link link) {
-            lost.add(link);
+            closedLinks.add(link);
         }
     }
 
-    private static Member at(End end, int port) {
+    private static Member withAddress(Endpoint end, int port) {
         return new Member(end.key(), "127.0.0.1", port);
     }
 
-    private static Member somewhere(End end) {
+    private static Member withoutAddress(Endpoint end) {
         return new Member(end.key(), null, 0);
     }
 
     @AfterEach
     void close() {
-        all.forEach(Links::close);
+        allLinks.forEach(Links::close);
     }
 
     @Test
-    void membersFindEachOtherAndKeepOneLink() throws Exception {
-        End a = new End();
-        End b = new End();
-        int first = a.listen(REGTEST, somewhere(b));
-        b.listen(REGTEST, at(a, first));
-        await().atMost(GENEROUS)
+    void peersKeepOneLinkAndReconnectAfterClose() throws Exception {
+        Endpoint a = new Endpoint();
+        Endpoint b = new Endpoint();
+        int first = a.listen(REGTEST, withoutAddress(b));
+        b.listen(REGTEST, withAddress(a, first));
+        await().atMost(TIMEOUT)
                 .until(() ->
                         a.links.openLinks().size() == 1 && b.links.openLinks().size() == 1);
         Tip tip = new Tip(5, Hash256.ZERO);
         a.links.openLinks().get(0).send(tip);
-        assertThat(b.heard.poll(60, TimeUnit.SECONDS)).isEqualTo(tip);
+        assertThat(b.received.poll(60, TimeUnit.SECONDS)).isEqualTo(tip);
         assertThat(b.links.openLinks().get(0).peerKey()).isEqualTo(a.key());
         b.links.openLinks().get(0).close("a test");
-        assertThat(a.lost.poll(60, TimeUnit.SECONDS)).isNotNull();
-        await().atMost(GENEROUS).until(() -> a.links.openLinks().size() == 1);
+        assertThat(a.closedLinks.poll(60, TimeUnit.SECONDS)).isNotNull();
+        await().atMost(TIMEOUT).until(() -> a.links.openLinks().size() == 1);
     }
 
     @Test
-    void aNameThatNobodyAnswersForHoldsUpNoOtherMember() {
-        End real = new End();
-        End away = new End();
-        End client = new End();
+    void hangingDnsLookupDoesNotDelayOtherPeers() {
+        Endpoint real = new Endpoint();
+        Endpoint unresolvable = new Endpoint();
+        Endpoint client = new Endpoint();
         CountDownLatch end = new CountDownLatch(1);
-        client.lookUp = member -> {
-            if (member.key().equals(away.key())) {
+        client.resolver = member -> {
+            if (member.key().equals(unresolvable.key())) {
                 try {
                     end.await();
                 } catch (InterruptedException e) {
@@ -139,10 +139,10 @@ class LinksIT {
             }
             return member.resolve();
         };
-        int port = real.listen(REGTEST, somewhere(client));
-        client.listen(REGTEST, at(away, 1), at(real, port));
+        int port = real.listen(REGTEST, withoutAddress(client));
+        client.listen(REGTEST, withAddress(unresolvable, 1), withAddress(real, port));
         try {
-            await().atMost(GENEROUS).until(() -> client.links.openLinks().size() == 1);
+            await().atMost(TIMEOUT).until(() -> client.links.openLinks().size() == 1);
         } finally {
             end.countDown();
         }
@@ -150,7 +150,7 @@ class LinksIT {
 
     /** At half a megabit per second, a two-megabyte block takes 32 seconds. */
     @Test
-    void aMemberThatSendsALargeBlockSlowlyIsNotSilent() {
+    void peerSendingLargeBlockSlowlyIsNotTimedOut() {
         List<Object> events = new ArrayList<>();
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
@@ -176,41 +176,42 @@ class LinksIT {
     }
 
     @Test
-    void whoIsNotOnTheListOrMinesAnotherChainIsRefused() {
-        End pool = new End();
-        End stranger = new End();
-        End otherChain = new End();
-        End otherFederation = new End();
-        End friend = new End();
-        int port = pool.listen(REGTEST, somewhere(friend), somewhere(otherChain), somewhere(otherFederation));
-        Member target = at(pool, port);
+    void rejectsUnlistedPoolAndOtherChainOrFederation() {
+        Endpoint pool = new Endpoint();
+        Endpoint stranger = new Endpoint();
+        Endpoint otherChain = new Endpoint();
+        Endpoint otherFederation = new Endpoint();
+        Endpoint listedPeer = new Endpoint();
+        int port = pool.listen(
+                REGTEST, withoutAddress(listedPeer), withoutAddress(otherChain), withoutAddress(otherFederation));
+        Member target = withAddress(pool, port);
         stranger.listen(REGTEST, target);
         otherChain.listen(new Greeting(Network.BITCOIN, "", "test"), target);
         otherFederation.listen(new Greeting(Network.BITCOIN_REGTEST, "another", "test"), target);
-        friend.listen(REGTEST, target);
-        await().atMost(GENEROUS)
-                .until(() -> friend.links.openLinks().size() == 1
+        listedPeer.listen(REGTEST, target);
+        await().atMost(TIMEOUT)
+                .until(() -> listedPeer.links.openLinks().size() == 1
                         && pool.links.openLinks().size() == 1);
-        assertThat(pool.links.openLinks()).extracting(Link::peerKey).containsExactly(friend.key());
-        await().atMost(GENEROUS)
+        assertThat(pool.links.openLinks()).extracting(Link::peerKey).containsExactly(listedPeer.key());
+        await().atMost(TIMEOUT)
                 .until(() -> stranger.links.failures().lastFailure(target).contains("rejects the link"));
-        for (End refused : List.of(stranger, otherChain, otherFederation)) {
-            assertThat(refused.links.openLinks()).isEmpty();
-            assertThat(refused.heard).isEmpty();
+        for (Endpoint rejected : List.of(stranger, otherChain, otherFederation)) {
+            assertThat(rejected.links.openLinks()).isEmpty();
+            assertThat(rejected.received).isEmpty();
         }
     }
 
     /** A client may send all its messages in the same packet as the end of its handshake. */
     @Test
-    void nothingIsHeardOfAStrangerThatDoesNotWaitForAnAnswer() throws Exception {
-        End pool = new End();
-        int port = pool.listen(REGTEST, somewhere(new End()));
+    void ignoresMessagesThatUnlistedPoolSendsWithItsHandshake() throws Exception {
+        Endpoint pool = new Endpoint();
+        int port = pool.listen(REGTEST, withoutAddress(new Endpoint()));
         TlsIdentity stranger = TlsIdentity.create();
-        ByteBuf words = Unpooled.buffer();
+        ByteBuf frames = Unpooled.buffer();
         for (LinkMessage message : List.of(REGTEST.hello(1), new Tip(5, Hash256.ZERO))) {
             ByteBuf body = Unpooled.buffer();
             MessageCodec.write(message, body);
-            words.writeInt(body.readableBytes()).writeBytes(body);
+            frames.writeInt(body.readableBytes()).writeBytes(body);
         }
         MultiThreadIoEventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         try {
@@ -222,60 +223,62 @@ class LinksIT {
                         .connect("127.0.0.1", port)
                         .sync()
                         .channel();
-                client.writeAndFlush(words.copy());
+                client.writeAndFlush(frames.copy());
                 assertThat(client.closeFuture().await(60, TimeUnit.SECONDS)).isTrue();
             }
         } finally {
             loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }
-        assertThat(pool.heard).isEmpty();
-        assertThat(pool.lost).isEmpty();
+        assertThat(pool.received).isEmpty();
+        assertThat(pool.closedLinks).isEmpty();
     }
 
     @Test
-    void aPortThatIsBusyIsNamedWithItsSetting() {
-        int busy = new End().listen(REGTEST);
-        Links second = new Links(TlsIdentity.create(), List.of(), REGTEST, new End());
-        all.add(second);
+    void portInUseErrorNamesSetting() {
+        int busy = new Endpoint().listen(REGTEST);
+        Links second = new Links(TlsIdentity.create(), List.of(), REGTEST, new Endpoint());
+        allLinks.add(second);
         assertThatThrownBy(() -> second.start(new InetSocketAddress("127.0.0.1", busy)))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("federation.listen: ");
     }
 
     @Test
-    void aPoolThatShowsAnotherKeyThanExpectedIsNotTalkedTo() {
-        End real = new End();
-        End impostor = new End();
-        End client = new End();
-        int port = impostor.listen(REGTEST, somewhere(client));
-        Member expected = at(real, port);
+    void rejectsPeerWithUnexpectedKey() {
+        Endpoint real = new Endpoint();
+        Endpoint impostor = new Endpoint();
+        Endpoint client = new Endpoint();
+        int port = impostor.listen(REGTEST, withoutAddress(client));
+        Member expected = withAddress(real, port);
         client.listen(REGTEST, expected);
-        await().atMost(GENEROUS)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         client.links.failures().lastFailure(expected).contains("a different pool is at that address"));
         assertThat(client.links.openLinks()).isEmpty();
     }
 
     @Test
-    void bothKnowThatAKeyIsMistyped() {
-        End real = new End();
-        End client = new End();
-        int port = real.listen(REGTEST, somewhere(client));
-        Member mistyped = at(new End(), port);
+    void bothSidesReportMistypedKey() {
+        Endpoint real = new Endpoint();
+        Endpoint client = new Endpoint();
+        int port = real.listen(REGTEST, withoutAddress(client));
+        Member mistyped = withAddress(new Endpoint(), port);
         client.listen(REGTEST, mistyped);
-        await().atMost(GENEROUS)
-                .until(() ->
-                        real.links.failures().lastFailure(somewhere(client)).contains("not " + mistyped.key()));
+        await().atMost(TIMEOUT)
+                .until(() -> real.links
+                        .failures()
+                        .lastFailure(withoutAddress(client))
+                        .contains("not " + mistyped.key()));
         assertThat(client.links.failures().lastFailure(mistyped)).contains("with the key " + real.key());
     }
 
     @Test
-    void whoeverIsNotOnTheListIsToldSo() {
-        End pool = new End();
-        End other = new End();
-        Member target = at(pool, pool.listen(REGTEST));
+    void unlistedPoolLearnsWhyItWasRejected() {
+        Endpoint pool = new Endpoint();
+        Endpoint other = new Endpoint();
+        Member target = withAddress(pool, pool.listen(REGTEST));
         other.listen(REGTEST, target);
-        await().atMost(GENEROUS)
+        await().atMost(TIMEOUT)
                 .until(() -> other.links
                         .failures()
                         .lastFailure(target)
@@ -285,9 +288,9 @@ class LinksIT {
     /** The service closes the connection at once, responds in another protocol, or stays silent. */
     @ParameterizedTest
     @ValueSource(strings = {"", "SSH-2.0-OpenSSH_9.2\r\n"})
-    void anotherServiceIsNoPool(String greeting) throws IOException {
+    void reportsThatAddressIsNotFederationPort(String greeting) throws IOException {
         try (ServerSocket service = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            Thread answers = new Thread(() -> {
+            Thread responder = new Thread(() -> {
                 while (!service.isClosed()) {
                     try (Socket caller = service.accept()) {
                         caller.getOutputStream().write(greeting.getBytes(StandardCharsets.US_ASCII));
@@ -296,28 +299,28 @@ class LinksIT {
                     }
                 }
             });
-            answers.start();
-            End client = new End();
-            Member member = at(new End(), service.getLocalPort());
+            responder.start();
+            Endpoint client = new Endpoint();
+            Member member = withAddress(new Endpoint(), service.getLocalPort());
             client.listen(REGTEST, member);
-            await().atMost(GENEROUS)
+            await().atMost(TIMEOUT)
                     .until(() ->
                             client.links.failures().lastFailure(member).contains("not a pool's federation.listen"));
         }
     }
 
     @Test
-    void twoPoolsWithOneKeyAreFoundOutAndAllAreTold() {
-        End hub = new End();
-        End first = new End();
-        End second = new End(first.identity);
-        Member target = at(hub, hub.listen(REGTEST, somewhere(first)));
+    void duplicateKeyIsReportedToAllPoolsInvolved() {
+        Endpoint hub = new Endpoint();
+        Endpoint first = new Endpoint();
+        Endpoint second = new Endpoint(first.identity);
+        Member target = withAddress(hub, hub.listen(REGTEST, withoutAddress(first)));
         first.listen(REGTEST, target);
-        await().atMost(GENEROUS).until(() -> first.links.openLinks().size() == 1);
+        await().atMost(TIMEOUT).until(() -> first.links.openLinks().size() == 1);
         second.listen(REGTEST, target);
-        for (End told : List.of(first, second)) {
-            await().atMost(GENEROUS)
-                    .until(() -> told.links
+        for (Endpoint notified : List.of(first, second)) {
+            await().atMost(TIMEOUT)
+                    .until(() -> notified.links
                             .failures()
                             .warning(hub.key())
                             .filter(text -> text.contains("two pools use the key " + first.key()))
@@ -328,17 +331,17 @@ class LinksIT {
     }
 
     @Test
-    void whoSaysNothingKeepsNoMemberOut() throws IOException {
-        End hub = new End();
-        End member = new End();
-        int port = hub.listen(REGTEST, somewhere(member));
+    void idleConnectionsDoNotLockOutPeers() throws IOException {
+        Endpoint hub = new Endpoint();
+        Endpoint member = new Endpoint();
+        int port = hub.listen(REGTEST, withoutAddress(member));
         List<Socket> silent = new ArrayList<>();
         try {
             for (int i = 0; i < HandshakeBudget.SUBNET_BURST + 2; i++) {
                 silent.add(new Socket(InetAddress.getLoopbackAddress(), port));
             }
-            member.listen(REGTEST, at(hub, port));
-            await().atMost(GENEROUS).until(() -> member.links.openLinks().size() == 1);
+            member.listen(REGTEST, withAddress(hub, port));
+            await().atMost(TIMEOUT).until(() -> member.links.openLinks().size() == 1);
         } finally {
             for (Socket socket : silent) {
                 socket.close();
@@ -347,14 +350,14 @@ class LinksIT {
     }
 
     @Test
-    void theLargestMessageArrives() throws Exception {
-        End a = new End();
-        End b = new End();
-        b.listen(REGTEST, at(a, a.listen(REGTEST, somewhere(b))));
-        await().atMost(GENEROUS).until(() -> a.links.openLinks().size() == 1);
+    void deliversMessageOfMaximumSize() throws Exception {
+        Endpoint a = new Endpoint();
+        Endpoint b = new Endpoint();
+        b.listen(REGTEST, withAddress(a, a.listen(REGTEST, withoutAddress(b))));
+        await().atMost(TIMEOUT).until(() -> a.links.openLinks().size() == 1);
         byte[] block = new byte[MessageCodec.MAX_FRAME_BYTES - 1 - Hash256.BYTES];
         a.links.openLinks().get(0).send(WholeBlock.of(Hash256.ZERO, block));
-        assertThat(b.heard.poll(60, TimeUnit.SECONDS))
+        assertThat(b.received.poll(60, TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(
                         WholeBlock.class, whole -> assertThat(whole.rawBlock()).hasSize(block.length));
         assertThat(WholeBlock.of(Hash256.ZERO, new byte[block.length + 1]).rawBlock())
@@ -362,34 +365,36 @@ class LinksIT {
     }
 
     @Test
-    void aCallTellsWhatWouldBecomeOfALink() throws IOException {
-        End pool = new End();
-        End caller = new End();
-        int port = pool.listen(REGTEST, somewhere(caller));
-        assertThat(PeerProbe.probe(caller.identity, at(pool, port), REGTEST)).isEqualTo("linked");
-        assertThat(PeerProbe.probe(caller.identity, at(new End(), port), REGTEST))
+    void probeReportsWhetherLinkWouldSucceed() throws IOException {
+        Endpoint pool = new Endpoint();
+        Endpoint caller = new Endpoint();
+        int port = pool.listen(REGTEST, withoutAddress(caller));
+        assertThat(PeerProbe.probe(caller.identity, withAddress(pool, port), REGTEST))
+                .isEqualTo("linked");
+        assertThat(PeerProbe.probe(caller.identity, withAddress(new Endpoint(), port), REGTEST))
                 .isEqualTo("wrong key: the pool there has the key " + pool.key());
-        assertThat(PeerProbe.probe(new End().identity, at(pool, port), REGTEST)).startsWith("not listed");
-        assertThat(PeerProbe.probe(caller.identity, at(pool, port), new Greeting(Network.BITCOIN, "", "test")))
+        assertThat(PeerProbe.probe(new Endpoint().identity, withAddress(pool, port), REGTEST))
+                .startsWith("not listed");
+        assertThat(PeerProbe.probe(caller.identity, withAddress(pool, port), new Greeting(Network.BITCOIN, "", "test")))
                 .contains("does not mine");
         try (ServerSocket service = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            assertThat(PeerProbe.probe(caller.identity, at(pool, service.getLocalPort()), REGTEST))
+            assertThat(PeerProbe.probe(caller.identity, withAddress(pool, service.getLocalPort()), REGTEST))
                     .startsWith("wrong port");
         }
         assertThat(pool.links.openLinks()).isEmpty();
     }
 
     @Test
-    void membersComeAndGo() {
-        End hub = new End();
-        End first = new End();
-        End second = new End();
-        int port = hub.listen(REGTEST, somewhere(first));
-        first.listen(REGTEST, at(hub, port));
-        int other = second.listen(REGTEST, somewhere(hub));
-        await().atMost(GENEROUS).until(() -> hub.links.linkTo(first.key()) != null);
-        hub.links.setMembers(List.of(at(second, other)));
-        await().atMost(GENEROUS)
+    void updatingPeerListOpensAndClosesLinks() {
+        Endpoint hub = new Endpoint();
+        Endpoint first = new Endpoint();
+        Endpoint second = new Endpoint();
+        int port = hub.listen(REGTEST, withoutAddress(first));
+        first.listen(REGTEST, withAddress(hub, port));
+        int other = second.listen(REGTEST, withoutAddress(hub));
+        await().atMost(TIMEOUT).until(() -> hub.links.linkTo(first.key()) != null);
+        hub.links.setMembers(List.of(withAddress(second, other)));
+        await().atMost(TIMEOUT)
                 .until(() -> hub.links.linkTo(first.key()) == null && hub.links.linkTo(second.key()) != null);
     }
 }

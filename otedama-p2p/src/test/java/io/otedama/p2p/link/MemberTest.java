@@ -11,7 +11,7 @@ class MemberTest {
     private static final String KEY = "ab".repeat(32);
 
     @Test
-    void keyAndAddressAreReadAsPeopleWriteThem() {
+    void parsesKeyWithOptionalHostAndPort() {
         assertThat(Member.parse(" " + KEY.toUpperCase(java.util.Locale.ROOT) + "@pool.example:4000 "))
                 .isEqualTo(new Member(new PeerKey(KEY), "pool.example", 4000));
         assertThat(Member.parse(KEY + "@pool.example")).isEqualTo(new Member(new PeerKey(KEY), "pool.example", 3340));
@@ -33,14 +33,14 @@ class MemberTest {
                 "KEY@my host",
                 "KEY@host:1/x"
             })
-    void everythingElseIsRefusedWithARemedy(String text) {
+    void rejectsInvalidTextWithRemedy(String text) {
         assertThatThrownBy(() -> Member.parse(text.replace("KEY", KEY)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageMatching("(?s).*(federation key|KEY@).*");
     }
 
     @Test
-    void theRemedyFitsTheMistake() {
+    void remedyMatchesTheMistake() {
         assertThatThrownBy(() -> Member.parse(KEY + "@a:1," + KEY + "@b:1")).hasMessageContaining("write a list");
         assertThatThrownBy(() -> Member.parse(KEY + ", " + KEY)).hasMessageContaining("write a list");
         assertThatThrownBy(() -> Member.parse(KEY + "@http://a:1")).hasMessageContaining("KEY@HOST:PORT");

@@ -24,13 +24,13 @@ class SharedFlushTest {
             new EmbeddedChannel(new SslHandler(TlsIdentity.create().engine(false)));
 
     @BeforeEach
-    void shakeHands() {
+    void handshake() {
         LinkPipeline.addFraming(from.pipeline());
         LinkPipeline.addFraming(to.pipeline());
         LinkPipeline.allowLargeFrames(to.pipeline());
         boolean more = true;
         while (more) {
-            more = move(from, to) > 0 | move(to, from) > 0;
+            more = transferRecords(from, to) > 0 | transferRecords(to, from) > 0;
         }
         assertThat(from.pipeline().get(SslHandler.class).handshakeFuture().isSuccess())
                 .isTrue();
@@ -43,7 +43,7 @@ class SharedFlushTest {
     }
 
     /** Transfers the pending output and returns the number of TLS records in it. */
-    private static int move(EmbeddedChannel sender, EmbeddedChannel receiver) {
+    private static int transferRecords(EmbeddedChannel sender, EmbeddedChannel receiver) {
         int records = 0;
         for (ByteBuf bytes = sender.readOutbound(); bytes != null; bytes = sender.readOutbound()) {
             for (int at = 0; at < bytes.readableBytes(); at += HEADER_BYTES + bytes.getUnsignedShort(at + 3)) {
@@ -59,7 +59,7 @@ class SharedFlushTest {
         var unused = from.pipeline().writeAndFlush(message);
     }
 
-    private int heard() {
+    private int receivedFrames() {
         int frames = 0;
         for (ByteBuf frame = to.readInbound(); frame != null; frame = to.readInbound()) {
             frame.release();
@@ -69,56 +69,56 @@ class SharedFlushTest {
     }
 
     @Test
-    void whatIsSentInOneTurnIsOneRecord() {
+    void messagesOfOneEventLoopIterationShareOneTlsRecord() {
         for (int turn = 0; turn < 3; turn++) {
             for (int i = 0; i < 100; i++) {
                 write(new Ping(i));
             }
-            assertThat(move(from, to)).isZero();
+            assertThat(transferRecords(from, to)).isZero();
             from.runPendingTasks();
-            assertThat(move(from, to)).isEqualTo(1);
-            assertThat(heard()).isEqualTo(100);
+            assertThat(transferRecords(from, to)).isEqualTo(1);
+            assertThat(receivedFrames()).isEqualTo(100);
         }
     }
 
     @Test
-    void aFoundBlockAndWhatFillsARecordGoAtOnceWithAllBeforeThem() {
+    void foundBlockAndLargeMessageAreFlushedImmediately() {
         write(new Ping(1));
         write(new CompactBlock(7, new byte[80], true, new byte[100], new byte[12], new byte[0]));
-        assertThat(move(from, to)).isEqualTo(1);
-        assertThat(heard()).isEqualTo(2);
+        assertThat(transferRecords(from, to)).isEqualTo(1);
+        assertThat(receivedFrames()).isEqualTo(2);
         write(new Ping(2));
         write(new WholeBlock(Hash256.ZERO, new byte[100_000]));
-        assertThat(move(from, to)).isEqualTo(7);
-        assertThat(heard()).isEqualTo(2);
+        assertThat(transferRecords(from, to)).isEqualTo(7);
+        assertThat(receivedFrames()).isEqualTo(2);
         from.runPendingTasks();
-        assertThat(move(from, to)).isZero();
+        assertThat(transferRecords(from, to)).isZero();
     }
 
     @Test
-    void aFoundBlockDoesNotWaitForTheEndOfAReadAndAnAnswerNoLonger() {
+    void foundBlockIsFlushedDuringReadAndResponseWhenReadCompletes() {
         to.writeOutbound(new Ping(1));
         var unused = from.writeOneInbound(to.readOutbound()); // The read is not complete yet.
         from.<ByteBuf>readInbound().release();
 
         write(new Ping(2));
         from.runPendingTasks();
-        assertThat(move(from, to)).isZero();
+        assertThat(transferRecords(from, to)).isZero();
         write(new CompactBlock(7, new byte[80], true, new byte[100], new byte[12], new byte[0]));
-        assertThat(move(from, to)).isEqualTo(1);
-        assertThat(heard()).isEqualTo(2);
+        assertThat(transferRecords(from, to)).isEqualTo(1);
+        assertThat(receivedFrames()).isEqualTo(2);
 
         write(new Ping(3));
         from.flushInbound();
-        assertThat(move(from, to)).isEqualTo(1);
-        assertThat(heard()).isEqualTo(1);
+        assertThat(transferRecords(from, to)).isEqualTo(1);
+        assertThat(receivedFrames()).isEqualTo(1);
     }
 
     @Test
-    void theLastWordsBeforeTheEndAreHeard() {
+    void pendingMessagesAreFlushedOnClose() {
         write(new Ping(1));
         from.close();
-        move(from, to);
-        assertThat(heard()).isEqualTo(1);
+        transferRecords(from, to);
+        assertThat(receivedFrames()).isEqualTo(1);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class StrangerLinksIT {
-    private static final LinkListener NOBODY = new LinkListener() {
+    private static final LinkListener NO_PEERS_EXPECTED = new LinkListener() {
         @Override
         public void onOpen(Link link) {
             throw new AssertionError("a stranger has become a member");
@@ -34,22 +34,22 @@ class StrangerLinksIT {
         public void onClosed(Link link) {}
     };
 
-    private final List<Links> all = new ArrayList<>();
+    private final List<Links> allLinks = new ArrayList<>();
 
     /** A pool that responds to every lookup request and records the responses that it receives. */
     private final class Pool {
         private final TlsIdentity identity = TlsIdentity.create();
-        private final BlockingQueue<LookupMessage> answers = new LinkedBlockingQueue<>(1_000);
+        private final BlockingQueue<LookupMessage> responses = new LinkedBlockingQueue<>(1_000);
         private final Links links;
 
         private Pool(Network chain, Member... members) {
-            links = new Links(identity, List.of(members), new Greeting(chain, "", "test"), NOBODY);
-            all.add(links);
+            links = new Links(identity, List.of(members), new Greeting(chain, "", "test"), NO_PEERS_EXPECTED);
+            allLinks.add(links);
             links.dhtLinks().listen((from, message) -> {
                 if (message instanceof Find find) {
                     links.dhtLinks().send(from, new Found(find.id(), from.host(), List.of()));
                 } else {
-                    answers.add(message);
+                    responses.add(message);
                 }
             });
             links.start(new InetSocketAddress("127.0.0.1", 0));
@@ -60,68 +60,68 @@ class StrangerLinksIT {
             return new Contact(identity.key(), "127.0.0.1", address.getPort());
         }
 
-        private void ask(Pool other, long id) {
+        private void query(Pool other, long id) {
             links.dhtLinks().send(other.contact(), new Find(id, Hash256.ZERO, null));
         }
     }
 
     @AfterEach
     void close() {
-        all.forEach(Links::close);
+        allLinks.forEach(Links::close);
     }
 
     @Test
-    void strangersAskAndAreAnsweredOnTheSameChain() throws InterruptedException {
+    void nonPeerLookupsAreServedOnlyOnSameChain() throws InterruptedException {
         // This network shares its genesis block with another chain.
         Network cash = Network.named("bitcoin-cash-regtest").orElseThrow();
         Pool pool = new Pool(cash);
         Pool other = new Pool(Network.BITCOIN);
-        other.ask(pool, 1);
-        Pool asks = new Pool(cash);
-        asks.ask(pool, 2);
-        assertThat(asks.answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Found(2, "127.0.0.1", List.of()));
-        assertThat(asks.links.openLinks()).isEmpty();
+        other.query(pool, 1);
+        Pool requester = new Pool(cash);
+        requester.query(pool, 2);
+        assertThat(requester.responses.poll(60, TimeUnit.SECONDS)).isEqualTo(new Found(2, "127.0.0.1", List.of()));
+        assertThat(requester.links.openLinks()).isEmpty();
         await().atMost(Duration.ofMinutes(5)).until(() -> other.links.dhtLinks().size() == 0);
-        assertThat(other.answers).isEmpty();
+        assertThat(other.responses).isEmpty();
     }
 
     /** Only one pool lists the other. It is rejected as a peer, but the other pool can still query it. */
     @Test
-    void whoListsAPoolThatDoesNotListItIsNoMember() throws InterruptedException {
+    void oneSidedListingAllowsLookupsButNoPeerLink() throws InterruptedException {
         Pool pool = new Pool(Network.BITCOIN_REGTEST);
-        Pool lists = new Pool(
+        Pool listingPool = new Pool(
                 Network.BITCOIN_REGTEST,
                 new Member(pool.identity.key(), "127.0.0.1", pool.contact().port()));
-        pool.ask(lists, 3);
-        assertThat(pool.answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Found(3, "127.0.0.1", List.of()));
-        assertThat(lists.links.openLinks()).isEmpty();
+        pool.query(listingPool, 3);
+        assertThat(pool.responses.poll(60, TimeUnit.SECONDS)).isEqualTo(new Found(3, "127.0.0.1", List.of()));
+        assertThat(listingPool.links.openLinks()).isEmpty();
     }
 
     @Test
-    void oneNeighbourhoodDoesNotTakeAllPlaces() {
+    void limitsNonPeerConnectionsPerSubnet() {
         Pool pool = new Pool(Network.BITCOIN_REGTEST);
         List<Pool> visitors = new ArrayList<>();
         for (int i = 0; i < DhtLinks.MAX_INBOUND_PER_SUBNET + 3; i++) {
             Pool visitor = new Pool(Network.BITCOIN_REGTEST);
             visitors.add(visitor);
-            visitor.ask(pool, i);
+            visitor.query(pool, i);
         }
         await().atMost(Duration.ofMinutes(5))
                 .until(() -> visitors.stream()
-                                .filter(visitor -> !visitor.answers.isEmpty())
+                                .filter(visitor -> !visitor.responses.isEmpty())
                                 .count()
                         >= DhtLinks.MAX_INBOUND_PER_SUBNET);
         assertThat(pool.links.dhtLinks().size()).isLessThanOrEqualTo(DhtLinks.MAX_INBOUND_PER_SUBNET);
     }
 
     @Test
-    void anAnswerThatNobodyHasAskedForIsNotHeard() throws InterruptedException {
+    void unsolicitedResponseIsDroppedAndClosesConnection() throws InterruptedException {
         Pool pool = new Pool(Network.BITCOIN_REGTEST);
         Pool stranger = new Pool(Network.BITCOIN_REGTEST);
-        stranger.ask(pool, 4);
-        assertThat(stranger.answers.poll(60, TimeUnit.SECONDS)).isNotNull();
+        stranger.query(pool, 4);
+        assertThat(stranger.responses.poll(60, TimeUnit.SECONDS)).isNotNull();
         stranger.links.dhtLinks().send(pool.contact(), new Found(5, "", List.of()));
         await().atMost(Duration.ofMinutes(5)).until(() -> pool.links.dhtLinks().size() == 0);
-        assertThat(pool.answers).isEmpty();
+        assertThat(pool.responses).isEmpty();
     }
 }

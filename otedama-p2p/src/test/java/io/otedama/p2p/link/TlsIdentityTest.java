@@ -18,15 +18,15 @@ class TlsIdentityTest {
     Path data;
 
     @Test
-    void aKeyIsMadeForItsOwnerOnlyAndRefusedOnceOthersCanReadIt() throws IOException {
+    void keyFileIsCreatedOwnerOnlyAndRejectedIfOthersCanReadIt() throws IOException {
         Path file = data.resolve("new").resolve("federation.key");
-        PeerKey made = TlsIdentity.of(file).key();
+        PeerKey created = TlsIdentity.of(file).key();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         try (Stream<Path> files = Files.list(data.resolve("new"))) {
             assertThat(files).containsExactly(file);
         }
-        assertThat(TlsIdentity.of(file).key()).isEqualTo(made);
+        assertThat(TlsIdentity.of(file).key()).isEqualTo(created);
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assertThatThrownBy(() -> TlsIdentity.of(file))

@@ -50,7 +50,7 @@ class VersionsIT {
     private static final WholeBlock BLOCK = new WholeBlock(Hash256.ZERO, compressible());
 
     private final TlsIdentity identity = TlsIdentity.create();
-    private final BlockingQueue<LinkMessage> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<LinkMessage> received = new LinkedBlockingQueue<>();
     private final BlockingQueue<Link> opened = new LinkedBlockingQueue<>();
     private final MultiThreadIoEventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private Links links = linksWith();
@@ -72,7 +72,7 @@ class VersionsIT {
 
                     @Override
                     public void onMessage(Link link, LinkMessage message) {
-                        heard.add(message);
+                        received.add(message);
                     }
 
                     @Override
@@ -87,23 +87,23 @@ class VersionsIT {
     }
 
     /** The fake peer. Sends a greeting and records the frames that it receives, except pings. */
-    private final class Other extends ChannelInitializer<Channel> {
+    private final class FakePeer extends ChannelInitializer<Channel> {
         private final TlsIdentity key = TlsIdentity.create();
         private final BlockingQueue<ByteBuf> frames = new LinkedBlockingQueue<>();
         private final int version;
         private final boolean dials;
         private volatile Channel connection;
 
-        private Other(int version, boolean dials) {
+        private FakePeer(int version, boolean dials) {
             this.version = version;
             this.dials = dials;
         }
 
         private void link() throws InterruptedException {
-            InetSocketAddress here = new InetSocketAddress("127.0.0.1", 0);
+            InetSocketAddress loopback = new InetSocketAddress("127.0.0.1", 0);
             if (dials) {
                 links = linksWith(new Member(key.key(), null, 0));
-                links.start(here);
+                links.start(loopback);
                 new Bootstrap()
                         .group(loop)
                         .channel(NioSocketChannel.class)
@@ -115,7 +115,7 @@ class VersionsIT {
                         .group(loop)
                         .channel(NioServerSocketChannel.class)
                         .childHandler(this)
-                        .bind(here)
+                        .bind(loopback)
                         .sync()
                         .channel();
                 int port = ((InetSocketAddress) server.localAddress()).getPort();
@@ -141,7 +141,7 @@ class VersionsIT {
                         @Override
                         public void userEventTriggered(ChannelHandlerContext context, Object event) {
                             if (event instanceof SslHandshakeCompletionEvent) {
-                                say(hello());
+                                send(hello());
                             }
                         }
                     });
@@ -159,22 +159,22 @@ class VersionsIT {
                     .writeBytes("other".getBytes(StandardCharsets.US_ASCII));
         }
 
-        private void say(ByteBuf frame) {
+        private void send(ByteBuf frame) {
             var unused = connection.writeAndFlush(
                     Unpooled.wrappedBuffer(Unpooled.buffer().writeInt(frame.readableBytes()), frame));
         }
 
-        private ByteBuf hear() throws InterruptedException {
+        private ByteBuf receive() throws InterruptedException {
             return Objects.requireNonNull(frames.poll(60, TimeUnit.SECONDS));
         }
     }
 
     @ParameterizedTest
     @CsvSource({"1, true", "1, false", "2, true", "2, false", "3, true"})
-    void eachIsSpokenToAsItUnderstands(int version, boolean dials) throws InterruptedException {
-        Other other = new Other(version, dials);
+    void usesOnlyFeaturesOfPeerProtocolVersion(int version, boolean dials) throws InterruptedException {
+        FakePeer other = new FakePeer(version, dials);
         other.link();
-        ByteBuf hello = other.hear();
+        ByteBuf hello = other.receive();
         assertThat(hello.readByte()).isEqualTo((byte) HELLO);
         assertThat(hello.readShort()).isPositive();
         assertThat(hello.readSlice(32))
@@ -185,8 +185,8 @@ class VersionsIT {
         assertThat(link.supportsMerged()).isEqualTo(version >= 3);
         link.sendPacked(BLOCK);
         link.send(BLOCK);
-        ByteBuf first = other.hear();
-        ByteBuf plain = other.hear();
+        ByteBuf first = other.receive();
+        ByteBuf plain = other.receive();
         assertThat(plain.getByte(0)).isEqualTo((byte) WHOLE_BLOCK);
         assertThat(ByteBufUtil.getBytes(plain, 33, plain.readableBytes() - 33)).isEqualTo(BLOCK.rawBlock());
         if (version == 1) {
@@ -195,15 +195,15 @@ class VersionsIT {
             assertThat(first.getByte(0)).isEqualTo((byte) PACKED);
             assertThat(Packed.unpack(first.duplicate())).isEqualTo(plain);
         }
-        other.say(first);
-        assertThat(heard.poll(60, TimeUnit.SECONDS))
+        other.send(first);
+        assertThat(received.poll(60, TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(
                         WholeBlock.class, block -> assertThat(block.rawBlock()).isEqualTo(BLOCK.rawBlock()));
     }
 
     @Test
-    void whoeverPacksAnotherSizeThanItNamesIsDropped() throws InterruptedException {
-        Other other = new Other(2, true);
+    void disconnectsPeerWhoseCompressedMessageHasWrongSize() throws InterruptedException {
+        FakePeer other = new FakePeer(2, true);
         other.link();
         Link link = Objects.requireNonNull(opened.poll(60, TimeUnit.SECONDS));
         Packed good = (Packed) Packed.of(BLOCK);
@@ -211,13 +211,13 @@ class VersionsIT {
         MessageCodec.write(new Packed(good.type(), good.size() - 1, good.body()), bad);
         ByteBuf tip = Unpooled.buffer();
         MessageCodec.write(new Tip(1, Hash256.ZERO), tip);
-        other.say(bad);
-        other.say(tip);
+        other.send(bad);
+        other.send(tip);
         assertThat(other.connection.closeFuture().await(60, TimeUnit.SECONDS)).isTrue();
         await().atMost(Duration.ofMinutes(5))
                 .until(() -> links.failures()
                         .lastFailure(new Member(link.peerKey(), null, 0))
                         .contains("does not expand to its declared"));
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
     }
 }

@@ -20,24 +20,24 @@ import org.junit.jupiter.api.Test;
 /** Follows a pool's service offer from its creation to what other pools show their miners. */
 class OfferBookTest {
     private static final Hash256 SCOPE = ServiceOffer.scope(Network.BITCOIN_REGTEST.genesis(), "test");
-    private static final String DOOR = "stratum+tcp://pool-b.example:3333";
+    private static final String STRATUM_URL = "stratum+tcp://pool-b.example:3333";
 
     private final TlsIdentity other = TlsIdentity.create();
     private final TlsIdentity third = TlsIdentity.create();
     private final Pool pool = new Pool();
     private long nowMs = 1_800_000_000_000L;
-    private List<String> doors = List.of(DOOR, "http://no-place-for.miners");
+    private List<String> stratumUrls = List.of(STRATUM_URL, "http://no-place-for.miners");
 
-    private final OwnOffer own = new OwnOffer(other, SCOPE, pool, () -> doors, 200, () -> nowMs);
+    private final OwnOffer own = new OwnOffer(other, SCOPE, pool, () -> stratumUrls, 200, () -> nowMs);
     private final OfferBook book = new OfferBook(Set.of(other.key(), third.key()), SCOPE, () -> nowMs);
 
     private static final class Pool implements RelayHost {
-        private boolean takes = true;
+        private boolean acceptsMiners = true;
         private String payout = "pplns";
 
         @Override
         public boolean takesMiners() {
-            return takes;
+            return acceptsMiners;
         }
 
         @Override
@@ -59,71 +59,77 @@ class OfferBookTest {
         public void alarm(String subject, String detail) {}
     }
 
-    private SignedRecord next() {
+    private SignedRecord nextOffer() {
         return Objects.requireNonNull(own.next());
     }
 
-    private BackupPool shown() {
+    private BackupPool shownPool() {
         assertThat(book.pools()).hasSize(1);
         return book.pools().get(0);
     }
 
     @Test
-    void aPoolIsShownAsItDescribesItself() {
-        SignedRecord offer = next();
+    void backupPoolEntryMatchesItsOffer() {
+        SignedRecord offer = nextOffer();
         assertThat(own.next()).isNull();
         assertThat(book.receive(offer)).isEqualTo(Disposition.NEW);
         assertThat(book.receive(offer)).isEqualTo(Disposition.IGNORED);
-        assertThat(shown())
+        assertThat(shownPool())
                 .isEqualTo(new BackupPool(
-                        other.key().shortText(), true, List.of(DOOR), "pplns", 150, 25, nowMs + OwnOffer.VALIDITY_MS));
+                        other.key().shortText(),
+                        true,
+                        List.of(STRATUM_URL),
+                        "pplns",
+                        150,
+                        25,
+                        nowMs + OwnOffer.VALIDITY_MS));
     }
 
     @Test
-    void itIsRenewedInTimeAndForgottenWhenItIsNot() {
-        book.receive(next());
+    void offerIsRenewedInTimeAndExpiresOtherwise() {
+        book.receive(nextOffer());
         nowMs += OwnOffer.RENEW_INTERVAL_MS;
-        assertThat(book.receive(next())).isEqualTo(Disposition.NEW);
+        assertThat(book.receive(nextOffer())).isEqualTo(Disposition.NEW);
         nowMs += OwnOffer.VALIDITY_MS - 1;
-        assertThat(shown().ready()).isTrue();
+        assertThat(shownPool().ready()).isTrue();
         nowMs++;
         assertThat(book.pools()).isEmpty();
     }
 
     @Test
-    void aRestartWithTheClockPutRightIsHeardAtOnce() {
-        long rightMs = nowMs;
+    void offerAfterRestartWithCorrectedClockIsAcceptedAtOnce() {
+        long correctMs = nowMs;
         nowMs += 3_000_000;
-        SignedRecord early = next();
-        nowMs = rightMs;
+        SignedRecord early = nextOffer();
+        nowMs = correctMs;
         assertThat(book.receive(early)).isEqualTo(Disposition.NEW);
-        OwnOffer restarted = new OwnOffer(other, SCOPE, pool, () -> doors, 200, () -> nowMs);
+        OwnOffer restarted = new OwnOffer(other, SCOPE, pool, () -> stratumUrls, 200, () -> nowMs);
         assertThat(book.receive(Objects.requireNonNull(restarted.next()))).isEqualTo(Disposition.IGNORED);
         restarted.onRecord(third.sign(SignedRecord.SERVICE, early.body()));
         assertThat(restarted.next()).isNull();
         restarted.onRecord(early);
         assertThat(book.receive(Objects.requireNonNull(restarted.next()))).isEqualTo(Disposition.NEW);
-        assertThat(shown().untilMillis()).isEqualTo(nowMs + OwnOffer.VALIDITY_MS);
+        assertThat(shownPool().untilMillis()).isEqualTo(nowMs + OwnOffer.VALIDITY_MS);
         assertThat(restarted.next()).isNull();
     }
 
     @Test
-    void whoTakesNoMinersSaysSoAtOnceAndStandsLast() {
-        OwnOffer thirds = new OwnOffer(third, SCOPE, new Pool(), () -> List.of(DOOR), 51, () -> nowMs);
-        book.receive(next());
-        book.receive(Objects.requireNonNull(thirds.next()));
+    void poolNotAcceptingMinersAnnouncesItAtOnceAndIsListedLast() {
+        OwnOffer thirdOffer = new OwnOffer(third, SCOPE, new Pool(), () -> List.of(STRATUM_URL), 51, () -> nowMs);
+        book.receive(nextOffer());
+        book.receive(Objects.requireNonNull(thirdOffer.next()));
         assertThat(book.pools().get(0).loadPercent()).isEqualTo(25);
-        pool.takes = false;
-        doors = List.of(); // Its ports are closed, but their addresses stay the same.
-        book.receive(next());
+        pool.acceptsMiners = false;
+        stratumUrls = List.of(); // Its ports are closed, but their addresses stay the same.
+        book.receive(nextOffer());
         assertThat(book.pools()).extracting(BackupPool::ready).containsExactly(true, false);
-        assertThat(book.pools().get(1).addresses()).containsExactly(DOOR);
-        pool.takes = true;
-        doors = List.of(DOOR);
-        book.receive(next());
+        assertThat(book.pools().get(1).addresses()).containsExactly(STRATUM_URL);
+        pool.acceptsMiners = true;
+        stratumUrls = List.of(STRATUM_URL);
+        book.receive(nextOffer());
         assertThat(book.pools()).extracting(BackupPool::ready).containsExactly(true, true);
         own.drain();
-        book.receive(next());
+        book.receive(nextOffer());
         assertThat(book.pools()).extracting(BackupPool::ready).containsExactly(true, false);
         book.setConnected(third.key(), false);
         assertThat(book.pools()).extracting(BackupPool::ready).containsExactly(false, false);
@@ -132,17 +138,17 @@ class OfferBookTest {
     }
 
     @Test
-    void aPoolThatPaysNobodyOrNeverWasOpenOffersNothing() {
-        pool.takes = false;
+    void poolWithoutPayoutSchemeOrNeverOpenPublishesNoOffer() {
+        pool.acceptsMiners = false;
         assertThat(own.next()).isNull();
-        pool.takes = true;
+        pool.acceptsMiners = true;
         pool.payout = "";
         assertThat(own.next()).isNull();
     }
 
     @Test
-    void whatIsForgedOldForOthersOrOfStrangersIsNotKept() {
-        ServiceOffer offer = new ServiceOffer(5, nowMs + 1_000, SCOPE, true, 0, 0, "solo", List.of(DOOR));
+    void discardsForgedOutdatedOutOfScopeAndNonPeerOffers() {
+        ServiceOffer offer = new ServiceOffer(5, nowMs + 1_000, SCOPE, true, 0, 0, "solo", List.of(STRATUM_URL));
         assertThat(book.receive(TlsIdentity.create().sign(SignedRecord.SERVICE, offer.toBody())))
                 .isEqualTo(Disposition.IGNORED);
         assertThat(book.receive(forged(offer))).isEqualTo(Disposition.FORGED);
@@ -159,7 +165,7 @@ class OfferBookTest {
     }
 
     private Disposition judge(long number, long until, Hash256 scope) {
-        ServiceOffer offer = new ServiceOffer(number, until, scope, true, 0, 0, "solo", List.of(DOOR));
+        ServiceOffer offer = new ServiceOffer(number, until, scope, true, 0, 0, "solo", List.of(STRATUM_URL));
         return book.receive(other.sign(SignedRecord.SERVICE, offer.toBody()));
     }
 

@@ -17,16 +17,16 @@ public final class SimulatedPool implements ProtocolContext, Signer {
     /** The port on which every simulated pool listens. */
     public static final int PORT = 3340;
 
-    private final Simulation world;
+    private final Simulation simulation;
     private final Ed25519PrivateKeyParameters secret;
     private final PeerKey key;
     private final RandomGenerator random;
     private Contact contact;
-    private int life; // Changes on each start and stop, which cancels the tasks scheduled earlier.
-    private @Nullable BiConsumer<Contact, LinkMessage> protocol;
+    private int generation; // Changes on each start and stop, which cancels the tasks scheduled earlier.
+    private @Nullable BiConsumer<Contact, LinkMessage> handler;
 
-    SimulatedPool(Simulation world, byte[] seed, String host, RandomGenerator random) {
-        this.world = world;
+    SimulatedPool(Simulation simulation, byte[] seed, String host, RandomGenerator random) {
+        this.simulation = simulation;
         this.secret = new Ed25519PrivateKeyParameters(seed, 0);
         this.key = new PeerKey(Hex.encode(secret.generatePublicKey().getEncoded()));
         this.random = random;
@@ -34,19 +34,19 @@ public final class SimulatedPool implements ProtocolContext, Signer {
     }
 
     /** Starts the pool. The handler receives the messages that are sent to it. */
-    public void start(BiConsumer<Contact, LinkMessage> messages) {
-        life++;
-        protocol = messages;
+    public void start(BiConsumer<Contact, LinkMessage> handler) {
+        generation++;
+        this.handler = handler;
     }
 
     /** Stops the pool. Its scheduled tasks are cancelled, and messages sent to it are lost. */
     public void stop() {
-        life++;
-        protocol = null;
+        generation++;
+        handler = null;
     }
 
     public boolean isRunning() {
-        return protocol != null;
+        return handler != null;
     }
 
     /** Returns the address on which the pool currently listens. */
@@ -56,7 +56,7 @@ public final class SimulatedPool implements ProtocolContext, Signer {
 
     /** Moves the pool to a new address; the old one no longer responds. */
     public void move() {
-        contact = new Contact(key, world.freeHost(), PORT);
+        contact = new Contact(key, simulation.randomHost(), PORT);
     }
 
     @Override
@@ -71,7 +71,7 @@ public final class SimulatedPool implements ProtocolContext, Signer {
 
     @Override
     public long nowMs() {
-        return world.nowMs();
+        return simulation.nowMs();
     }
 
     @Override
@@ -81,9 +81,9 @@ public final class SimulatedPool implements ProtocolContext, Signer {
 
     @Override
     public void scheduleAfter(long delayMs, Runnable task) {
-        int planned = life;
-        world.after(delayMs, () -> {
-            if (life == planned) {
+        int scheduledGeneration = generation;
+        simulation.after(delayMs, () -> {
+            if (generation == scheduledGeneration) {
                 task.run();
             }
         });
@@ -91,12 +91,12 @@ public final class SimulatedPool implements ProtocolContext, Signer {
 
     @Override
     public void send(Contact to, LinkMessage message) {
-        world.deliver(this, to, message);
+        simulation.deliver(this, to, message);
     }
 
-    void hear(Contact from, LinkMessage message) {
-        if (protocol != null) {
-            protocol.accept(from, message);
+    void receive(Contact from, LinkMessage message) {
+        if (handler != null) {
+            handler.accept(from, message);
         }
     }
 }

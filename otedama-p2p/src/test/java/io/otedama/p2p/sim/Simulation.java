@@ -27,7 +27,7 @@ import java.util.random.RandomGenerator;
  */
 public final class Simulation {
     /** The system property that overrides the default seed. */
-    private static final String SEED = "sim.seed";
+    private static final String SEED_PROPERTY = "sim.seed";
 
     private record Event(long atMs, long number, Runnable task) implements Comparable<Event> {
         @Override
@@ -43,8 +43,8 @@ public final class Simulation {
     private final List<SimulatedPool> inOrder = new ArrayList<>();
     private long nowMs;
     private long number;
-    private int leastLatencyMs = 10;
-    private int mostLatencyMs = 150;
+    private int minLatencyMs = 10;
+    private int maxLatencyMs = 150;
     private double loss;
     private ToIntFunction<SimulatedPool> side = pool -> 0;
     private boolean measured;
@@ -58,20 +58,20 @@ public final class Simulation {
 
     /** Runs a test in a new simulation. If it fails, the message includes the seed that reproduces it. */
     public static void of(Consumer<Simulation> test) {
-        Simulation world = new Simulation(Long.getLong(SEED, 1));
+        Simulation simulation = new Simulation(Long.getLong(SEED_PROPERTY, 1));
         try {
-            test.accept(world);
+            test.accept(simulation);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
-                    "after " + world.nowMs + " virtual ms, again with -D" + SEED + "=" + world.seed + ": "
-                            + e.getMessage(),
+                    "after " + simulation.nowMs + " virtual ms, again with -D" + SEED_PROPERTY + "=" + simulation.seed
+                            + ": " + e.getMessage(),
                     e);
         }
     }
 
     /** Creates a pool with its own key and address. It is inactive until {@link SimulatedPool#start}. */
     public SimulatedPool pool() {
-        return pool(freeHost());
+        return pool(randomHost());
     }
 
     public SimulatedPool pool(String host) {
@@ -89,20 +89,20 @@ public final class Simulation {
     }
 
     /** Returns a random public IPv4 address, which is used only inside the simulation. */
-    String freeHost() {
+    String randomHost() {
         return (11 + random.nextInt(80)) + "." + random.nextInt(256) + "." + random.nextInt(256) + "."
                 + (1 + random.nextInt(254));
     }
 
     /** Sets the range of the uniformly distributed message latency. The default is 10 to 150 ms. */
-    public void latency(int leastMs, int mostMs) {
-        leastLatencyMs = leastMs;
-        mostLatencyMs = mostMs;
+    public void latency(int minMs, int maxMs) {
+        minLatencyMs = minMs;
+        maxLatencyMs = maxMs;
     }
 
     /** Sets the fraction of messages that are lost, from 0 to 1. */
-    public void loss(double share) {
-        loss = share;
+    public void loss(double fraction) {
+        loss = fraction;
     }
 
     /**
@@ -152,8 +152,8 @@ public final class Simulation {
      *
      * @return false if the time ran out first
      */
-    public boolean runUntil(BooleanSupplier condition, long mostMs) {
-        long end = nowMs + mostMs;
+    public boolean runUntil(BooleanSupplier condition, long maxMs) {
+        long end = nowMs + maxMs;
         while (!condition.getAsBoolean()) {
             Event next = events.peek();
             if (next == null || next.atMs() > end) {
@@ -182,9 +182,9 @@ public final class Simulation {
             return;
         }
         Contact sender = new Contact(from.key(), from.contact().host(), 0);
-        after(leastLatencyMs + random.nextInt(mostLatencyMs - leastLatencyMs + 1), () -> {
+        after(minLatencyMs + random.nextInt(maxLatencyMs - minLatencyMs + 1), () -> {
             if (to.port() == 0 || to.equals(target.contact())) {
-                target.hear(sender, message);
+                target.receive(sender, message);
             }
         });
     }

@@ -11,42 +11,42 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
-    private static SimulatedPool echo(Simulation world) {
-        SimulatedPool pool = world.pool();
+    private static SimulatedPool echo(Simulation simulation) {
+        SimulatedPool pool = simulation.pool();
         pool.start((from, message) -> pool.send(from, new Pong(1)));
         return pool;
     }
 
     @Test
-    void messagesTakeTimeAndEndAtStopsMovesAndPartitions() {
-        Simulation.of(world -> {
-            world.latency(20, 20);
-            SimulatedPool far = echo(world);
-            SimulatedPool near = world.pool();
-            List<Long> answers = new ArrayList<>();
-            near.start((from, message) -> answers.add(world.nowMs()));
+    void messagesAreDelayedAndLostOnStopMoveOrPartition() {
+        Simulation.of(simulation -> {
+            simulation.latency(20, 20);
+            SimulatedPool far = echo(simulation);
+            SimulatedPool near = simulation.pool();
+            List<Long> responses = new ArrayList<>();
+            near.start((from, message) -> responses.add(simulation.nowMs()));
             near.send(far.contact(), new Ping(1));
-            world.run(1_000);
-            assertThat(answers).containsExactly(40L);
+            simulation.run(1_000);
+            assertThat(responses).containsExactly(40L);
             Contact old = far.contact();
             far.move();
             near.send(old, new Ping(1));
-            world.partition(pool -> pool == far ? 1 : 0);
+            simulation.partition(pool -> pool == far ? 1 : 0);
             near.send(far.contact(), new Ping(1));
-            world.run(1_000);
-            world.partition(pool -> 0);
+            simulation.run(1_000);
+            simulation.partition(pool -> 0);
             far.stop();
             near.send(far.contact(), new Ping(1));
-            world.run(1_000);
-            assertThat(answers).hasSize(1);
-            assertThat(world.messages()).isEqualTo(5);
+            simulation.run(1_000);
+            assertThat(responses).hasSize(1);
+            assertThat(simulation.messages()).isEqualTo(5);
         });
     }
 
     @Test
-    void aFailureNamesItsSeed() {
-        assertThatThrownBy(
-                        () -> Simulation.of(world -> assertThat(world.nowMs()).isOne()))
+    void failureMessageIncludesSeed() {
+        assertThatThrownBy(() -> Simulation.of(
+                        simulation -> assertThat(simulation.nowMs()).isOne()))
                 .hasMessageContaining("-Dsim.seed=");
     }
 }

@@ -44,18 +44,18 @@ class GossipCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void whatIsWrittenIsRead(LinkMessage message) {
+    void messagesRoundTrip(LinkMessage message) {
         ByteBuf bytes = Unpooled.buffer();
         MessageCodec.write(message, bytes);
         LinkMessage read = MessageCodec.read(bytes.duplicate());
-        ByteBuf again = Unpooled.buffer();
-        MessageCodec.write(read, again);
+        ByteBuf reencoded = Unpooled.buffer();
+        MessageCodec.write(read, reencoded);
         assertThat(read).hasSameClassAs(message);
-        assertThat(ByteBufUtil.getBytes(again)).isEqualTo(ByteBufUtil.getBytes(bytes));
+        assertThat(ByteBufUtil.getBytes(reencoded)).isEqualTo(ByteBufUtil.getBytes(bytes));
     }
 
     @Test
-    void tooMuchIsRefused() {
+    void rejectsTooManyIdsAndPartialHeaders() {
         ByteBuf ids = Unpooled.buffer();
         MessageCodec.write(new Have(Collections.nCopies(GossipMessage.MAX_IDS + 1, HASH)), ids);
         assertThatThrownBy(() -> MessageCodec.read(ids)).isInstanceOf(CorruptedFrameException.class);
@@ -65,7 +65,7 @@ class GossipCodecTest {
     }
 
     @Test
-    void anOfferComesBackWithoutAddressesOfALaterKind() {
+    void offerDecodingSkipsAddressesWithUnknownScheme() {
         byte[] body = OFFER.toBody();
         assertThat(ServiceOffer.of(body)).isEqualTo(OFFER);
         int first = new String(body, StandardCharsets.ISO_8859_1).indexOf("stratum+tcp");
@@ -75,7 +75,7 @@ class GossipCodecTest {
     }
 
     @Test
-    void noBytesDoHarm() {
+    void randomBytesAreDecodedOrRejectedCleanly() {
         long seed = SeededRandom.seedFor(GossipCodecTest.class);
         Random random = new Random(seed);
         byte[] offer = OFFER.toBody();
@@ -86,14 +86,14 @@ class GossipCodecTest {
             byte[] changed = offer.clone();
             changed[random.nextInt(changed.length)] = (byte) random.nextInt();
             try {
-                readWithoutHarm(bytes, changed);
+                assertDecodesOrRejects(bytes, changed);
             } catch (RuntimeException e) {
                 throw new AssertionError("seed " + seed + ", message " + i, e);
             }
         }
     }
 
-    private static void readWithoutHarm(byte[] frame, byte[] offer) {
+    private static void assertDecodesOrRejects(byte[] frame, byte[] offer) {
         try {
             MessageCodec.read(Unpooled.wrappedBuffer(frame));
         } catch (CorruptedFrameException e) {

@@ -20,16 +20,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class LookupCodecTest {
-    private static final Hash256 PLACE = Hash256.ofDisplay("0123456789abcdef".repeat(4));
+    private static final Hash256 TARGET = Hash256.ofDisplay("0123456789abcdef".repeat(4));
     private static final SignedRecord RECORD = TlsIdentity.create().sign(SignedRecord.ADDRESS, new byte[] {1, 2, 3});
 
     static List<LinkMessage> messages() {
         return List.of(
-                new Find(-5, PLACE, RECORD),
-                new Find(5, PLACE, null),
+                new Find(-5, TARGET, RECORD),
+                new Find(5, TARGET, null),
                 new Found(7, "2001:db8::1", List.of(RECORD, RECORD)),
                 new Found(7, "", List.of()),
-                new Visit(1, PLACE, "small pools"));
+                new Visit(1, TARGET, "small pools"));
     }
 
     private static ByteBuf bytes(LinkMessage message) {
@@ -40,14 +40,14 @@ class LookupCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void whatIsWrittenIsRead(LinkMessage message) {
+    void messagesRoundTrip(LinkMessage message) {
         ByteBuf bytes = bytes(message);
         assertThat(MessageCodec.read(bytes)).isEqualTo(message);
         assertThat(bytes.isReadable()).isFalse();
     }
 
     @Test
-    void aRecordIsItsSignersAlone() {
+    void changingAnyByteInvalidatesRecordSignature() {
         assertThat(RECORD.hasValidSignature()).isTrue();
         byte[] bytes = RECORD.toBytes();
         assertThat(bytes).hasSize(32 + 1 + 2 + 3 + 64);
@@ -65,22 +65,22 @@ class LookupCodecTest {
     }
 
     @Test
-    void thereAreNoMoreRecordsThanAnAnswerHas() {
+    void rejectsResponseWithTooManyRecords() {
         ByteBuf bytes = bytes(new Found(1, "", Collections.nCopies(LookupMessage.MAX_RECORDS + 1, RECORD)));
         assertThatThrownBy(() -> MessageCodec.read(bytes)).isInstanceOf(CorruptedFrameException.class);
     }
 
     /** Corrupts or truncates messages, and also verifies the signatures of the decoded records. */
     @Test
-    void noBytesDoHarm() {
+    void mutatedMessagesAreDecodedOrRejectedCleanly() {
         long seed = SeededRandom.seedFor(LookupCodecTest.class);
         Random random = new Random(seed);
-        List<byte[]> whole = messages().stream()
+        List<byte[]> validFrames = messages().stream()
                 .map(message -> bytes(message))
                 .map(bytes -> java.util.Arrays.copyOf(bytes.array(), bytes.readableBytes()))
                 .toList();
         for (int i = 0; i < 50_000; i++) {
-            byte[] bytes = whole.get(random.nextInt(whole.size())).clone();
+            byte[] bytes = validFrames.get(random.nextInt(validFrames.size())).clone();
             for (int change = random.nextInt(8); change > 0; change--) {
                 bytes[1 + random.nextInt(bytes.length - 1)] = (byte) random.nextInt(256);
             }

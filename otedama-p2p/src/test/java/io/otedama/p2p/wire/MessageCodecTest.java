@@ -54,7 +54,7 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void whatIsWrittenIsRead(LinkMessage message) {
+    void messagesRoundTrip(LinkMessage message) {
         ByteBuf bytes = Unpooled.buffer();
         MessageCodec.write(message, bytes);
         assertThat(MessageCodec.read(bytes)).usingRecursiveComparison().isEqualTo(message);
@@ -63,15 +63,15 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void aMessageThatIsCutOffIsCorruptOrAShorterOne(LinkMessage message) {
+    void truncatedMessageIsRejectedOrDecodesAsShorterOne(LinkMessage message) {
         ByteBuf bytes = Unpooled.buffer();
         MessageCodec.write(message, bytes);
         for (int length = 0; length < bytes.readableBytes(); length++) {
-            readWithoutHarm(bytes.slice(0, length));
+            assertDecodesOrRejects(bytes.slice(0, length));
         }
     }
 
-    private static void readWithoutHarm(ByteBuf bytes) {
+    private static void assertDecodesOrRejects(ByteBuf bytes) {
         try {
             MessageCodec.read(bytes);
         } catch (CorruptedFrameException e) {
@@ -80,7 +80,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void noBytesDoHarm() {
+    void randomBytesAreDecodedOrRejectedCleanly() {
         long seed = SeededRandom.seedFor(MessageCodecTest.class);
         Random random = new Random(seed);
         for (int i = 0; i < 200_000; i++) {
@@ -94,7 +94,7 @@ class MessageCodecTest {
                 }
             }
             try {
-                readWithoutHarm(Unpooled.wrappedBuffer(bytes));
+                assertDecodesOrRejects(Unpooled.wrappedBuffer(bytes));
             } catch (RuntimeException e) {
                 throw new AssertionError("seed " + seed + ", message " + i, e);
             }
@@ -102,20 +102,20 @@ class MessageCodecTest {
     }
 
     @Test
-    void aTypeOfALaterVersionIsSkipped() {
+    void skipsUnknownMessageType() {
         assertThat(MessageCodec.read(Unpooled.wrappedBuffer(new byte[] {99, 1, 2, 3})))
                 .isNull();
     }
 
     @Test
-    void messagesAboutAMergedChainHaveNoOthersInThem() {
+    void skipsNestedMergedMessage() {
         ByteBuf bytes = Unpooled.buffer();
         MessageCodec.write(new Merged(HASH, new Merged(HASH, new Ping(1))), bytes);
         assertThat(MessageCodec.read(bytes)).isNull();
     }
 
     @Test
-    void aLengthIsCheckedBeforeAnythingIsAllocated() {
+    void checksLengthBeforeAllocating() {
         ByteBuf bytes = Unpooled.buffer();
         bytes.writeByte(2).writeInt(1).writeZero(80).writeBoolean(true).writeInt(MessageCodec.MAX_COINBASE_BYTES + 1);
         assertThatThrownBy(() -> MessageCodec.read(bytes))

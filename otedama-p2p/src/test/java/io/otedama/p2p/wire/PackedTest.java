@@ -26,15 +26,15 @@ class PackedTest {
     private static final Random CONTENT = new Random(1);
 
     /** Returns block data that is partly random, as real transactions are. */
-    private static byte[] block(int bytes, int chance) {
+    private static byte[] block(int bytes, int randomBytesPer64) {
         byte[] block = new byte[bytes];
         for (int at = 0; at < bytes; at++) {
-            block[at] = (byte) (at % 64 < chance ? CONTENT.nextInt() : 7);
+            block[at] = (byte) (at % 64 < randomBytesPer64 ? CONTENT.nextInt() : 7);
         }
         return block;
     }
 
-    static List<LinkMessage> whatPays() {
+    static List<LinkMessage> compressibleMessages() {
         return List.of(
                 new WholeBlock(HASH, block(2_000_000, 50)),
                 new WholeBlock(HASH, block(Packed.MIN_BYTES, 32)),
@@ -44,7 +44,7 @@ class PackedTest {
                         HASH, IntStream.range(0, MessageCodec.MAX_TRANSACTIONS).toArray()));
     }
 
-    static List<LinkMessage> whatDoesNot() {
+    static List<LinkMessage> uncompressedMessages() {
         return List.of(
                 new WholeBlock(HASH, new byte[0]),
                 new WholeBlock(HASH, block(Packed.MIN_BYTES - 1, 32)),
@@ -63,8 +63,8 @@ class PackedTest {
     }
 
     @ParameterizedTest
-    @MethodSource("whatPays")
-    void whatIsPackedIsReadAgain(LinkMessage message) {
+    @MethodSource("compressibleMessages")
+    void compressedMessagesRoundTrip(LinkMessage message) {
         LinkMessage packed = Packed.of(message);
         assertThat(packed).isInstanceOf(Packed.class);
         ByteBuf frame = bytes(packed);
@@ -79,15 +79,15 @@ class PackedTest {
 
     /** A 32 MB block of minimum-size transactions, as eCash and Bitcoin Cash allow. */
     @Test
-    void theShortFormOfTheFullestBlockIsRead() {
+    void decodesCompactFormOfLargestBlock() {
         byte[] shortIds = new byte[492_000 * ShortIds.BYTES];
         LinkMessage block = new CompactBlock(1, new byte[80], false, block(100, 32), shortIds, new byte[0]);
         assertThat(MessageCodec.read(bytes(block)).sizeBytes()).isEqualTo(block.sizeBytes());
     }
 
     @ParameterizedTest
-    @MethodSource("whatDoesNot")
-    void whatDoesNotPayGoesAsItIs(LinkMessage message) {
+    @MethodSource("uncompressedMessages")
+    void messagesNotWorthCompressingAreSentUnchanged(LinkMessage message) {
         assertThat(Packed.of(message)).isSameAs(message);
         ByteBuf frame = bytes(message);
         assertThat(Packed.unpack(frame)).isSameAs(frame);
@@ -95,11 +95,12 @@ class PackedTest {
 
     /** Messages from pools that are not peers are never decompressed. */
     @Test
-    void aPackedMessageIsSkippedLikeAnUnknownOneUnlessItIsUnpacked() {
-        assertThat(MessageCodec.read(bytes(Packed.of(whatPays().get(0))))).isNull();
+    void compressedMessageIsSkippedAsUnknownUnlessUnpacked() {
+        assertThat(MessageCodec.read(bytes(Packed.of(compressibleMessages().get(0)))))
+                .isNull();
     }
 
-    private static void assertRefused(int type, int size, byte[] body, String reason) {
+    private static void assertRejected(int type, int size, byte[] body, String reason) {
         ByteBuf frame = bytes(new Packed(type, size, body));
         assertThatThrownBy(() -> Packed.unpack(frame))
                 .isInstanceOf(CorruptedFrameException.class)
@@ -107,43 +108,43 @@ class PackedTest {
     }
 
     @Test
-    void aSizeIsCheckedBeforeAnythingIsAllocated() {
+    void checksDeclaredSizeBeforeAllocating() {
         byte[] large = new byte[4 * 1024 * 1024];
-        int most = MessageCodec.MAX_FRAME_BYTES - 1;
-        assertRefused(MessageCodec.WHOLE_BLOCK, most + 1, large, "limit is " + most);
-        assertRefused(MessageCodec.WHOLE_BLOCK, Integer.MAX_VALUE, large, "limit is " + most);
-        assertRefused(MessageCodec.WHOLE_BLOCK, -1, large, "-1 bytes");
-        assertRefused(MessageCodec.WHOLE_BLOCK, 801, new byte[100], "limit is 800");
-        assertRefused(MessageCodec.ASK_FOR_TRANSACTIONS, 262_177, large, "limit is 262176");
-        assertRefused(Packed.TYPE, 100, large, "limit is 0");
-        assertRefused(2, 100, large, "limit is 0");
+        int maxSize = MessageCodec.MAX_FRAME_BYTES - 1;
+        assertRejected(MessageCodec.WHOLE_BLOCK, maxSize + 1, large, "limit is " + maxSize);
+        assertRejected(MessageCodec.WHOLE_BLOCK, Integer.MAX_VALUE, large, "limit is " + maxSize);
+        assertRejected(MessageCodec.WHOLE_BLOCK, -1, large, "-1 bytes");
+        assertRejected(MessageCodec.WHOLE_BLOCK, 801, new byte[100], "limit is 800");
+        assertRejected(MessageCodec.ASK_FOR_TRANSACTIONS, 262_177, large, "limit is 262176");
+        assertRejected(Packed.TYPE, 100, large, "limit is 0");
+        assertRejected(2, 100, large, "limit is 0");
     }
 
     @Test
-    void whatIsNotTheNamedSizeIsRefused() {
+    void rejectsMessageThatDoesNotExpandToDeclaredSize() {
         Packed good = (Packed) Packed.of(new WholeBlock(HASH, block(10_000, 32)));
         int size = good.size();
         byte[] body = good.body();
         assertThat(size).isEqualTo(10_032);
         for (int wrong : new int[] {0, size - 1, size + 1, 2 * size}) {
-            assertRefused(good.type(), wrong, body, "declared " + wrong + " bytes");
+            assertRejected(good.type(), wrong, body, "declared " + wrong + " bytes");
         }
-        assertRefused(good.type(), size, Arrays.copyOf(body, body.length - 1), "does not expand");
-        assertRefused(good.type(), size, Arrays.copyOf(body, body.length + 1), "does not expand");
-        assertRefused(good.type(), 0, new byte[0], "does not expand");
+        assertRejected(good.type(), size, Arrays.copyOf(body, body.length - 1), "does not expand");
+        assertRejected(good.type(), size, Arrays.copyOf(body, body.length + 1), "does not expand");
+        assertRejected(good.type(), 0, new byte[0], "does not expand");
     }
 
     /** Corrupts, truncates or extends messages. */
     @Test
-    void noBytesDoHarm() {
+    void mutatedMessagesAreDecodedOrRejectedCleanly() {
         long seed = SeededRandom.seedFor(PackedTest.class);
         Random random = new Random(seed);
-        List<byte[]> whole = List.of(
+        List<byte[]> validFrames = List.of(
                 content(Packed.of(new WholeBlock(HASH, block(3_000, 32)))),
                 content(Packed.of(
                         new AskForTransactions(HASH, IntStream.range(0, 700).toArray()))));
         for (int i = 0; i < 50_000; i++) {
-            byte[] bytes = whole.get(random.nextInt(whole.size())).clone();
+            byte[] bytes = validFrames.get(random.nextInt(validFrames.size())).clone();
             for (int change = random.nextInt(4); change > 0; change--) {
                 bytes[1 + random.nextInt(random.nextBoolean() ? 10 : bytes.length - 1)] = (byte) random.nextInt();
             }

@@ -24,15 +24,15 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Tests what a pool announces about itself to its peers, without a network. */
-class MemberMessagesTest {
-    private static final String DOOR = "stratum+tcp://pool-a.example:3333";
+class PeerMessagesTest {
+    private static final String STRATUM_URL = "stratum+tcp://pool-a.example:3333";
 
     private final List<ServiceOffer> offered = new ArrayList<>();
     private final TlsIdentity identity = TlsIdentity.create();
     private final PeerKey other = TlsIdentity.create().key();
     private final Random random = new Random(1);
 
-    private final ProtocolContext world = new ProtocolContext() {
+    private final ProtocolContext context = new ProtocolContext() {
         @Override
         public long nowMs() {
             return 0;
@@ -93,20 +93,20 @@ class MemberMessagesTest {
     }
 
     @Test
-    void anOfferFromBeforeARestartThatMembersStillHaveIsFollowedByANewerOne() {
+    void offerFromBeforeRestartIsSupersededByHigherNumber() {
         Hash256 scope = ServiceOffer.scope(Network.BITCOIN_REGTEST.genesis(), "");
-        PeerMessages submission = new PeerMessages(
-                world,
+        PeerMessages peerMessages = new PeerMessages(
+                context,
                 new OfferBook(Set.of(other), scope, System::currentTimeMillis),
-                new OwnOffer(identity, scope, new Host(), () -> List.of(DOOR), 10, System::currentTimeMillis),
+                new OwnOffer(identity, scope, new Host(), () -> List.of(STRATUM_URL), 10, System::currentTimeMillis),
                 new TipProofs(new ScriptedNodes().context(Network.BITCOIN_REGTEST, Runnable::run, () -> 0)));
-        submission.onOpen(link);
-        submission.tick();
+        peerMessages.onOpen(link);
+        peerMessages.tick();
         assertThat(offered).hasSize(1);
         long ahead = offered.get(0).number() + 3_000_000; // This number came from a clock that was ahead.
-        ServiceOffer early = new ServiceOffer(ahead, ahead, scope, true, 0, 0, "solo", List.of(DOOR));
-        submission.onMessage(link, new GossipRecord(identity.sign(SignedRecord.SERVICE, early.toBody())));
-        submission.tick();
+        ServiceOffer early = new ServiceOffer(ahead, ahead, scope, true, 0, 0, "solo", List.of(STRATUM_URL));
+        peerMessages.onMessage(link, new GossipRecord(identity.sign(SignedRecord.SERVICE, early.toBody())));
+        peerMessages.tick();
         assertThat(offered).hasSize(2);
         assertThat(offered.get(1).number()).isGreaterThan(ahead);
     }

@@ -20,14 +20,14 @@ import java.util.random.RandomGenerator;
  * Colluding hostile pools. Each one either never responds, returns other colluders as the nearest pools, or returns
  * made-up keys with invalid signatures that are closer to the target than any real pool.
  */
-final class Liar {
+final class HostilePools {
     private static final int FORGED_KEYS = 20_000;
 
-    private final List<SignedRecord> friends = new ArrayList<>();
+    private final List<SignedRecord> colluders = new ArrayList<>();
     private final TreeMap<Long, byte[]> forged = new TreeMap<>(Long::compareUnsigned);
     private final RandomGenerator random;
 
-    Liar(RandomGenerator random) {
+    HostilePools(RandomGenerator random) {
         this.random = random;
         for (int i = 0; i < FORGED_KEYS; i++) {
             byte[] key = new byte[32];
@@ -37,27 +37,27 @@ final class Liar {
     }
 
     /** Makes an honest pool hostile. It keeps its place in the other pools' routing tables. */
-    void turn(SimulatedPool pool, long calendarMs) {
+    void makeHostile(SimulatedPool pool, long epochMs) {
         SignedRecord own = AddressRecord.sign(
                 pool,
-                calendarMs + 1,
-                calendarMs + AddressRecord.TTL_MS,
+                epochMs + 1,
+                epochMs + AddressRecord.TTL_MS,
                 pool.contact().host(),
                 SimulatedPool.PORT);
-        friends.add(own);
+        colluders.add(own);
         int kind = random.nextInt(3);
-        pool.start((from, message) -> answer(pool, own, kind, from, message));
+        pool.start((from, message) -> respond(pool, own, kind, from, message));
     }
 
-    private void answer(SimulatedPool self, SignedRecord own, int kind, Contact from, LinkMessage message) {
+    private void respond(SimulatedPool self, SignedRecord own, int kind, Contact from, LinkMessage message) {
         if (kind == 0 || !(message instanceof Find find)) {
             return;
         }
-        List<SignedRecord> named = new ArrayList<>(List.of(own));
+        List<SignedRecord> records = new ArrayList<>(List.of(own));
         for (int i = 0; i < RoutingTable.BUCKET_SIZE; i++) {
-            named.add(kind == 1 ? friends.get(random.nextInt(friends.size())) : forge(find.target(), own));
+            records.add(kind == 1 ? colluders.get(random.nextInt(colluders.size())) : forge(find.target(), own));
         }
-        self.send(from, new Found(find.id(), "198.51.100.1", named));
+        self.send(from, new Found(find.id(), "198.51.100.1", records));
     }
 
     private SignedRecord forge(Hash256 target, SignedRecord own) {

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests peer discovery over real links on loopback. */
-class MemberFinderIT {
+class PeerFinderIT {
     private static final int POOLS = SeededRandom.rounds(8, 20);
-    private static final Duration GENEROUS = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Greeting REGTEST = new Greeting(Network.BITCOIN_REGTEST, "", "test");
 
     private final List<Pool> pools = new ArrayList<>();
@@ -46,7 +46,7 @@ class MemberFinderIT {
             pools.add(this);
         }
 
-        private Member at() {
+        private Member withAddress() {
             return new Member(
                     identity.key(),
                     "127.0.0.1",
@@ -79,35 +79,36 @@ class MemberFinderIT {
         List.copyOf(pools).forEach(Pool::close);
     }
 
-    private static Member somewhere(TlsIdentity identity) {
+    private static Member withoutAddress(TlsIdentity identity) {
         return new Member(identity.key(), null, 0);
     }
 
-    private Pool join(TlsIdentity identity, List<TlsIdentity> all, Member known) {
-        List<Member> members = new ArrayList<>(List.of(known));
+    private Pool join(TlsIdentity identity, List<TlsIdentity> all, Member seedPeer) {
+        List<Member> members = new ArrayList<>(List.of(seedPeer));
         for (TlsIdentity other : all) {
-            if (!other.key().equals(known.key()) && other != identity) {
-                members.add(somewhere(other));
+            if (!other.key().equals(seedPeer.key()) && other != identity) {
+                members.add(withoutAddress(other));
             }
         }
         return new Pool(identity, members);
     }
 
-    private void allAreLinked() {
-        await().atMost(GENEROUS)
+    private void awaitFullMesh() {
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(pools)
                         .extracting(pool -> pool.links.openLinks().size())
                         .containsOnly(pools.size() - 1));
     }
 
     @Test
-    void poolsFindEachOtherFromOneAddressAndAgainAfterLossesAndAPartition() {
+    void poolsFormFullMeshFromOneSeedAndRecoverFromLossesAndPartition() {
         List<TlsIdentity> all =
                 Stream.generate(TlsIdentity::create).limit(POOLS).toList();
         Pool first = new Pool(
-                all.get(0), all.stream().skip(1).map(MemberFinderIT::somewhere).toList());
-        all.stream().skip(1).forEach(identity -> join(identity, all, first.at()));
-        allAreLinked();
+                all.get(0),
+                all.stream().skip(1).map(PeerFinderIT::withoutAddress).toList());
+        all.stream().skip(1).forEach(identity -> join(identity, all, first.withAddress()));
+        awaitFullMesh();
 
         List<TlsIdentity> lost = new ArrayList<>();
         for (int i = 0; i < POOLS / 4; i++) {
@@ -116,19 +117,19 @@ class MemberFinderIT {
             lost.add(pool.identity);
             pool.close();
         }
-        allAreLinked();
-        Member known = pools.get(pools.size() / 2).at();
-        lost.forEach(identity -> join(identity, all, known)); // They return on different ports.
-        allAreLinked();
+        awaitFullMesh();
+        Member seedPeer = pools.get(pools.size() / 2).withAddress();
+        lost.forEach(identity -> join(identity, all, seedPeer)); // They return on different ports.
+        awaitFullMesh();
 
         side = key -> all.stream().map(TlsIdentity::key).toList().indexOf(key) % 2;
         pools.forEach(pool -> pool.links.openLinks().forEach(pool::onOpen));
-        await().atMost(GENEROUS)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(pools)
                         .extracting(pool -> pool.links.openLinks().size())
                         .containsOnly(POOLS / 2 - 1));
         side = key -> 0;
-        allAreLinked();
+        awaitFullMesh();
     }
 
     /**
@@ -136,13 +137,13 @@ class MemberFinderIT {
      * C; C knows D's address.
      */
     @Test
-    void aMemberIsFoundThroughPoolsThatAreNoMembers() {
+    void findsPeerThroughPoolsThatAreNotPeers() {
         List<TlsIdentity> all = Stream.generate(TlsIdentity::create).limit(4).toList();
-        Pool c = new Pool(all.get(2), List.of(somewhere(all.get(1)), somewhere(all.get(3))));
-        Pool b = new Pool(all.get(1), List.of(somewhere(all.get(0)), c.at()));
-        Pool d = new Pool(all.get(3), List.of(somewhere(all.get(0)), c.at()));
-        Pool a = new Pool(all.get(0), List.of(b.at(), somewhere(all.get(3))));
-        await().atMost(GENEROUS).until(() -> a.links.linkTo(d.identity.key()) != null);
+        Pool c = new Pool(all.get(2), List.of(withoutAddress(all.get(1)), withoutAddress(all.get(3))));
+        Pool b = new Pool(all.get(1), List.of(withoutAddress(all.get(0)), c.withAddress()));
+        Pool d = new Pool(all.get(3), List.of(withoutAddress(all.get(0)), c.withAddress()));
+        Pool a = new Pool(all.get(0), List.of(b.withAddress(), withoutAddress(all.get(3))));
+        await().atMost(TIMEOUT).until(() -> a.links.linkTo(d.identity.key()) != null);
         assertThat(a.links.linkTo(c.identity.key())).isNull();
         assertThat(c.links.openLinks()).extracting(Link::peerKey).doesNotContain(a.identity.key());
     }
