@@ -44,13 +44,13 @@ import org.junit.jupiter.api.io.TempDir;
  * who were left out.
  */
 class CarryOverIT {
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
     private static final int MATURITY = 6;
     private static final int REORG_DEPTH = 2;
     private static final int TURNS = 3;
     private static final String POOL = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
-    private static final String SMALL_COINBASES = "NiceHash/1.0";
+    private static final String SMALL_COINBASE_AGENT = "NiceHash/1.0";
     private static final List<String> MINERS = IntStream.range(0, 14)
             .mapToObj(i -> {
                 byte[] program = new byte[20];
@@ -84,7 +84,7 @@ class CarryOverIT {
 
     private void settle(Pool pool) {
         chain.mineBlocks(MATURITY + 1);
-        await().atMost(WAIT).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             List<BlockBook.Entry> blocks = pool.snapshot().blocks();
             return blocks.size() == mined
                     && blocks.stream().allMatch(b -> b.status() == (isInChain(b) ? Status.MATURE : Status.ORPHANED));
@@ -92,7 +92,7 @@ class CarryOverIT {
     }
 
     @Test
-    void whoDidNotFitIsPaidByLaterCoinbases() throws Exception {
+    void minersLeftOutOfACoinbaseArePaidByLaterOnes() throws Exception {
         try (RegtestServer node = RegtestServer.start(chain);
                 Pool pool = pool(node, "tides:window=28,fee=100")) {
             pool.start();
@@ -108,7 +108,7 @@ class CarryOverIT {
     }
 
     @Test
-    void debtsOfAnEarlierSchemeArePaidOutOfTheFeeOfSolo() throws Exception {
+    void debtsOfAnEarlierSchemeAreRepaidFromTheSoloFee() throws Exception {
         String creditor = MINERS.get(0);
         String finder = MINERS.get(1);
         try (RegtestServer node = RegtestServer.start(chain)) {
@@ -137,10 +137,10 @@ class CarryOverIT {
                     received += repaid;
                 }
                 try (JournalReader journal = JournalReader.open(data)) {
-                    OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
-                    Balance balance = books.balance(creditor).orElseThrow();
+                    OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
+                    Balance balance = ledger.balance(creditor).orElseThrow();
                     assertThat(balance.paid()).isEqualTo(received);
-                    assertThat(received - books.advance(creditor))
+                    assertThat(received - ledger.advance(creditor))
                             .isEqualTo(blocks.get(0).coinbaseValue());
                 }
             }
@@ -194,14 +194,14 @@ class CarryOverIT {
 
     private void mine(Pool pool, String account) throws Exception {
         int next = chain.height() + 1; // The miner must not start on a job for an older tip.
-        await().atMost(WAIT)
+        await().atMost(TIMEOUT)
                 .until(() -> Objects.requireNonNull(pool.snapshot().job()).height() == next);
         try (StepMiner miner = new StepMiner(
-                stratum.localAddress().getPort(), new Sha256dProofOfWork(), account + ".rig", SMALL_COINBASES)) {
+                stratum.localAddress().getPort(), new Sha256dProofOfWork(), account + ".rig", SMALL_COINBASE_AGENT)) {
             miner.mine(1);
         }
         mined++;
-        assertThat(chain.awaitHeight(next, WAIT)).isTrue();
+        assertThat(chain.awaitHeight(next, TIMEOUT)).isTrue();
     }
 
     private boolean isInChain(BlockBook.Entry block) {
@@ -227,9 +227,9 @@ class CarryOverIT {
                             .isEqualTo(line.direct() + line.carried());
                 }
             }
-            OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
+            OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
             for (String miner : MINERS) {
-                Balance balance = books.balance(miner).orElseThrow();
+                Balance balance = ledger.balance(miner).orElseThrow();
                 assertThat(balance.immature() + balance.paying()).as(miner).isZero();
                 long received = 0;
                 for (BlockBook.Entry block : blocks) {

@@ -66,7 +66,7 @@ class CoinbaseDirectIT {
 
     @ParameterizedTest
     @CsvSource({"false," + POOL_SCRIPT, "true," + OWNER_SCRIPT})
-    void theChainTakesTheCoinbaseOfEveryClass(boolean perOwner, String restScript) throws Exception {
+    void chainAcceptsTheCoinbaseOfEveryClientClass(boolean perOwner, String remainderScript) throws Exception {
         RegtestChain chain = RegtestChain.builder()
                 .network(Network.BITCOIN_REGTEST)
                 .transactionsPerBlock(5)
@@ -94,7 +94,7 @@ class CoinbaseDirectIT {
         }
         for (int height = 1; height <= AGENTS.size() * BLOCKS_EACH; height++) {
             ClientClass expected = ClientClass.ofUserAgent(AGENTS.get((height - 1) / BLOCKS_EACH));
-            verify(chain.blockAt(height).orElseThrow(), expected, restScript);
+            verify(chain.blockAt(height).orElseThrow(), expected, remainderScript);
         }
     }
 
@@ -104,18 +104,18 @@ class CoinbaseDirectIT {
         }
     }
 
-    private static void verify(RegtestBlock block, ClientClass clientClass, String restScript) {
-        int largest = clientClass.maxCoinbaseBytes();
+    private static void verify(RegtestBlock block, ClientClass clientClass, String remainderScript) {
+        int maxBytes = clientClass.maxCoinbaseBytes();
         RegtestTransaction coinbase = block.coinbase();
-        assertThat(coinbase.baseBytes()).isLessThanOrEqualTo(largest);
+        assertThat(coinbase.baseBytes()).isLessThanOrEqualTo(maxBytes);
         // For the standard class, the block's sigop limit is reached before the size limit.
         if (clientClass != ClientClass.STANDARD) {
-            assertThat(coinbase.baseBytes()).isGreaterThan(largest - LARGEST_OUTPUT_BYTES - SLACK_BYTES);
+            assertThat(coinbase.baseBytes()).isGreaterThan(maxBytes - LARGEST_OUTPUT_BYTES - SLACK_BYTES);
         }
         List<String> scripts = coinbase.outputs().stream()
                 .map(output -> Hex.encode(output.script()))
                 .toList();
-        assertThat(scripts.get(0)).isEqualTo(restScript);
+        assertThat(scripts.get(0)).isEqualTo(remainderScript);
         assertThat(scripts.get(scripts.size() - 1)).startsWith("6a24aa21a9ed");
         assertThat(scripts).as("somebody is paid beside the rest").hasSizeGreaterThan(2);
     }

@@ -22,7 +22,7 @@ class CommandLineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "--nonsense", "nonsense", "run --nod x", "demo --blocks many", "demo --log-level loud"})
-    void aWrongCommandLineIsAConfigurationError(String args) {
+    void invalidCommandLineIsAConfigurationError(String args) {
         CommandRun run = CommandRun.of(args.isEmpty() ? new String[0] : args.split(" "));
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
@@ -31,7 +31,7 @@ class CommandLineTest {
     }
 
     @Test
-    void aMistakeIsNotBuriedUnderAllOptions() {
+    void usageErrorDoesNotPrintTheFullOptionList() {
         assertThat(CommandRun.of("run", "--address").err().lines())
                 .containsExactly(
                         "Missing required parameter for option '--address' (ADDR)",
@@ -51,7 +51,7 @@ class CommandLineTest {
                 "payout paid --help",
                 "--version"
             })
-    void helpIsNoError(String args) {
+    void helpExitsSuccessfully(String args) {
         CommandRun run = CommandRun.of(args.split(" "));
 
         assertThat(run.exitCode()).isZero();
@@ -61,7 +61,7 @@ class CommandLineTest {
 
     /** Picocli replaces a variable reference with its value, or with "null" if it is not set. */
     @Test
-    void noHelpShowsAVariableOfTheEnvironment() {
+    void helpTextDoesNotExpandEnvironmentVariables() {
         List<CommandLine> commands =
                 new ArrayList<>(List.of(new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine("")));
         for (int i = 0; i < commands.size(); i++) {
@@ -77,7 +77,7 @@ class CommandLineTest {
         --payout pplns:fee=1,5%         | 1 problem:          | Write fee=1.5%
         --payout pps:reserve=1,000,000  | 1 problem:          | no thousands separator
         """)
-    void aMistakeIsToldOnceWithItsPlace(String options, String first, String second) {
+    void eachErrorIsReportedOnceWithItsLocation(String options, String first, String second) {
         String check = "check --node http://a:b@127.0.0.1:1 --address bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080 ";
 
         assertThat(CommandRun.of((check + options).split(" ")).err()).contains(first, second);
@@ -91,7 +91,7 @@ class CommandLineTest {
         "check \u2014node http://a:geheim@127.0.0.1:1, typographic dash, Write two hyphens",
         "check pool.yaml, 'pool.yaml' is not a command or option, Write --config pool.yaml"
     })
-    void whatIsNotUnderstoodGetsAFewLinesWithoutSecrets(String args, String problem, String remedy) {
+    void unrecognizedArgumentsGiveAShortErrorWithoutSecrets(String args, String problem, String remedy) {
         String err = CommandRun.of(args.split(" ")).err();
 
         assertThat(err).contains(problem, remedy, "--help").doesNotContain("geheim");
@@ -99,7 +99,7 @@ class CommandLineTest {
     }
 
     @Test
-    void everyMistakeOfTheOptionsIsListedAtOnce() {
+    void allInvalidOptionsAreReportedTogether() {
         CommandRun run = CommandRun.of(
                 "run",
                 "--node",
@@ -125,7 +125,7 @@ class CommandLineTest {
     }
 
     @Test
-    void whatIsMissingIsNamedByItsOption() {
+    void missingSettingsAreReportedByOptionName() {
         CommandRun run = CommandRun.of("run", "--cookie", "here");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
@@ -133,7 +133,7 @@ class CommandLineTest {
     }
 
     @Test
-    void aFileThatIsMissingIsNamed() {
+    void reportsPathOfMissingConfigFile() {
         Path file = directory.resolve("none.yaml");
         CommandRun run = CommandRun.of("check", "--config", file.toString());
 
@@ -143,7 +143,7 @@ class CommandLineTest {
     }
 
     @Test
-    void everyMistakeOfTheDemoIsListedAtOnce() {
+    void allInvalidDemoOptionsAreReportedTogether() {
         CommandRun run = CommandRun.of(
                 "demo",
                 "--listen",

@@ -43,18 +43,18 @@ class CoreWalletIT extends WalletContract {
     }
 
     @Test
-    void receiptsAreWhatOthersHavePaidInBlocksOfTheChain() {
-        try (LitecoinWallet own = new LitecoinWallet(chain, "receipts", 0)) {
+    void receiptsListConfirmedIncomingPayments() {
+        try (LitecoinWallet fixture = new LitecoinWallet(chain, "receipts", 0)) {
             LitecoinNode node = chain.node(0);
-            String address = chain.newAddress(0, own.name());
+            String address = chain.newAddress(0, fixture.name());
             String paid = node.callWallet(LitecoinWallet.BANK, "sendtoaddress", address, new BigDecimal("0.25"))
                     .asText();
-            node.callWallet(own.name(), "sendtoaddress", address, new BigDecimal("0.5"));
-            assertThat(own.wallet().receipts(Set.of(address), 10)).isEmpty();
+            node.callWallet(fixture.name(), "sendtoaddress", address, new BigDecimal("0.5"));
+            assertThat(fixture.wallet().receipts(Set.of(address), 10)).isEmpty();
 
             String block = node.call("generatetoaddress", 1, address).path(0).asText();
             long seconds = node.call("getblockheader", block).path("time").asLong();
-            List<WalletReceipt> receipts = own.wallet().receipts(Set.of(address), 10);
+            List<WalletReceipt> receipts = fixture.wallet().receipts(Set.of(address), 10);
 
             assertThat(receipts).extracting(WalletReceipt::coinbase).containsExactlyInAnyOrder(true, false);
             assertThat(receipts)
@@ -71,71 +71,73 @@ class CoreWalletIT extends WalletContract {
     }
 
     @Test
-    void fundsIncludeOwnUnconfirmedChangeButNotWhatOthersHaveYetToConfirm() {
-        try (LitecoinWallet own = new LitecoinWallet(chain, "funds", 1_000)) {
-            long before = own.wallet().funds();
-            PreparedTransaction payment = own.wallet()
+    void fundsIncludeOwnUnconfirmedChangeButNotUnconfirmedDeposits() {
+        try (LitecoinWallet fixture = new LitecoinWallet(chain, "funds", 1_000)) {
+            long before = fixture.wallet().funds();
+            PreparedTransaction payment = fixture.wallet()
                     .prepare(new TransactionPlan(
-                            List.of(new PaymentOutput(own.stranger(), 100_000)),
+                            List.of(new PaymentOutput(fixture.stranger(), 100_000)),
                             FeeRate.fixed(2_000),
                             FeePayer.WALLET,
                             1_000_000));
-            assertThat(own.wallet().broadcast(payment.raw(), payment.txid()).isSuccess())
+            assertThat(fixture.wallet().broadcast(payment.raw(), payment.txid()).isSuccess())
                     .isTrue();
             chain.node(0)
-                    .callWallet(LitecoinWallet.BANK, "sendtoaddress", chain.newAddress(0, own.name()), BigDecimal.ONE);
+                    .callWallet(
+                            LitecoinWallet.BANK, "sendtoaddress", chain.newAddress(0, fixture.name()), BigDecimal.ONE);
 
-            assertThat(own.wallet().funds())
+            assertThat(fixture.wallet().funds())
                     .isEqualTo(before - 100_000 - payment.fee())
-                    .isEqualTo(own.wallet().spendable() + payment.change());
-            own.mine(1);
+                    .isEqualTo(fixture.wallet().spendable() + payment.change());
+            fixture.mine(1);
         }
     }
 
     /** The daemon marks the outputs of both versions as unsafe, because either may confirm. */
     @Test
     void fundsIncludeTheChangeOfAPaymentThatTheWalletHasBumped() {
-        try (LitecoinWallet own = new LitecoinWallet(chain, "bumped", 1_002)) {
-            long before = own.wallet().funds();
-            PreparedTransaction payment = own.wallet()
+        try (LitecoinWallet fixture = new LitecoinWallet(chain, "bumped", 1_002)) {
+            long before = fixture.wallet().funds();
+            PreparedTransaction payment = fixture.wallet()
                     .prepare(new TransactionPlan(
-                            List.of(new PaymentOutput(own.stranger(), 100_000)),
+                            List.of(new PaymentOutput(fixture.stranger(), 100_000)),
                             FeeRate.fixed(2_000),
                             FeePayer.WALLET,
                             1_000_000));
-            assertThat(own.wallet().broadcast(payment.raw(), payment.txid()).isSuccess())
+            assertThat(fixture.wallet().broadcast(payment.raw(), payment.txid()).isSuccess())
                     .isTrue();
             long fee = LitecoinWallet.units(chain.node(0)
-                    .callWallet(own.name(), "bumpfee", payment.txid().toString())
+                    .callWallet(fixture.name(), "bumpfee", payment.txid().toString())
                     .path("fee"));
 
-            long funds = own.wallet().funds();
-            own.mine(1);
+            long funds = fixture.wallet().funds();
+            fixture.mine(1);
             assertThat(funds).isEqualTo(before - 100_000 - fee);
         }
     }
 
     @Test
-    void tellsThePoolsPaymentsFromTheOperatorsWithdrawals() {
-        try (LitecoinWallet own = new LitecoinWallet(chain, "origins", 1_001)) {
-            PreparedTransaction payment = own.wallet()
+    void distinguishesPoolPaymentsFromOperatorWithdrawals() {
+        try (LitecoinWallet fixture = new LitecoinWallet(chain, "origins", 1_001)) {
+            PreparedTransaction payment = fixture.wallet()
                     .prepare(new TransactionPlan(
-                            List.of(new PaymentOutput(own.stranger(), 100_000)),
+                            List.of(new PaymentOutput(fixture.stranger(), 100_000)),
                             FeeRate.fixed(2_000),
                             FeePayer.WALLET,
                             1_000_000));
-            assertThat(own.wallet().origin(payment.txid())).isEqualTo(Origin.UNKNOWN);
-            own.wallet().broadcast(payment.raw(), payment.txid());
-            own.mine(1);
+            assertThat(fixture.wallet().origin(payment.txid())).isEqualTo(Origin.UNKNOWN);
+            fixture.wallet().broadcast(payment.raw(), payment.txid());
+            fixture.mine(1);
             String payee = chain.newAddress(0, LitecoinWallet.BANK);
             boolean replaceable = true;
             String withdrawal = chain.node(0)
-                    .callWallet(own.name(), "sendtoaddress", payee, new BigDecimal("0.001"), "", "", false, replaceable)
+                    .callWallet(
+                            fixture.name(), "sendtoaddress", payee, new BigDecimal("0.001"), "", "", false, replaceable)
                     .asText();
 
-            assertThat(own.wallet().origin(payment.txid())).isEqualTo(Origin.POOL);
-            assertThat(own.wallet().origin(Hash256.ofDisplay(withdrawal))).isEqualTo(Origin.OTHER);
-            own.mine(1);
+            assertThat(fixture.wallet().origin(payment.txid())).isEqualTo(Origin.POOL);
+            assertThat(fixture.wallet().origin(Hash256.ofDisplay(withdrawal))).isEqualTo(Origin.OTHER);
+            fixture.mine(1);
         }
     }
 

@@ -19,7 +19,7 @@ final class CuttingProxy implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final URI daemon;
     private volatile String method = "";
-    private volatile boolean passOn;
+    private volatile boolean forwardFirst;
     private volatile Runnable action = () -> {};
 
     CuttingProxy(URI daemon) throws IOException {
@@ -39,9 +39,9 @@ final class CuttingProxy implements AutoCloseable {
      *
      * @param processed whether the daemon processes the call first
      */
-    void cut(String rpcMethod, boolean processed, Runnable whatHappens) {
-        passOn = processed;
-        action = whatHappens;
+    void cut(String rpcMethod, boolean processed, Runnable action) {
+        forwardFirst = processed;
+        this.action = action;
         method = rpcMethod;
     }
 
@@ -49,19 +49,19 @@ final class CuttingProxy implements AutoCloseable {
         try (exchange) {
             byte[] request = exchange.getRequestBody().readAllBytes();
             boolean cut = !method.isEmpty() && new String(request, StandardCharsets.UTF_8).contains('"' + method + '"');
-            HttpURLConnection answer = cut && !passOn ? null : pass(exchange, request);
+            HttpURLConnection response = cut && !forwardFirst ? null : forward(exchange, request);
             if (cut) {
                 method = "";
                 action.run();
                 return;
             }
-            if (answer != null) {
-                send(exchange, answer);
+            if (response != null) {
+                send(exchange, response);
             }
         }
     }
 
-    private HttpURLConnection pass(HttpExchange exchange, byte[] request) throws IOException {
+    private HttpURLConnection forward(HttpExchange exchange, byte[] request) throws IOException {
         HttpURLConnection connection = (HttpURLConnection)
                 daemon.resolve(exchange.getRequestURI().getRawPath()).toURL().openConnection();
         connection.setDoOutput(true);
@@ -74,9 +74,9 @@ final class CuttingProxy implements AutoCloseable {
         return connection;
     }
 
-    private static void send(HttpExchange exchange, HttpURLConnection answer) throws IOException {
-        int status = answer.getResponseCode();
-        try (InputStream in = status < 400 ? answer.getInputStream() : answer.getErrorStream()) {
+    private static void send(HttpExchange exchange, HttpURLConnection response) throws IOException {
+        int status = response.getResponseCode();
+        try (InputStream in = status < 400 ? response.getInputStream() : response.getErrorStream()) {
             byte[] body = in.readAllBytes();
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);

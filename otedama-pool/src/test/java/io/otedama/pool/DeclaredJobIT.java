@@ -34,13 +34,13 @@ import org.junit.jupiter.api.Test;
  */
 class DeclaredJobIT {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
-    private static final int KNOWN = 4;
-    private static final int MORE = 3;
+    private static final int SHARED_TRANSACTIONS = 4;
+    private static final int EXTRA_TRANSACTIONS = 3;
 
     /** Creates a chain. The pool's and the miner's chains start with the same transactions. */
     private static RegtestChain chain() {
         return RegtestChain.builder()
-                .transactionsPerBlock(KNOWN)
+                .transactionsPerBlock(SHARED_TRANSACTIONS)
                 .transactionInterval(Duration.ofHours(1))
                 .build();
     }
@@ -49,8 +49,8 @@ class DeclaredJobIT {
     private final RegtestChain minersNode = chain();
 
     @Test
-    void thePoolSendsTheBlocksOfDeclaredWork() throws Exception {
-        minersNode.addTransactions(MORE);
+    void poolSubmitsBlocksFoundOnDeclaredJobs() throws Exception {
+        minersNode.addTransactions(EXTRA_TRANSACTIONS);
         StratumServer stratum = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .sv2(Sv2Config.of(AuthorityKeyPair.generate(new SecureRandom())))
@@ -62,34 +62,37 @@ class DeclaredJobIT {
             BlockTemplate first = minersNode.template();
             try (JobDeclarator declarator = new JobDeclarator(port, first);
                     Sv2Client miner = miner(port)) {
-                declarator.declares(first, 1);
-                assertThat(declarator.isAskedForTransactions()).hasSize(MORE).allMatch(position -> position >= KNOWN);
-                Hash256 mined = mine(miner, declarator, declarator.isGranted());
+                declarator.declare(first, 1);
+                assertThat(declarator.provideMissingTransactions())
+                        .hasSize(EXTRA_TRANSACTIONS)
+                        .allMatch(position -> position >= SHARED_TRANSACTIONS);
+                Hash256 mined = mine(miner, declarator, declarator.expectSuccess());
                 assertThat(blockAt(1).hash()).isEqualTo(mined);
-                assertThat(blockAt(1).transactions()).hasSize(1 + KNOWN + MORE);
+                assertThat(blockAt(1).transactions()).hasSize(1 + SHARED_TRANSACTIONS + EXTRA_TRANSACTIONS);
                 assertThat(minersNode.height()).isZero();
-                await().until(() -> hasMovedOn(pool));
+                await().until(() -> isOnNextBlock(pool));
 
                 minersNode.submit(blockAt(1));
-                declarator.declares(first, 2);
-                assertThat(refusal(declarator)).startsWith("stale-chain-tip");
+                declarator.declare(first, 2);
+                assertThat(rejection(declarator)).startsWith("stale-chain-tip");
 
-                declarator.declares(spentAgain(first, minersNode.template()), 3);
-                assertThat(refusal(declarator)).isEqualTo("stale-chain-tip: bad-txns-inputs-missingorspent");
+                declarator.declare(doubleSpendTemplate(first, minersNode.template()), 3);
+                assertThat(rejection(declarator)).isEqualTo("stale-chain-tip: bad-txns-inputs-missingorspent");
 
-                minersNode.addTransactions(MORE);
-                declarator.declares(minersNode.template(), 4).isAskedForTransactions();
-                declarator.isGranted();
-                Hash256 pushed = declarator.pushesASolution();
+                minersNode.addTransactions(EXTRA_TRANSACTIONS);
+                declarator.declare(minersNode.template(), 4).provideMissingTransactions();
+                declarator.expectSuccess();
+                Hash256 pushed = declarator.pushSolution();
                 assertThat(blockAt(2).hash()).isEqualTo(pushed);
             }
         }
     }
 
     /** Returns whether the pool has recorded its first block and is working on the next height. */
-    private static boolean hasMovedOn(Pool pool) {
-        PoolSnapshot now = pool.snapshot();
-        return now.blocks().size() == 1 && Objects.requireNonNull(now.job()).height() == 2;
+    private static boolean isOnNextBlock(Pool pool) {
+        PoolSnapshot snapshot = pool.snapshot();
+        return snapshot.blocks().size() == 1
+                && Objects.requireNonNull(snapshot.job()).height() == 2;
     }
 
     private static Sv2Client miner(int port) throws Exception {
@@ -125,7 +128,7 @@ class DeclaredJobIT {
     }
 
     /** Returns a template for the next block that repeats the previous block's transactions. */
-    private static BlockTemplate spentAgain(BlockTemplate spent, BlockTemplate next) {
+    private static BlockTemplate doubleSpendTemplate(BlockTemplate spent, BlockTemplate next) {
         return BlockTemplate.builder()
                 .previousBlock(next.previousBlock())
                 .height(next.height())
@@ -138,7 +141,7 @@ class DeclaredJobIT {
                 .build();
     }
 
-    private static String refusal(JobDeclarator declarator) throws Exception {
+    private static String rejection(JobDeclarator declarator) throws Exception {
         DeclareMiningJobError error = declarator.peer().expect(DeclareMiningJobError.class);
         return error.errorCode() + ": " + new String(error.errorDetails(), StandardCharsets.UTF_8);
     }

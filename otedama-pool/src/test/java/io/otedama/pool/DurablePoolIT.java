@@ -43,10 +43,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs a pool with an on-disk journal and a payout scheme on the embedded chain. The ledger must agree with the chain.
  */
 class DurablePoolIT {
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
     private static final int MATURITY = 8;
-    private static final int TURN = 6;
+    private static final int BLOCKS_PER_TURN = 6;
     private static final String POOL = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
@@ -85,20 +85,20 @@ class DurablePoolIT {
 
     private void mine(Pool pool, String account, int blocks) throws Exception {
         int next = chain.height() + 1; // The miner must not start on a job for an older tip.
-        await().atMost(WAIT)
+        await().atMost(TIMEOUT)
                 .until(() -> Objects.requireNonNull(pool.snapshot().job()).height() == next);
         try (StepMiner miner = new StepMiner(
                 stratum.localAddress().getPort(), new Sha256dProofOfWork(), account + ".rig", "step/1.0")) {
             miner.mine(blocks);
         }
         mined += blocks;
-        assertThat(chain.awaitHeight(next - 1 + blocks, WAIT))
+        assertThat(chain.awaitHeight(next - 1 + blocks, TIMEOUT))
                 .isTrue(); // The share response is sent before the node has accepted the block.
     }
 
     /** Waits until the pool has recorded every mined block with the status that it has on the chain. */
     private void awaitSettled(Pool pool) {
-        await().atMost(WAIT).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             List<BlockBook.Entry> blocks = pool.snapshot().blocks();
             return blocks.size() == mined
                     && blocks.stream().allMatch(b -> b.status() == expected(b.hash(), b.height()));
@@ -156,44 +156,44 @@ class DurablePoolIT {
                 "tides:direct=no",
                 "pps:reserve=100000000000,fee=200"
             })
-    void theBooksAddUpToWhatTheChainPaid(String terms) throws Exception {
+    void ledgerTotalsMatchWhatTheChainPaid(String terms) throws Exception {
         long deposit = terms.startsWith("pps") ? 100_000_000_000L : 0;
         try (Pool pool = builder(terms).build()) {
             pool.start();
-            mine(pool, ALICE, TURN);
-            mine(pool, BOB, TURN);
+            mine(pool, ALICE, BLOCKS_PER_TURN);
+            mine(pool, BOB, BLOCKS_PER_TURN);
             mine(pool, ALICE, 2);
             awaitSettled(pool);
             assertThat(sum(recompute().balances())).isEqualTo(pool.snapshot().earned() + deposit);
         }
         OfflineLedger first = recompute();
-        try (Pool again = builder(terms).build()) {
-            again.start();
-            mine(again, BOB, TURN);
-            awaitSettled(again);
-            OfflineLedger books = recompute();
-            assertThat(books.sequence()).isGreaterThan(first.sequence());
-            assertThat(sum(books.balances())).isEqualTo(again.snapshot().earned() + deposit);
-            assertThat(books.balance(ALICE).orElseThrow().payable()
-                            + books.balance(ALICE).orElseThrow().paid())
+        try (Pool restarted = builder(terms).build()) {
+            restarted.start();
+            mine(restarted, BOB, BLOCKS_PER_TURN);
+            awaitSettled(restarted);
+            OfflineLedger ledger = recompute();
+            assertThat(ledger.sequence()).isGreaterThan(first.sequence());
+            assertThat(sum(ledger.balances())).isEqualTo(restarted.snapshot().earned() + deposit);
+            assertThat(ledger.balance(ALICE).orElseThrow().payable()
+                            + ledger.balance(ALICE).orElseThrow().paid())
                     .isPositive();
             if (terms.startsWith("solo:fee") || terms.startsWith("tides:window")) {
                 for (String miner : List.of(ALICE, BOB)) {
-                    Balance balance = books.balance(miner).orElseThrow();
+                    Balance balance = ledger.balance(miner).orElseThrow();
                     assertThat(balance.paid()).isPositive();
                     // Everything is paid except what was owed while the window was still filling.
-                    assertThat(onChain(again, miner)).isGreaterThan(0).isLessThanOrEqualTo(all(balance));
+                    assertThat(onChain(restarted, miner)).isGreaterThan(0).isLessThanOrEqualTo(total(balance));
                 }
             }
         }
     }
 
-    private static long all(Balance balance) {
+    private static long total(Balance balance) {
         return balance.immature() + balance.payable() + balance.paying() + balance.paid();
     }
 
     @Test
-    void soloPaysTheOwnerInTheCoinbaseToTheLastUnit() throws Exception {
+    void soloCoinbasePaysTheFinderExactly() throws Exception {
         try (Pool pool = builder("solo:fee=100").build()) {
             pool.start();
             mine(pool, ALICE, 2);
@@ -206,13 +206,13 @@ class DurablePoolIT {
                 assertThat(balance.payable()).isZero();
             }
             assertThat(onChain(pool, POOL))
-                    .isEqualTo(all(recompute().balance("pool:fee").orElseThrow()));
+                    .isEqualTo(total(recompute().balance("pool:fee").orElseThrow()));
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 7})
-    void aReorgTakesBackExactlyWhatItsBlocksPaid(int depth) throws Exception {
+    void reorgReversesExactlyTheCreditsOfItsOrphanedBlocks(int depth) throws Exception {
         try (Pool pool = builder("prop:fee=100").build()) {
             pool.start();
             mine(pool, ALICE, 9);
@@ -232,7 +232,7 @@ class DurablePoolIT {
     }
 
     @Test
-    void aJournalOfAnotherPoolIsRefusedByName() {
+    void rejectsJournalOfAPoolWithAnotherName() {
         try (Pool pool = builder("").name("first").build()) {
             pool.start();
         }

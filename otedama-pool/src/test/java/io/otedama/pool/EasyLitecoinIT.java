@@ -46,7 +46,7 @@ class EasyLitecoinIT {
     private boolean peggedIn;
 
     @Test
-    void theChainGrowsWithOneBlockOfOursAtEachHeight() throws Exception {
+    void poolMinesTheChainsBlockAtEveryHeight() throws Exception {
         Path data = directory.resolve("pool");
         try (LitecoinRegtest chain = LitecoinRegtest.start(directory.resolve("nodes"), 2);
                 MergedChildren children = new MergedChildren()) {
@@ -67,10 +67,10 @@ class EasyLitecoinIT {
                             false)
                     .build()) {
                 pool.start();
-                long beganNs = System.nanoTime();
+                long startNs = System.nanoTime();
                 int port = stratum.localAddress().getPort();
-                long solutions = mine(chain, children, port, beganNs);
-                double seconds = (System.nanoTime() - beganNs) / 1e9;
+                long solutions = mine(chain, children, port, startNs);
+                double seconds = (System.nanoTime() - startNs) / 1e9;
                 int height = daemon.height();
                 await().atMost(Duration.ofMinutes(2))
                         .pollInterval(Duration.ofSeconds(1))
@@ -85,7 +85,7 @@ class EasyLitecoinIT {
      * Mines until the time is up and both the parent chain and every merged chain have grown enough, however slow the
      * host is.
      */
-    private long mine(LitecoinRegtest chain, MergedChildren children, int port, long beganNs) {
+    private long mine(LitecoinRegtest chain, MergedChildren children, int port, long startNs) {
         try (TestMiner first = new TestMiner(port, new ScryptProofOfWork());
                 TestMiner second = new TestMiner(port, new ScryptProofOfWork())) {
             first.start();
@@ -95,10 +95,10 @@ class EasyLitecoinIT {
                     .until(() -> {
                         int height = chain.node(0).height();
                         pegInBeforeMweb(chain, height);
-                        return System.nanoTime() - beganNs
+                        return System.nanoTime() - startNs
                                         >= Duration.ofSeconds(SECONDS).toNanos()
                                 && height > SECONDS * BLOCKS_PER_SECOND
-                                && children.leastHeight() > 0;
+                                && children.minHeight() > 0;
                     });
             return first.solutions() + second.solutions();
         }

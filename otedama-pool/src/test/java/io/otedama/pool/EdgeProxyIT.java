@@ -36,18 +36,18 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class EdgeProxyIT {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final AuthorityKeyPair authority = AuthorityKeyPair.generate(new SecureRandom());
     private final RegtestChain chain =
             RegtestChain.builder().bits(0x1f00ffff).transactionsPerBlock(3).build();
 
     /** One run of the pool, from start to close. */
-    private final class Life implements AutoCloseable {
+    private final class PoolRun implements AutoCloseable {
         private final StratumServer stratum;
         private final Pool pool;
 
-        private Life(RegtestServer node, int port) {
+        private PoolRun(RegtestServer node, int port) {
             stratum = new StratumServer(StratumConfig.builder()
                     .listen(new InetSocketAddress("127.0.0.1", port))
                     .sv2(Sv2Config.of(authority))
@@ -76,49 +76,49 @@ class EdgeProxyIT {
     }
 
     @Test
-    void machinesMineBlocksUnderTheirOwnNamesAlthoughTheFirstPoolIsAway() throws Exception {
+    void minersKeepTheirWorkerNamesWhenTheProxyFailsOverToTheSecondPool() throws Exception {
         try (RegtestServer node = RegtestServer.start(chain);
-                Life life = new Life(node, 0);
-                EdgeProxy proxy = proxy(authority.publicKey(), 1, life.port())) {
+                PoolRun run = new PoolRun(node, 0);
+                EdgeProxy proxy = proxy(authority.publicKey(), 1, run.port())) {
             int port = proxy.localAddress().getPort();
             try (StepMiner one = new StepMiner(port, new Sha256dProofOfWork(), "farm.one", "step/1")) {
                 one.mine(5);
-                await().atMost(WAIT)
-                        .until(() -> Objects.requireNonNull(life.pool.snapshot().job())
+                await().atMost(TIMEOUT)
+                        .until(() -> Objects.requireNonNull(run.pool.snapshot().job())
                                         .height()
                                 == 6);
                 try (StepMiner other = new StepMiner(port, new Sha256dProofOfWork(), "farm.other", "step/1")) {
                     other.mine(5);
                     assertThat(proxy.counts().machines()).isEqualTo(2);
                 }
-                assertThat(chain.awaitHeight(10, WAIT)).isTrue();
+                assertThat(chain.awaitHeight(10, TIMEOUT)).isTrue();
                 for (int height = 1; height <= 5; height++) {
                     assertThat(chain.blockAt(height).orElseThrow().hash())
                             .isEqualTo(one.found().get(height - 1));
                 }
             }
-            await().atMost(WAIT).until(() -> proxy.counts().sharesAccepted() == 10);
-            assertThat(life.pool.snapshot().workers().stream().map(WorkerSnapshot::name))
+            await().atMost(TIMEOUT).until(() -> proxy.counts().sharesAccepted() == 10);
+            assertThat(run.pool.snapshot().workers().stream().map(WorkerSnapshot::name))
                     .containsExactly("farm.one", "farm.other");
-            await().atMost(WAIT).until(() -> proxy.counts().machines() == 0);
+            await().atMost(TIMEOUT).until(() -> proxy.counts().machines() == 0);
             assertThat(proxy.counts().sharesRefused()).isZero();
         }
     }
 
     @Test
-    void aMachineKeepsItsConnectionWhenThePoolStartsAgain() throws Exception {
+    void minerStaysConnectedAcrossAPoolRestart() throws Exception {
         try (RegtestServer node = RegtestServer.start(chain)) {
             int poolPort = FreePort.find(); // Reserves a port that nothing else takes between the two runs.
-            Life first = new Life(node, poolPort);
+            PoolRun first = new PoolRun(node, poolPort);
             try (EdgeProxy proxy = proxy(authority.publicKey(), poolPort);
                     TestMiner miner = new TestMiner(proxy.localAddress().getPort(), new Sha256dProofOfWork())) {
                 miner.start();
-                assertThat(chain.awaitHeight(2, WAIT)).isTrue();
+                assertThat(chain.awaitHeight(2, TIMEOUT)).isTrue();
                 first.close();
                 int before = chain.height();
-                try (Life second = new Life(node, poolPort)) {
-                    assertThat(chain.awaitHeight(before + 3, WAIT)).isTrue();
-                    await().atMost(WAIT).until(() -> second.pool.snapshot().creditedShares() >= 3);
+                try (PoolRun second = new PoolRun(node, poolPort)) {
+                    assertThat(chain.awaitHeight(before + 3, TIMEOUT)).isTrue();
+                    await().atMost(TIMEOUT).until(() -> second.pool.snapshot().creditedShares() >= 3);
                     assertThat(proxy.counts().machines()).isOne();
                 }
             } finally {
@@ -128,40 +128,40 @@ class EdgeProxyIT {
     }
 
     @Test
-    void aPoolOfAnotherAuthorityIsNeverMinedFor() throws Exception {
+    void proxyNeverMinesForAPoolWithTheWrongAuthorityKey() throws Exception {
         AuthorityKey other = AuthorityKeyPair.generate(new SecureRandom()).publicKey();
         try (RegtestServer node = RegtestServer.start(chain);
-                Life life = new Life(node, 0);
-                EdgeProxy proxy = proxy(other, life.port());
-                Machine machine = new Machine(proxy.localAddress().getPort())) {
-            assertThat(machine.ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}"))
+                PoolRun run = new PoolRun(node, 0);
+                EdgeProxy proxy = proxy(other, run.port());
+                RawMiner miner = new RawMiner(proxy.localAddress().getPort())) {
+            assertThat(miner.request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}"))
                     .contains("\"00000000\",4");
-            machine.send("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"farm.one\",\"x\"]}");
-            assertThat(machine.ask("{\"id\":3,\"method\":\"mining.ping\"}")).contains("pong");
-            assertThat(life.pool.snapshot().workers()).isEmpty();
+            miner.send("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"farm.one\",\"x\"]}");
+            assertThat(miner.request("{\"id\":3,\"method\":\"mining.ping\"}")).contains("pong");
+            assertThat(run.pool.snapshot().workers()).isEmpty();
         }
     }
 
     @Test
-    void whatCannotBeAShareIsRefusedAtTheEdge() throws Exception {
+    void proxyRejectsMalformedSharesLocally() throws Exception {
         try (RegtestServer node = RegtestServer.start(chain);
-                Life life = new Life(node, 0);
-                EdgeProxy proxy = proxy(authority.publicKey(), life.port());
-                Machine machine = new Machine(proxy.localAddress().getPort())) {
-            String configured = machine.ask("{\"id\":1,\"method\":\"mining.configure\",\"params\":"
+                PoolRun run = new PoolRun(node, 0);
+                EdgeProxy proxy = proxy(authority.publicKey(), run.port());
+                RawMiner miner = new RawMiner(proxy.localAddress().getPort())) {
+            String configured = miner.request("{\"id\":1,\"method\":\"mining.configure\",\"params\":"
                     + "[[\"version-rolling\",\"info\"],{\"version-rolling.mask\":\"ffffffff\"}]}");
             assertThat(configured).contains("\"version-rolling.mask\":\"1fffe000\"", "\"info\":false");
-            assertThat(machine.ask(submit("1", "00000000", "00000000"))).contains("authorize first");
-            machine.ask("{\"id\":2,\"method\":\"mining.subscribe\",\"params\":[]}");
-            assertThat(machine.ask("{\"id\":3,\"method\":\"mining.authorize\",\"params\":[\"farm.one\",\"x\"]}"))
+            assertThat(miner.request(submit("1", "00000000", "00000000"))).contains("authorize first");
+            miner.request("{\"id\":2,\"method\":\"mining.subscribe\",\"params\":[]}");
+            assertThat(miner.request("{\"id\":3,\"method\":\"mining.authorize\",\"params\":[\"farm.one\",\"x\"]}"))
                     .contains("true");
-            assertThat(machine.readUntil("mining.notify")).contains("\"1\",");
-            assertThat(machine.ask(submit("99", "00000000", "00000000"))).contains("[21,");
-            assertThat(machine.ask(submit("1", "0000000000", "00000000"))).contains("[20,");
-            assertThat(machine.ask(submit("1", "00000000", "123456789"))).contains("[20,");
+            assertThat(miner.readUntil("mining.notify")).contains("\"1\",");
+            assertThat(miner.request(submit("99", "00000000", "00000000"))).contains("[21,");
+            assertThat(miner.request(submit("1", "0000000000", "00000000"))).contains("[20,");
+            assertThat(miner.request(submit("1", "00000000", "123456789"))).contains("[20,");
             assertThat(proxy.counts().sharesWrong()).isEqualTo(4);
-            machine.send("garbage");
-            assertThat(machine.ask("{\"id\":3,\"method\":\"mining.ping\"}")).contains("pong");
+            miner.send("garbage");
+            assertThat(miner.request("{\"id\":3,\"method\":\"mining.ping\"}")).contains("pong");
         }
     }
 
@@ -171,13 +171,13 @@ class EdgeProxyIT {
     }
 
     /** A minimal line-based Stratum V1 miner. */
-    private static final class Machine implements AutoCloseable {
+    private static final class RawMiner implements AutoCloseable {
         private final Socket socket;
         private final BufferedReader in;
 
-        private Machine(int port) throws Exception {
+        private RawMiner(int port) throws Exception {
             socket = new Socket("127.0.0.1", port);
-            socket.setSoTimeout((int) WAIT.toMillis());
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
             in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
         }
 
@@ -185,7 +185,7 @@ class EdgeProxyIT {
             socket.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
         }
 
-        private String ask(String line) throws Exception {
+        private String request(String line) throws Exception {
             send(line);
             return readUntil("\"result\"");
         }

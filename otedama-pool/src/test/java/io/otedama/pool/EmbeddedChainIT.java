@@ -66,22 +66,22 @@ class EmbeddedChainIT {
                             .isTrue();
                     verifyChain(chain, miner.found());
                 }
-                await().atMost(Duration.ofMinutes(5)).until(() -> settled(pool.snapshot()));
+                await().atMost(Duration.ofMinutes(5)).until(() -> isSettled(pool.snapshot()));
                 assertThat(pool.snapshot().earned()).isEqualTo(earned(chain));
                 // Every block was saved to disk on submission and is now settled. Only the newest files are kept.
-                await().until(() -> archived(".block") == 0);
-                assertThat(archived(".block.done")).isPositive();
+                await().until(() -> archivedCount(".block") == 0);
+                assertThat(archivedCount(".block.done")).isPositive();
             }
         }
     }
 
-    private long archived(String end) throws java.io.IOException {
+    private long archivedCount(String suffix) throws java.io.IOException {
         try (var files = Files.list(data.resolve("blocks"))) {
-            return files.filter(f -> f.toString().endsWith(end)).count();
+            return files.filter(f -> f.toString().endsWith(suffix)).count();
         }
     }
 
-    private static boolean settled(PoolSnapshot snapshot) {
+    private static boolean isSettled(PoolSnapshot snapshot) {
         return snapshot.blocks().size() == BLOCKS
                 && snapshot.blocks().stream()
                         .allMatch(b -> b.status() == Status.MATURE
@@ -106,11 +106,12 @@ class EmbeddedChainIT {
     }
 
     private static void verify(RegtestBlock block, int height) {
-        Block theirs = REGTEST.getDefaultSerializer().makeBlock(ByteBuffer.wrap(block.toBytes()));
-        Block.verify(REGTEST, theirs, height, EnumSet.of(Block.VerifyFlag.HEIGHT_IN_COINBASE));
-        List<Transaction> all = theirs.getTransactions();
+        Block bitcoinjBlock = REGTEST.getDefaultSerializer().makeBlock(ByteBuffer.wrap(block.toBytes()));
+        Block.verify(REGTEST, bitcoinjBlock, height, EnumSet.of(Block.VerifyFlag.HEIGHT_IN_COINBASE));
+        List<Transaction> all = bitcoinjBlock.getTransactions();
         assertThat(all).hasSizeGreaterThan(1);
-        byte[] root = Hash256.ofDisplay(theirs.getWitnessRoot().toString()).toBytes();
+        byte[] root =
+                Hash256.ofDisplay(bitcoinjBlock.getWitnessRoot().toString()).toBytes();
         byte[] message = java.util.Arrays.copyOf(root, 64);
         assertThat(all.get(0).findWitnessCommitment().getBytes()).isEqualTo(Sha256Hash.hashTwice(message));
         String script = org.bitcoinj.base.internal.ByteUtils.formatHex(

@@ -39,14 +39,14 @@ class EmbeddersTypesTest {
     }
 
     @Test
-    void theyAreFifty() {
+    void manualListsFiftyDistinctTypes() {
         assertThat(groups().stream().flatMap(group -> group.types().stream()))
                 .doesNotHaveDuplicates()
                 .hasSize(50);
     }
 
     @Test
-    void theJavadocOfEachModuleOpensWithItsGroups() {
+    void moduleJavadocListsTheSameTypeGroupsAsTheManual() {
         Map<String, List<Group>> byModule = groups().stream().collect(Collectors.groupingBy(Group::module));
         byModule.forEach((module, groups) -> {
             String overview =
@@ -59,8 +59,8 @@ class EmbeddersTypesTest {
     }
 
     @Test
-    void neitherTheirMethodsNorSamplesNeedAnInternalType() {
-        List<String> shown =
+    void recommendedTypesAndExamplesUseNoInternalType() {
+        List<String> recommended =
                 groups().stream().flatMap(group -> group.types().stream()).toList();
         List<JavaClass> classes = List.copyOf(HouseRules.mainClasses());
         List<JavaClass> internal = classes.stream()
@@ -69,9 +69,9 @@ class EmbeddersTypesTest {
         assertThat(internal).isNotEmpty();
 
         assertThat(classes.stream()
-                        .filter(type -> shown.contains(type.getSimpleName()) && type.isTopLevelClass())
+                        .filter(type -> recommended.contains(type.getSimpleName()) && type.isTopLevelClass())
                         .flatMap(type -> type.getMethods().stream())
-                        .filter(EmbeddersTypesTest::isOffered))
+                        .filter(EmbeddersTypesTest::isPublicApi))
                 .isNotEmpty()
                 .allSatisfy(method -> assertThat(method.getAllInvolvedRawTypes())
                         .as(method.getFullName())
@@ -83,7 +83,7 @@ class EmbeddersTypesTest {
                         .noneMatch(type -> file.text().contains(type.getName() + ";")));
     }
 
-    private static boolean isOffered(JavaMethod method) {
+    private static boolean isPublicApi(JavaMethod method) {
         return method.getModifiers().contains(JavaModifier.PUBLIC)
                 && !method.isAnnotatedWith(Deprecated.class)
                 && !method.isAnnotatedWith(Internal.class);

@@ -41,7 +41,7 @@ class EmptyBlockIT {
     private Path directory;
 
     @Test
-    void aBlockThatIsFoundBeforeThereIsATemplateIsTaken() throws Exception {
+    void blockFoundBeforeATemplateArrivesIsAccepted() throws Exception {
         try (LitecoinRegtest chain = LitecoinRegtest.start(directory, 2);
                 CuttingProxy proxy = new CuttingProxy(chain.node(0).rpcUrl())) {
             chain.fundedWallet(0, WALLET);
@@ -61,7 +61,7 @@ class EmptyBlockIT {
                 pool.start();
                 await().atMost(Duration.ofMinutes(5))
                         .until(() -> pool.snapshot().job() != null);
-                refuseTemplates(proxy);
+                blockTemplateRequests(proxy);
                 String tip = chain.mine(0, WALLET, 1).get(0);
                 StepMiner.awaitWorkOn(pool, Hash256.ofDisplay(tip));
                 // A template would include this transaction.
@@ -79,7 +79,7 @@ class EmptyBlockIT {
         }
     }
 
-    private static void refuseTemplates(CuttingProxy proxy) {
-        proxy.cut("getblocktemplate", false, () -> refuseTemplates(proxy));
+    private static void blockTemplateRequests(CuttingProxy proxy) {
+        proxy.cut("getblocktemplate", false, () -> blockTemplateRequests(proxy));
     }
 }

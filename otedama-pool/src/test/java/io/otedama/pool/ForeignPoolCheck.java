@@ -48,7 +48,7 @@ class ForeignPoolCheck {
     /** Beyond the heights that a coinbase encodes with a single opcode. */
     private static final int FIRST_HEIGHT = 20;
 
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final List<String> disconnects = new CopyOnWriteArrayList<>();
 
     @TempDir
@@ -61,7 +61,7 @@ class ForeignPoolCheck {
 
     @AfterEach
     void closeEverything() throws Exception {
-        for (AutoCloseable part : open) {
+        for (AutoCloseable part : resources) {
             part.close();
         }
     }
@@ -78,7 +78,7 @@ class ForeignPoolCheck {
         String v1 = "stratum+tcp://127.0.0.1:" + first.awaitPort();
         String v2 = second.awaitLine(line -> line.startsWith("sv2: listening on "))
                 .replaceFirst(".* on (\\S+) authority=(\\S+).*", "$1/$2");
-        farm = closing(Otedama.builder()
+        farm = closeAfterTest(Otedama.builder()
                 .listen("127.0.0.1:0")
                 .noDashboard()
                 .difficulty(Difficulty.of(EASIEST))
@@ -162,7 +162,7 @@ class ForeignPoolCheck {
     private void startDaemon(String zmq) throws IOException {
         Path bitcoind = RealNode.find("bitcoin", System.getenv(), directory)
                 .orElseThrow(() -> new AssertionError("set " + RealNode.BITCOIND + " to a bitcoind with ZMQ"));
-        daemon = closing(new RealDaemon(bitcoind, directory, RealCoin.BITCOIN, "-zmqpubhashblock=" + zmq));
+        daemon = closeAfterTest(new RealDaemon(bitcoind, directory, RealCoin.BITCOIN, "-zmqpubhashblock=" + zmq));
         daemon.start();
         daemon.call("generatetoaddress", FIRST_HEIGHT, ADDRESS);
     }
@@ -173,7 +173,7 @@ class ForeignPoolCheck {
         assertThat(program)
                 .as("%s, the path of para; see docs/testing.md", PARA)
                 .isNotBlank();
-        return closing(PoolProcess.startProgram(
+        return closeAfterTest(PoolProcess.startProgram(
                 List.of(
                         program,
                         "pool",
@@ -193,7 +193,7 @@ class ForeignPoolCheck {
     }
 
     private PoolProcess startOtedama(String name) {
-        return closing(PoolProcess.start(
+        return closeAfterTest(PoolProcess.start(
                 PoolMain.class,
                 "run",
                 "--node=" + daemon.url(),
@@ -206,7 +206,7 @@ class ForeignPoolCheck {
     }
 
     private void connectMiner() {
-        miner = closing(StratumClient.builder()
+        miner = closeAfterTest(StratumClient.builder()
                 .server(farm.stratumAddress())
                 .user("alice.rig")
                 .versionRolling(StratumClientBuilder.BIP320_MASK)
@@ -220,8 +220,8 @@ class ForeignPoolCheck {
         miner.start().join();
     }
 
-    private <T extends AutoCloseable> T closing(T part) {
-        open.push(part);
+    private <T extends AutoCloseable> T closeAfterTest(T part) {
+        resources.push(part);
         return part;
     }
 }

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * browser that uses them.
  */
 class GatewayCommandIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
     /** With {@code -Dkills=N}, the pool and one of its gateways are killed with SIGKILL N times. */
@@ -116,32 +116,32 @@ class GatewayCommandIT {
         return "http://" + line.substring("http: listening on ".length());
     }
 
-    private JsonNode ask(String url) throws IOException, InterruptedException {
-        HttpResponse<String> answer =
+    private JsonNode getJson(String url) throws IOException, InterruptedException {
+        HttpResponse<String> response =
                 client.send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString());
-        return JSON.readTree(answer.body());
+        return JSON.readTree(response.body());
     }
 
     /** Returns the blocks without {@code foundAt}, which is the time at which each process received them. */
     private List<String> blocks(String url) throws IOException, InterruptedException {
         List<String> blocks = new ArrayList<>();
-        for (JsonNode block : ask(url + "/api/v1/blocks").path("items")) {
+        for (JsonNode block : getJson(url + "/api/v1/blocks").path("items")) {
             blocks.add(((ObjectNode) block).without("foundAt").toString());
         }
         return blocks;
     }
 
-    private void checkThatAllShowTheSame(int blocks, RunningCommand pool, List<RunningCommand> gateways)
+    private void assertGatewaysMatchThePool(int blocks, RunningCommand pool, List<RunningCommand> gateways)
             throws IOException, InterruptedException {
-        List<String> own = blocks(http(pool));
-        assertThat(own).hasSizeGreaterThanOrEqualTo(blocks);
+        List<String> poolBlocks = blocks(http(pool));
+        assertThat(poolBlocks).hasSizeGreaterThanOrEqualTo(blocks);
         for (RunningCommand gateway : gateways) {
-            assertThat(blocks(http(gateway))).isEqualTo(own);
-            assertThat(ask(http(gateway) + "/api/v1/miners/" + ADDRESS)).isNotEmpty();
+            assertThat(blocks(http(gateway))).isEqualTo(poolBlocks);
+            assertThat(getJson(http(gateway) + "/api/v1/miners/" + ADDRESS)).isNotEmpty();
         }
     }
 
-    private void checkThatAnotherPoolIsRefused(RegtestServer node, String store) throws InterruptedException {
+    private void assertAnotherPoolIsRejected(RegtestServer node, String store) throws InterruptedException {
         List<String> command = new ArrayList<>(pool(node, store));
         command.set(0, "check");
         assertThat(CommandRun.of(command.toArray(String[]::new)).out()).contains("check: ok");
@@ -150,13 +150,14 @@ class GatewayCommandIT {
         command.set(0, "run");
         try (RunningCommand other = start(command)) {
             String health = http(other) + "/health/live";
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(ask(health).path("troubles").toString())
-                            .contains("contains the history of another pool", "currentSchema=NAME"));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(
+                            () -> assertThat(getJson(health).path("troubles").toString())
+                                    .contains("contains the history of another pool", "currentSchema=NAME"));
         }
     }
 
-    private void checkThatTheStoreIsThatOfTheJournal(String store) {
+    private void assertStoreMatchesJournal(String store) {
         String[] verify = {"ledger", "verify", "--data", data.toString(), "--store", store};
         CommandRun equal = CommandRun.of(verify);
         assertThat(equal.out())
@@ -170,17 +171,17 @@ class GatewayCommandIT {
         assertThat(data.resolve("store.db")).doesNotExist();
     }
 
-    private static void sql(EmbeddedPostgres server, String... orders) throws SQLException {
+    private static void sql(EmbeddedPostgres server, String... statements) throws SQLException {
         try (Connection connection = server.getPostgresDatabase().getConnection();
                 Statement statement = connection.createStatement()) {
-            for (String order : orders) {
-                statement.execute(order);
+            for (String sql : statements) {
+                statement.execute(sql);
             }
         }
     }
 
     /** Returns the manual's SQL queries with Grafana's macros expanded. */
-    private static String[] questionsOfTheManual() {
+    private static String[] queriesFromTheManual() {
         return SourceTree.ofRepository().pages().stream()
                 .filter(page -> page.path().endsWith("storage.md"))
                 .flatMap(page -> page.blocks().stream())
@@ -195,30 +196,30 @@ class GatewayCommandIT {
     private static void mine(RegtestChain chain, RunningCommand pool, int height) throws InterruptedException {
         try (TestMiner miner = new TestMiner(pool.awaitPort(), new Sha256dProofOfWork(), ADDRESS + ".rig", "x")) {
             miner.start();
-            assertThat(chain.awaitHeight(height, PATIENCE)).isTrue();
+            assertThat(chain.awaitHeight(height, TIMEOUT)).isTrue();
         }
     }
 
-    private void awaitSilence(RunningCommand gateway) {
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(ask(http(gateway) + "/health/ready")
+    private void awaitNotReady(RunningCommand gateway) {
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(getJson(http(gateway) + "/health/ready")
                                 .path("status")
                                 .asText())
                         .as("after the pool has ended")
                         .isEqualTo("DOWN"));
     }
 
-    private static void replace(List<RunningCommand> gateways, int place, List<String> command, Balancer balancer)
+    private static void replace(List<RunningCommand> gateways, int index, List<String> command, Balancer balancer)
             throws InterruptedException {
-        RunningCommand old = gateways.get(place);
+        RunningCommand old = gateways.get(index);
         balancer.remove(port(old));
         kill(old);
-        gateways.set(place, start(command));
-        balancer.add(port(gateways.get(place)));
+        gateways.set(index, start(command));
+        balancer.add(port(gateways.get(index)));
     }
 
     @Test
-    void aPageGoesOnWhilePoolAndGatewaysDieInTurns() throws Exception {
+    void dashboardSurvivesAlternatingPoolAndGatewayKills() throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(0x1f00ffff).build();
         try (EmbeddedPostgres server = PostgresServer.start();
                 RegtestServer node = RegtestServer.start(chain);
@@ -232,29 +233,30 @@ class GatewayCommandIT {
             balancer.add(port(gateways.get(0)));
             balancer.add(port(gateways.get(1)));
             try (BrowserTab page = BrowserTab.open(profile, "http://127.0.0.1:" + balancer.port())) {
-                for (int life = 1; life <= Math.max(2, KILLS); life++) {
-                    int height = life * 2;
+                for (int round = 1; round <= Math.max(2, KILLS); round++) {
+                    int height = round * 2;
                     RunningCommand pool = start(pool(node, store));
                     mine(chain, pool, height);
-                    await().atMost(PATIENCE).untilAsserted(() -> checkThatAllShowTheSame(height, pool, gateways));
-                    int blocks = ask(http(pool) + "/api/v1/pool").path("blocks").asInt();
-                    await().atMost(PATIENCE).untilAsserted(() -> checkPage(page, blocks));
+                    await().atMost(TIMEOUT).untilAsserted(() -> assertGatewaysMatchThePool(height, pool, gateways));
+                    int blocks =
+                            getJson(http(pool) + "/api/v1/pool").path("blocks").asInt();
+                    await().atMost(TIMEOUT).untilAsserted(() -> checkPage(page, blocks));
                     kill(pool);
                     assertThat(pool.err()).doesNotContain("separate gateways show stale data");
-                    sql(server, questionsOfTheManual());
-                    awaitSilence(gateways.get(0));
-                    replace(gateways, life % 2, gateway, balancer);
+                    sql(server, queriesFromTheManual());
+                    awaitNotReady(gateways.get(0));
+                    replace(gateways, round % 2, gateway, balancer);
                 }
             } finally {
                 gateways.forEach(RunningCommand::close);
             }
-            checkThatAnotherPoolIsRefused(node, store);
-            checkThatTheStoreIsThatOfTheJournal(store);
+            assertAnotherPoolIsRejected(node, store);
+            assertStoreMatchesJournal(store);
         }
     }
 
     @Test
-    void whatIsWrongIsToldWithARemedy() {
+    void invalidStoreOptionIsReportedWithARemedy() {
         CommandRun none = CommandRun.of("gateway");
         assertThat(none.exitCode()).isEqualTo(2);
         assertThat(none.err()).contains("--store");
@@ -264,7 +266,7 @@ class GatewayCommandIT {
     }
 
     @Test
-    void aMistakeInAVariableIsToldByItsName() throws Exception {
+    void invalidEnvironmentVariableIsReportedByName() throws Exception {
         Map<String, String> variables = Map.of("OTEDAMA_STORE", "store.db", "OTEDAMA_HTTP", "127.0.0.1:port");
         try (PoolProcess gateway = PoolProcess.start(PoolMain.class, variables, "gateway")) {
             assertThat(gateway.awaitExit()).isEqualTo(2);

@@ -33,16 +33,16 @@ import org.junit.jupiter.api.Test;
  * which needs 50 GB for a year.
  */
 class GrowthMeasurement {
-    private static final int MACHINES = Integer.getInteger("growth.machines", 1_000);
+    private static final int MINERS = Integer.getInteger("growth.machines", 1_000);
     private static final int[] DAYS = Arrays.stream(
                     System.getProperty("growth.days", "1,30,365").split(","))
             .mapToInt(Integer::parseInt)
             .toArray();
 
     /** {@code ledger verify} reads the whole journal, so it is skipped for more days than this. */
-    private static final int MOST_VERIFIED = Integer.getInteger("growth.verified", 30);
+    private static final int MAX_VERIFIED_DAYS = Integer.getInteger("growth.verified", 30);
 
-    private static final long LOOK_MS = 10;
+    private static final long POLL_MS = 10;
     private static final double MIB = 1 << 20;
 
     private final Path directory = Path.of(System.getProperty("growth.directory", "target"), "growth");
@@ -51,12 +51,13 @@ class GrowthMeasurement {
     private final Path backups = directory.resolve("backups");
 
     @Test
-    void aDayAMonthAndAYear() throws Exception {
+    void measuresGrowthAfterADayAMonthAndAYear() throws Exception {
         delete(directory);
         try {
             Files.createDirectories(pool);
-            Instant begin = Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(DAYS[DAYS.length - 1]));
-            SteadyPool written = new SteadyPool(pool, MACHINES, begin.toEpochMilli());
+            Instant startTime =
+                    Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(DAYS[DAYS.length - 1]));
+            SteadyPool written = new SteadyPool(pool, MINERS, startTime.toEpochMilli());
             report("== a new pool, days", 0);
             measure(0);
             for (int days : DAYS) {
@@ -83,7 +84,7 @@ class GrowthMeasurement {
         }
         command("journal", "tail");
         command("backup", backups.toString());
-        if (days <= MOST_VERIFIED) {
+        if (days <= MAX_VERIFIED_DAYS) {
             command("ledger", "verify");
         }
         delete(data);
@@ -108,7 +109,7 @@ class GrowthMeasurement {
                 run.await("start until the store is current", () -> position() >= last);
             }
             run.process.toHandle().destroy();
-            run.end("start");
+            run.finish("start");
         }
     }
 
@@ -118,34 +119,33 @@ class GrowthMeasurement {
         }
     }
 
-    private void command(String... words) throws Exception {
-        Run run = new Run(Stream.concat(Stream.of(words), Stream.of("--data", data.toString()))
+    private void command(String... args) throws Exception {
+        Run run = new Run(Stream.concat(Stream.of(args), Stream.of("--data", data.toString()))
                 .toArray(String[]::new));
-        String name = String.join(" ", Arrays.asList(words).subList(0, words[0].equals("backup") ? 1 : 2));
+        String name = String.join(" ", Arrays.asList(args).subList(0, args[0].equals("backup") ? 1 : 2));
         run.await(name, () -> !run.process.isAlive());
-        run.end(name);
+        run.finish(name);
     }
 
     /** One run of the pool's command line in a separate process. */
     private static final class Run {
-        private final long begin = System.nanoTime();
+        private final long startTime = System.nanoTime();
         private final Path output = Files.createTempFile("growth", ".out");
         private final Process process;
-        private long kibibytes;
-        private Duration processor = Duration.ZERO;
+        private long peakResidentKib;
+        private Duration cpuTime = Duration.ZERO;
 
-        Run(String... words) throws IOException {
+        Run(String... args) throws IOException {
             List<String> line = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-cp",
                     Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                            .filter(
-                                    part -> !part.endsWith(
-                                            "test-classes")) // Omits the test logging configuration, so that the pool
-                                                             // logs as it does for users.
+                            .filter(part -> !part.endsWith(
+                                    "test-classes")) // Omits the test logging configuration, so that the pool
+                            // logs as it does for users.
                             .collect(Collectors.joining(File.pathSeparator)),
                     PoolMain.class.getName()));
-            line.addAll(Arrays.asList(words));
+            line.addAll(Arrays.asList(args));
             process = new ProcessBuilder(line)
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
@@ -156,23 +156,23 @@ class GrowthMeasurement {
             return Files.readString(output);
         }
 
-        void await(String what, Callable<Boolean> isDone) throws Exception {
+        void await(String label, Callable<Boolean> isDone) throws Exception {
             while (!isDone.call()) {
-                look();
+                sampleUsage();
                 assertThat(process.isAlive() || isDone.call()).as(output()).isTrue();
-                process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS);
+                process.waitFor(POLL_MS, TimeUnit.MILLISECONDS);
             }
-            report(what + ", s", (System.nanoTime() - begin) / 1e9);
-            report(what + ", s of a processor", processor.toMillis() / 1e3);
+            report(label + ", s", (System.nanoTime() - startTime) / 1e9);
+            report(label + ", s of a processor", cpuTime.toMillis() / 1e3);
         }
 
         /** Samples CPU time and peak memory, where the operating system reports them. */
-        private void look() {
-            processor = process.info().totalCpuDuration().orElse(processor);
+        private void sampleUsage() {
+            cpuTime = process.info().totalCpuDuration().orElse(cpuTime);
             try {
                 for (String line : Files.readAllLines(Path.of("/proc/" + process.pid() + "/status"))) {
                     if (line.startsWith("VmHWM:")) {
-                        kibibytes = Long.parseLong(line.replaceAll("\\D", ""));
+                        peakResidentKib = Long.parseLong(line.replaceAll("\\D", ""));
                     }
                 }
             } catch (IOException e) {
@@ -180,18 +180,18 @@ class GrowthMeasurement {
             }
         }
 
-        void end(String what) throws Exception {
-            look();
+        void finish(String label) throws Exception {
+            sampleUsage();
             int code = process.waitFor();
-            report(what + ", MiB resident", kibibytes / 1024.0);
-            String said = output();
+            report(label + ", MiB resident", peakResidentKib / 1024.0);
+            String outputText = output();
             Files.delete(output);
-            assertThat(code).as(said).isZero();
+            assertThat(code).as(outputText).isZero();
         }
     }
 
-    private static void report(String what, double value) {
-        System.out.println(String.format(Locale.ROOT, "%-55s %10.1f", what, value));
+    private static void report(String label, double value) {
+        System.out.println(String.format(Locale.ROOT, "%-55s %10.1f", label, value));
     }
 
     private static long size(Path tree) throws IOException {

@@ -92,7 +92,7 @@ class InitWalletIT {
     @ParameterizedTest
     @ValueSource(strings = {"litecoin", "bitcoin"})
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
-    void aDaemonThatSavesNoSettingsGetsTheLineThatLoadsTheWallet(String coin) throws Throwable {
+    void initPrintsTheWalletConfigLineWhenTheDaemonCannotSaveSettings(String coin) throws Throwable {
         Path executable = RealNode.find(coin, System.getenv(), home).orElseGet(() -> RealNode.skipWithout(coin));
         Path node = Files.createDirectory(home.resolve("node"));
         Files.writeString(node.resolve(coin + ".conf"), "nosettings=1\n" + CONF.formatted(rpcPort));
@@ -107,12 +107,12 @@ class InitWalletIT {
     }
 
     private CommandRun init(Path file, String... options) {
-        List<String> words = new ArrayList<>(List.of("init", "--yes", "--mode", "shared", "--http", "off"));
-        words.addAll(List.of(
+        List<String> args = new ArrayList<>(List.of("init", "--yes", "--mode", "shared", "--http", "off"));
+        args.addAll(List.of(
                 "--config", file.toString(), "--node-dir", home.resolve("node").toString()));
-        words.addAll(List.of("--listen", "127.0.0.1:" + FreePort.find()));
-        words.addAll(List.of(options));
-        return CommandRun.of(words.toArray(String[]::new));
+        args.addAll(List.of("--listen", "127.0.0.1:" + FreePort.find()));
+        args.addAll(List.of(options));
+        return CommandRun.of(args.toArray(String[]::new));
     }
 
     private static void assertCanPay(Path file) {

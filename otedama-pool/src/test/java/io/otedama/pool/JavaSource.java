@@ -104,7 +104,7 @@ final class JavaSource {
             if (c == '\n') {
                 line++;
             } else if (c == '{') {
-                open.push(opened(code.substring(headerStart, i), open.peek(), line));
+                open.push(classifyBlock(code.substring(headerStart, i), open.peek(), line));
             } else if (c == '}' && !open.isEmpty()) {
                 Block closed = open.pop();
                 if (!closed.method.isEmpty()) {
@@ -119,9 +119,9 @@ final class JavaSource {
     }
 
     /** Classifies the block that a brace opens, from the text since the previous statement or brace. */
-    private static Block opened(String rawHeader, Block around, int line) {
+    private static Block classifyBlock(String rawHeader, Block enclosing, int line) {
         Block plain = new Block("", "", line);
-        if (around != null && !around.isType()) {
+        if (enclosing != null && !enclosing.isType()) {
             return plain;
         }
         String header = ANNOTATION.matcher(rawHeader).replaceAll(" ").strip();
@@ -129,10 +129,10 @@ final class JavaSource {
         if (type.find()) {
             return new Block(type.group(1), "", line);
         }
-        if (around == null || header.contains("=")) {
+        if (enclosing == null || header.contains("=")) {
             return plain;
         }
-        return member(header, around.type, line);
+        return member(header, enclosing.type, line);
     }
 
     private static Block member(String header, String owner, int line) {

@@ -66,7 +66,7 @@ class JavaSourceTest {
     }
 
     @Test
-    void whatIsNotCodeIsBlankAndLinesStay() {
+    void blanksCommentsAndLiteralsButKeepsLineCount() {
         assertThat(source.code())
                 .doesNotContain("not a brace")
                 .doesNotContain("\\\"")

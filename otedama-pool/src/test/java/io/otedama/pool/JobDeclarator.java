@@ -37,10 +37,10 @@ final class JobDeclarator implements AutoCloseable {
     private static final int PROTOCOL = 1;
     private static final int DECLARE_TX_DATA = 1;
     private static final int VERSION = 0x20000000;
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final V2Peer peer;
-    private final AllocateMiningJobTokenSuccess leave;
+    private final AllocateMiningJobTokenSuccess allocatedToken;
     private BlockTemplate template;
 
     JobDeclarator(int port, BlockTemplate first) throws IOException {
@@ -48,28 +48,29 @@ final class JobDeclarator implements AutoCloseable {
         peer = new V2Peer(new InetSocketAddress("127.0.0.1", port));
         peer.setup(PROTOCOL, 2, 2, DECLARE_TX_DATA).expect(SetupConnectionSuccess.class);
         peer.send(new AllocateMiningJobToken("declarator", 1));
-        leave = peer.expect(AllocateMiningJobTokenSuccess.class);
+        allocatedToken = peer.expect(AllocateMiningJobTokenSuccess.class);
     }
 
     /** Declares a job for this template. The next frame is the pool's response. */
-    JobDeclarator declares(BlockTemplate next, long requestId) throws IOException {
+    JobDeclarator declare(BlockTemplate next, long requestId) throws IOException {
         template = next;
         byte[] suffix = join(join(new byte[] {-1, -1, -1, -1}, outputs()), join(new byte[] {1, 32}, new byte[36]));
         List<Hash256> wtxids =
                 next.transactions().stream().map(TemplateTransaction::wtxid).toList();
         byte[] stripped = prefix();
         byte[] prefix = join(new byte[] {2, 0, 0, 0, 0, 1}, java.util.Arrays.copyOfRange(stripped, 4, stripped.length));
-        peer.send(new DeclareMiningJob(requestId, leave.miningJobToken(), VERSION, prefix, suffix, wtxids, NOTHING));
+        peer.send(new DeclareMiningJob(
+                requestId, allocatedToken.miningJobToken(), VERSION, prefix, suffix, wtxids, EMPTY));
         return this;
     }
 
     /** Expects the pool's request for transactions that its node lacks, sends them, and returns their positions. */
-    List<Integer> isAskedForTransactions() throws IOException {
-        ProvideMissingTransactions question = peer.expect(ProvideMissingTransactions.class);
+    List<Integer> provideMissingTransactions() throws IOException {
+        ProvideMissingTransactions request = peer.expect(ProvideMissingTransactions.class);
         List<Integer> missing =
-                IntStream.of(question.unknownTxPositionList()).boxed().toList();
+                IntStream.of(request.unknownTxPositionList()).boxed().toList();
         peer.send(new ProvideMissingTransactionsSuccess(
-                question.requestId(),
+                request.requestId(),
                 missing.stream()
                         .map(position -> template.transactions().get(position).data())
                         .toList()));
@@ -81,7 +82,7 @@ final class JobDeclarator implements AutoCloseable {
     }
 
     /** Expects the declaration to succeed, and returns the mining job token. */
-    byte[] isGranted() throws IOException {
+    byte[] expectSuccess() throws IOException {
         return peer.expect(DeclareMiningJobSuccess.class).newMiningJobToken();
     }
 
@@ -93,7 +94,7 @@ final class JobDeclarator implements AutoCloseable {
                 template.curTime(),
                 template.bits(),
                 2,
-                push(),
+                heightPush(),
                 -1,
                 outputs(),
                 0,
@@ -101,7 +102,7 @@ final class JobDeclarator implements AutoCloseable {
     }
 
     /** Solves the declared job and sends the solution only over the job declaration connection. */
-    Hash256 pushesASolution() throws IOException {
+    Hash256 pushSolution() throws IOException {
         byte[] extranonce = new byte[EXTRANONCE_BYTES];
         extranonce[0] = 7;
         byte[] end = join(join(new byte[] {-1, -1, -1, -1}, outputs()), new byte[4]);
@@ -129,18 +130,18 @@ final class JobDeclarator implements AutoCloseable {
                 template.transactions().stream().map(TemplateTransaction::txid).toList());
     }
 
-    private byte[] push() {
+    private byte[] heightPush() {
         assertThat(template.height()).isBetween(1, 16);
         return new byte[] {(byte) (0x50 + template.height())};
     }
 
     private byte[] prefix() {
-        return V2CustomCoinbase.prefix(push(), EXTRANONCE_BYTES);
+        return V2CustomCoinbase.prefix(heightPush(), EXTRANONCE_BYTES);
     }
 
     /** Returns the coinbase outputs: the whole reward to the pool, and the witness commitment. */
     private byte[] outputs() {
-        byte[] pool = leave.coinbaseTxOutputs();
+        byte[] pool = allocatedToken.coinbaseTxOutputs();
         pool[0] = 2;
         ByteBuffer.wrap(pool).order(ByteOrder.LITTLE_ENDIAN).putLong(1, template.coinbaseValue());
         byte[] commitment = template.witnessCommitment();

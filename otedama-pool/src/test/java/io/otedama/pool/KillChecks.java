@@ -31,7 +31,7 @@ final class KillChecks {
     private KillChecks() {}
 
     /** Checks that every acknowledged share is credited exactly once, and returns the replayed ledger. */
-    static OfflineLedger journal(Path data, Set<Hash256> acknowledged) {
+    static OfflineLedger verifyJournal(Path data, Set<Hash256> acknowledged) {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             ShareAudit shares = ShareAudit.of(journal, acknowledged);
             assertThat(shares.again()).as("records that credit a header again").isEmpty();
@@ -48,7 +48,7 @@ final class KillChecks {
     }
 
     /** Returns the wallet's outgoing transactions that are missing from the journal. */
-    static Set<Hash256> forgotten(RegtestServer node, Path data) {
+    static Set<Hash256> unrecordedSends(RegtestServer node, Path data) {
         try (CoreWallet wallet = KillPoolProcess.wallet(node);
                 JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
                 JournalCursor cursor = journal.readFrom(1)) {
@@ -78,19 +78,19 @@ final class KillChecks {
      *
      * @param sequence the last record of that directory
      */
-    static void bookedFirst(Path data, long sequence, Set<Hash256> forgotten) {
+    static void assertRecordedBeforeNewPayments(Path data, long sequence, Set<Hash256> unrecorded) {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
                 JournalCursor cursor = journal.readFrom(1)) {
-            Set<Hash256> missing = new HashSet<>(forgotten);
-            Set<Long> known = new HashSet<>();
+            Set<Hash256> missing = new HashSet<>(unrecorded);
+            Set<Long> seenPayments = new HashSet<>();
             while (cursor.next()) {
                 if (cursor.record().type() != RecordType.PAYMENT_INTENT) {
                     continue;
                 }
                 var intent = (PaymentIntentRecord) new PaymentIntentRecord().wrap(cursor.record());
-                boolean isNew = known.add(intent.paymentId()) && intent.sequence() > sequence;
-                boolean isForgotten = missing.remove(intent.txid()) || forgotten.contains(intent.txid());
-                if (isNew && !isForgotten) {
+                boolean isNew = seenPayments.add(intent.paymentId()) && intent.sequence() > sequence;
+                boolean isUnrecorded = missing.remove(intent.txid()) || unrecorded.contains(intent.txid());
+                if (isNew && !isUnrecorded) {
                     assertThat(missing)
                             .as("payments that were forgotten when %s was made", intent.txid())
                             .isEmpty();
@@ -104,7 +104,7 @@ final class KillChecks {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
                 JournalCursor cursor = journal.readFrom(1)) {
             Map<Hash256, Long> fees = new HashMap<>();
-            Set<Long> over = new HashSet<>();
+            Set<Long> confirmed = new HashSet<>();
             long paid = 0;
             while (cursor.next()) {
                 if (cursor.record().type() == RecordType.PAYMENT_INTENT) {
@@ -112,7 +112,7 @@ final class KillChecks {
                     fees.put(intent.txid(), intent.fee());
                 } else if (cursor.record().type() == RecordType.PAYMENT_STATUS) {
                     var status = (PaymentStatusRecord) new PaymentStatusRecord().wrap(cursor.record());
-                    boolean isPaid = status.status() == Status.CONFIRMED && over.add(status.paymentId());
+                    boolean isPaid = status.status() == Status.CONFIRMED && confirmed.add(status.paymentId());
                     paid += isPaid ? fees.get(status.txid()) : 0;
                 }
             }
@@ -121,8 +121,8 @@ final class KillChecks {
     }
 
     /** Returns the sum of all balances that come from blocks in the chain. */
-    static long sum(OfflineLedger books) {
-        return books.balances().stream()
+    static long sum(OfflineLedger ledger) {
+        return ledger.balances().stream()
                 .filter(b -> !b.account().equals("chain"))
                 .mapToLong(b -> b.immature() + b.payable() + b.paying() + b.paid())
                 .sum();
@@ -132,9 +132,9 @@ final class KillChecks {
      * Checks that every on-chain payment is recorded as paid or pending, and that everything recorded as paid is on the
      * chain.
      */
-    static void paidOnce(OfflineLedger books, RegtestChain chain, String account) {
-        assertThat(PaymentAudit.unrecorded(books, chain, account))
-                .as("on chain beyond %s", books.balance(account))
+    static void assertPaidOnce(OfflineLedger ledger, RegtestChain chain, String account) {
+        assertThat(PaymentAudit.unrecorded(ledger, chain, account))
+                .as("on chain beyond %s", ledger.balance(account))
                 .isZero();
     }
 }

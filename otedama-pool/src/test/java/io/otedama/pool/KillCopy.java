@@ -15,7 +15,7 @@ final class KillCopy {
     private final Path copy;
     private final boolean withChain;
     private Set<Hash256> acknowledged = Set.of();
-    private int restored;
+    private int restoreCount;
 
     KillCopy(Path data, Path copy, boolean withChain) {
         this.data = data;
@@ -23,12 +23,12 @@ final class KillCopy {
         this.withChain = withChain;
     }
 
-    boolean isThere() {
+    boolean exists() {
         return Files.exists(copy);
     }
 
-    int restored() {
-        return restored;
+    int restoreCount() {
+        return restoreCount;
     }
 
     /** @param shares the shares acknowledged so far */
@@ -47,10 +47,10 @@ final class KillCopy {
         shares.retainAll(acknowledged);
         clear(data);
         copy(copy, data);
-        restored++;
+        restoreCount++;
     }
 
-    private boolean isLeftOut(Path file) {
+    private boolean isExcluded(Path file) {
         return !withChain && file.startsWith(DataDirectory.CHAIN.in(data));
     }
 
@@ -74,7 +74,7 @@ final class KillCopy {
             return List.of();
         }
         try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(file -> !file.equals(directory) && !isLeftOut(file))
+            return files.filter(file -> !file.equals(directory) && !isExcluded(file))
                     .toList();
         }
     }

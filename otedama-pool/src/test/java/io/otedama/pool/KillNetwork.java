@@ -24,12 +24,12 @@ import java.util.stream.Stream;
  */
 final class KillNetwork {
     /** Printed once the daemon has caught up. */
-    static final String WHOLE = "has every block";
+    static final String SYNCED = "has every block";
 
     private static final long BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(30);
 
     /** More responses than are requested during the download. */
-    private static final int MANY = 900;
+    private static final int FAKED_RESPONSES = 900;
 
     private KillNetwork() {}
 
@@ -42,24 +42,24 @@ final class KillNetwork {
      * Saves the pool's chain as that of the other nodes, mines its pending transactions, and restores the pool from a
      * copy.
      *
-     * @param machine an earlier copy, which replaces the pool's directory
+     * @param hostCopy an earlier copy, which replaces the pool's directory
      * @return the payments that are missing from that copy's journal
      */
-    static Set<Hash256> goOn(Path data, KillCopy machine, Set<Hash256> acknowledged) throws IOException {
+    static Set<Hash256> rollBackHost(Path data, KillCopy hostCopy, Set<Hash256> acknowledged) throws IOException {
         Files.createDirectories(directory(data));
         PayingDirectory.copy(DataDirectory.CHAIN.in(data), DataDirectory.CHAIN.in(directory(data)));
         try (RegtestChain chain = KillPoolProcess.chain(directory(data));
                 RegtestServer node = RegtestServer.start(chain)) {
             chain.mineBlock();
             String address = KillPoolProcess.rpc(node).call("getnewaddress").asText();
-            machine.restore(acknowledged);
-            makeAddresses(data, address);
-            return KillChecks.forgotten(node, data);
+            hostCopy.restore(acknowledged);
+            regenerateAddresses(data, address);
+            return KillChecks.unrecordedSends(node, data);
         }
     }
 
     /** Deletes the other nodes' chain once the daemon has caught up. */
-    static void forget(Path data) throws IOException {
+    static void delete(Path data) throws IOException {
         try (Stream<Path> files = Files.walk(directory(data))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
@@ -68,7 +68,7 @@ final class KillNetwork {
     }
 
     /** Regenerates the addresses that a restored wallet had. A real wallet generates them in advance. */
-    private static void makeAddresses(Path data, String address) throws IOException {
+    private static void regenerateAddresses(Path data, String address) throws IOException {
         try (RegtestChain chain = KillPoolProcess.chain(data);
                 RegtestServer node = RegtestServer.start(chain)) {
             LitecoinRpc rpc = KillPoolProcess.rpc(node);
@@ -83,7 +83,7 @@ final class KillNetwork {
      *
      * @return completes when the daemon has all blocks; it reports this a moment later
      */
-    static CompletableFuture<Void> follow(Path data, RegtestServer node) throws IOException {
+    static CompletableFuture<Void> catchUp(Path data, RegtestServer node) throws IOException {
         if (!Files.exists(directory(data))) {
             return CompletableFuture.completedFuture(null);
         }
@@ -96,7 +96,7 @@ final class KillNetwork {
         }
         ObjectNode info = (ObjectNode) KillPoolProcess.rpc(node).call("getblockchaininfo");
         info.put("headers", info.path("blocks").asInt() + blocks.size());
-        node.fakeAnswers("getblockchaininfo", MANY, info.toString());
+        node.fakeAnswers("getblockchaininfo", FAKED_RESPONSES, info.toString());
         CompletableFuture<Void> download = CompletableFuture.runAsync(() -> {
             for (RegtestBlock block : blocks) {
                 LockSupport.parkNanos(BLOCK_NS);
@@ -105,7 +105,7 @@ final class KillNetwork {
         });
         var unused = download.thenRun(() -> {
             node.clearFaults();
-            System.out.println(WHOLE);
+            System.out.println(SYNCED);
         });
         return download;
     }

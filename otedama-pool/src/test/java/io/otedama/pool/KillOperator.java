@@ -33,70 +33,75 @@ import java.util.regex.Pattern;
  */
 final class KillOperator {
     /** Printed once the ledger has recorded every payment again. */
-    static final String EXPLAINED = "explained";
+    static final String RECONCILED = "explained";
 
     /** Printed if the pool paid while its daemon was missing blocks. */
     static final String TOO_EARLY = "paid too early";
 
     /** Printed before a manual payment. */
-    static final String BY_HAND = "by hand";
+    static final String MANUAL_PAYMENT = "by hand";
 
     private static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(300);
     private static final long MAX_FEE = 1_000_000;
-    private static final long TAKE_BACK_FEE = 20_000;
-    private static final Pattern HOPELESS =
+    private static final long DOUBLE_SPEND_FEE = 20_000;
+    private static final Pattern CANCEL_HINT =
             Pattern.compile("payout cancel (\\d+)|payment (\\d+), .* then cancel the payment");
 
     private final PayoutRun payouts;
     private final KillTrap trap;
-    private final Wallet tool;
+    private final Wallet externalWallet;
     private final LitecoinRpc rpc;
     private final RegtestChain chain;
-    private final boolean mayPayByHand;
+    private final boolean mayPayManually;
     private final Random random = SeededRandom.forTest(KillOperator.class);
-    private boolean isExplained;
-    private PayoutPlan known = new PayoutPlan(List.of(), List.of());
+    private boolean isReconciled;
+    private PayoutPlan previousPlan = new PayoutPlan(List.of(), List.of());
 
     /**
-     * @param tool the same daemon's wallet, for transactions made without the pool's knowledge
+     * @param externalWallet the same daemon's wallet, for transactions made without the pool's knowledge
      * @param rpc the RPC client of that daemon
-     * @param mayPayByHand whether the pool's wallet sees manual payments
+     * @param mayPayManually whether the pool's wallet sees manual payments
      */
     KillOperator(
-            PayoutRun payouts, KillTrap trap, Wallet tool, LitecoinRpc rpc, RegtestChain chain, boolean mayPayByHand) {
+            PayoutRun payouts,
+            KillTrap trap,
+            Wallet externalWallet,
+            LitecoinRpc rpc,
+            RegtestChain chain,
+            boolean mayPayManually) {
         this.payouts = payouts;
         this.trap = trap;
-        this.tool = tool;
+        this.externalWallet = externalWallet;
         this.rpc = rpc;
         this.chain = chain;
-        this.mayPayByHand = mayPayByHand;
+        this.mayPayManually = mayPayManually;
     }
 
     /** @param download completes when the daemon has every block */
     void workUntilKilled(CompletableFuture<Void> download) {
         while (true) {
             LockSupport.parkNanos((long) (random.nextDouble() * MAX_PAUSE_NS));
-            boolean isBooked = decide(payouts);
-            boolean isPaying =
-                    !payouts.lastMade().equals(known) && payouts.lastMade().payees() > 0;
+            boolean isRecorded = followInstructions(payouts);
+            boolean isPaying = !payouts.lastMade().equals(previousPlan)
+                    && payouts.lastMade().payees() > 0;
             if (isPaying && !download.isDone()) {
                 System.out.println(TOO_EARLY);
             }
-            if (!isExplained && (isBooked || isPaying)) {
-                isExplained = true;
-                System.out.println(EXPLAINED);
+            if (!isReconciled && (isRecorded || isPaying)) {
+                isReconciled = true;
+                System.out.println(RECONCILED);
             }
             act(random.nextInt(18));
         }
     }
 
-    private void act(int what) {
+    private void act(int action) {
         try {
-            switch (what) {
+            switch (action) {
                 case 0, 1, 2, 3, 4 -> attempt(payouts.raise(trap.newestPayment()));
                 case 5, 6, 7, 8 -> bump(trap.newest());
-                case 9 -> takeBack(trap.newest());
-                case 10 -> payByHand();
+                case 9 -> doubleSpend(trap.newest());
+                case 10 -> payManually();
                 case 11 -> reorganise(1 + random.nextInt(KillPoolProcess.MATURITY));
                 default -> {
                     // Do nothing in the remaining cases.
@@ -120,34 +125,34 @@ final class KillOperator {
      *
      * @return whether all payments missing from the ledger were recorded
      */
-    static boolean decide(PayoutRun payouts) {
+    static boolean followInstructions(PayoutRun payouts) {
         String reason = payouts.status().reason();
-        Matcher hopeless = HOPELESS.matcher(reason);
-        if (hopeless.find()) {
-            String id = hopeless.group(1) == null ? hopeless.group(2) : hopeless.group(1);
+        Matcher cancelHint = CANCEL_HINT.matcher(reason);
+        if (cancelHint.find()) {
+            String id = cancelHint.group(1) == null ? cancelHint.group(2) : cancelHint.group(1);
             attempt(payouts.cancel(Long.parseLong(id)));
         }
-        return reason.contains("book") && book(payouts);
+        return reason.contains("book") && recordUnknownSends(payouts);
     }
 
     /**
      * Records the wallet's unknown payments in the ledger. Returns false while one cannot be recorded yet, and prints
      * the reason for debugging.
      */
-    static boolean book(PayoutRun payouts) {
+    static boolean recordUnknownSends(PayoutRun payouts) {
         return payouts.bookSends(List.of())
-                .handle((status, refused) -> {
-                    if (refused != null) {
-                        System.out.println("not booked: " + refused.getMessage());
+                .handle((status, rejection) -> {
+                    if (rejection != null) {
+                        System.out.println("not booked: " + rejection.getMessage());
                     }
-                    return refused == null;
+                    return rejection == null;
                 })
                 .join();
     }
 
     /** Returns whether the action succeeded. A rejection is also a valid outcome. */
-    private static boolean attempt(CompletableFuture<PayoutStatus> order) {
-        return order.handle((status, refused) -> refused == null).join();
+    private static boolean attempt(CompletableFuture<PayoutStatus> action) {
+        return action.handle((status, rejection) -> rejection == null).join();
     }
 
     /** Bumps the fee as the daemon's {@code bumpfee} would. */
@@ -155,8 +160,8 @@ final class KillOperator {
         if (payment == null) {
             return;
         }
-        PreparedTransaction dearer = tool.raise(plan(payment.outputs()), payment.raw(), payment.fee());
-        var unused = tool.broadcast(dearer.raw(), dearer.txid());
+        PreparedTransaction replacement = externalWallet.raise(plan(payment.outputs()), payment.raw(), payment.fee());
+        var unused = externalWallet.broadcast(replacement.raw(), replacement.txid());
     }
 
     private static TransactionPlan plan(List<PaymentOutput> outputs) {
@@ -164,7 +169,7 @@ final class KillOperator {
     }
 
     /** Double-spends the inputs of an unconfirmed payment back to the operator's wallet. */
-    private void takeBack(PreparedTransaction payment) throws IOException {
+    private void doubleSpend(PreparedTransaction payment) throws IOException {
         if (payment == null) {
             return;
         }
@@ -172,8 +177,9 @@ final class KillOperator {
         List<Map<String, Object>> inputs = payment.inputs().stream()
                 .map(coin -> Map.<String, Object>of("txid", coin.txid().toString(), "vout", coin.index()))
                 .toList();
-        String own = rpc.call("getnewaddress").asText();
-        String raw = rpc.call("createrawtransaction", inputs, Map.of(own, Amount.toCoins(all - TAKE_BACK_FEE)))
+        String ownAddress = rpc.call("getnewaddress").asText();
+        String raw = rpc.call(
+                        "createrawtransaction", inputs, Map.of(ownAddress, Amount.toCoins(all - DOUBLE_SPEND_FEE)))
                 .asText();
         String signed =
                 rpc.call("signrawtransactionwithwallet", raw).path("hex").asText();
@@ -181,8 +187,8 @@ final class KillOperator {
     }
 
     /** Manually pays one of the miners that the pool would pay next. */
-    private void payByHand() {
-        if (!mayPayByHand || !isExplained || payouts.status().state() != State.IDLE) {
+    private void payManually() {
+        if (!mayPayManually || !isReconciled || payouts.status().state() != State.IDLE) {
             return; // Otherwise the operator would cause a double payment.
         }
         payouts.hold("paid by hand");
@@ -193,11 +199,12 @@ final class KillOperator {
                     .map(PayoutPlan.Payee::output)
                     .toList();
             if (!owed.isEmpty()) {
-                PreparedTransaction payment = tool.prepare(plan(List.of(owed.get(random.nextInt(owed.size())))));
-                known = payouts.lastMade();
-                isExplained = false;
-                System.out.println(BY_HAND);
-                var unused = tool.broadcast(payment.raw(), payment.txid());
+                PreparedTransaction payment =
+                        externalWallet.prepare(plan(List.of(owed.get(random.nextInt(owed.size())))));
+                previousPlan = payouts.lastMade();
+                isReconciled = false;
+                System.out.println(MANUAL_PAYMENT);
+                var unused = externalWallet.broadcast(payment.raw(), payment.txid());
             }
         } finally {
             payouts.release();

@@ -53,11 +53,11 @@ final class KillPoolProcess {
 
     public static void main(String[] args) throws Exception {
         Path data = Path.of(args[0]);
-        boolean settles = args[4].equals("settle");
-        KillTrap trap = new KillTrap(args[4], settles ? 0 : Integer.parseInt(args[5]));
+        boolean isSettling = args[4].equals("settle");
+        KillTrap trap = new KillTrap(args[4], isSettling ? 0 : Integer.parseInt(args[5]));
         RegtestChain chain = chain(data);
         RegtestServer node = RegtestServer.start(chain);
-        CompletableFuture<Void> download = KillNetwork.follow(data, node);
+        CompletableFuture<Void> download = KillNetwork.catchUp(data, node);
         StratumServer stratum = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .sv2(Sv2Config.of(AuthorityKeyPair.generate(new SecureRandom())))
@@ -66,7 +66,7 @@ final class KillPoolProcess {
         pool.start();
         System.out.println(
                 "stratum: listening on 127.0.0.1:" + stratum.localAddress().getPort());
-        if (settles) {
+        if (isSettling) {
             download.join();
             settle(chain, pool);
             pool.close();
@@ -94,12 +94,13 @@ final class KillPoolProcess {
         FileJournal journal =
                 WatchedDisk.openJournal(DataDirectory.JOURNAL.in(data), JournalConfig.defaults(), trap::at);
         Wallet wallet =
-                args[2].equals("all") ? wallet(node) : new PartWallet(wallet(node), rpc, Integer.parseInt(args[2]));
+                args[2].equals("all") ? wallet(node) : new SplitWallet(wallet(node), rpc, Integer.parseInt(args[2]));
         return PlainPool.builder(
-                        PatientNode.of(CoreNode.builder().endpoint(node.url()).build(), DataDirectory.BLOCKS.in(data)),
+                        SaveFirstNode.of(
+                                CoreNode.builder().endpoint(node.url()).build(), DataDirectory.BLOCKS.in(data)),
                         stratum)
                 .payoutAddress(rpc.call("getnewaddress").textValue())
-                .clock(ahead(Duration.ofHours(Integer.parseInt(args[3]))))
+                .clock(clockAheadBy(Duration.ofHours(Integer.parseInt(args[3]))))
                 .fixedDifficulty(Difficulty.of("0.0000001"))
                 .maturity(MATURITY + 1)
                 .dataDirectory(data)
@@ -109,7 +110,7 @@ final class KillPoolProcess {
                 .build();
     }
 
-    private static PoolClock ahead(Duration time) {
+    private static PoolClock clockAheadBy(Duration time) {
         return new PoolClock() {
             @Override
             public long nanoTime() {
@@ -140,8 +141,8 @@ final class KillPoolProcess {
         while (!settled) {
             chain.mineBlock();
             LockSupport.parkNanos(PAUSE_NS);
-            boolean unused = KillOperator.decide(payouts);
-            boolean paid = KillOperator.book(payouts)
+            boolean unused = KillOperator.followInstructions(payouts);
+            boolean paid = KillOperator.recordUnknownSends(payouts)
                     && payouts.runNow().join().openPayments() == 0
                     && payouts.plan().isEmpty();
             settled = paid && pool.snapshot().blocks().stream().allMatch(block -> isFinal(chain, block));
@@ -151,7 +152,7 @@ final class KillPoolProcess {
     /** Returns whether the block's status is final. A block that was never seen in the chain may remain FOUND. */
     private static boolean isFinal(RegtestChain chain, BlockBook.Entry block) {
         boolean inChain = chain.blockAt(block.height())
-                .filter(there -> there.hash().equals(block.hash()))
+                .filter(atHeight -> atHeight.hash().equals(block.hash()))
                 .isPresent();
         return inChain ? block.status() == Status.MATURE : block.status() != Status.IN_CHAIN;
     }

@@ -42,10 +42,10 @@ final class KillRig {
     private static final List<String> MINERS =
             List.of("bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9", "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080");
 
-    private static final long PATIENCE_S = 60;
+    private static final long TIMEOUT_S = 60;
 
     /** The maximum number of shares to mine while waiting for reconciliation. About every tenth is a block. */
-    private static final int MOST_UNTIL_EXPLAINED = 3_000;
+    private static final int MAX_SHARES_UNTIL_RECONCILED = 3_000;
 
     /** A payment that has been pending this long gets an automatic fee bump. */
     private static final int MAX_HOURS = 12;
@@ -56,62 +56,62 @@ final class KillRig {
     private final KillCopy copy;
 
     /** A copy that includes the daemon and its wallet. */
-    private final KillCopy machine;
+    private final KillCopy hostCopy;
 
-    private int lives;
+    private int runs;
     private String terms = "pplns:fee=100,donation=50,donation-to=" + DONEE;
     private String wallet = "all";
 
     /** How far the pool's clock is ahead. The daemon's clock is correct. */
     private int hoursAhead;
 
-    private List<String> lastSaid = List.of();
+    private List<String> lastOutput = List.of();
 
     /** Whether there are payments that the ledger has not recorded yet. */
-    private boolean forgetful;
+    private boolean hasUnrecordedPayments;
 
     /** The payments that the directory lacked when it was restored, and its last record at that time. */
-    private Set<Hash256> forgotten = Set.of();
+    private Set<Hash256> unrecorded = Set.of();
 
     private long restoredAt;
 
     /** Whether the ledger has every account. A payment to an unknown account cannot be recorded. */
-    private boolean knowsAll;
+    private boolean hasAllAccounts;
 
     KillRig(Path directory) {
         this.data = directory.resolve("data");
         this.twin = directory.resolve("twin");
         this.copy = new KillCopy(data, directory.resolve("copy"), false);
-        this.machine = new KillCopy(data, directory.resolve("machine"), true);
+        this.hostCopy = new KillCopy(data, directory.resolve("machine"), true);
     }
 
     /**
      * Makes random changes that an operator might make between runs: another payout scheme, another wallet, or
      * restoring an old copy.
      */
-    void change(Random random) throws IOException {
-        if (!knowsAll) {
+    void changeRandomly(Random random) throws IOException {
+        if (!hasAllAccounts) {
             return;
         }
         terms = List.of("pplns:", "prop:", "tides:").get(random.nextInt(3));
         terms += "fee=" + random.nextInt(500);
         terms += random.nextBoolean() ? ",donation=" + (1 + random.nextInt(200)) + ",donation-to=" + DONEE : "";
-        if (copy.isThere() && !isBehind() && random.nextInt(3) == 0) {
+        if (copy.exists() && !isBehind() && random.nextInt(3) == 0) {
             copy.restore(miner.acknowledged());
-            forget();
-        } else if (machine.isThere() && !isBehind() && random.nextInt(4) == 0) {
-            restoreMachine();
-        } else if (!forgetful && random.nextInt(3) == 0) {
+            findUnrecordedPayments();
+        } else if (hostCopy.exists() && !isBehind() && random.nextInt(4) == 0) {
+            restoreHost();
+        } else if (!hasUnrecordedPayments && random.nextInt(3) == 0) {
             copy.take(miner.acknowledged());
-        } else if (!forgetful && random.nextInt(3) == 0) {
-            machine.take(miner.acknowledged());
+        } else if (!hasUnrecordedPayments && random.nextInt(3) == 0) {
+            hostCopy.take(miner.acknowledged());
         }
         if (!isBehind() && random.nextInt(4) == 0) {
-            payAtOnce(random.nextBoolean());
+            payConcurrently(random.nextBoolean());
         }
         hoursAhead = random.nextInt(4) == 0 ? 1 + random.nextInt(MAX_HOURS) : 0;
         // Only the wallet that sent a payment can report it.
-        wallet = forgetful ? "all" : List.of("all", "0", "1").get(random.nextInt(3));
+        wallet = hasUnrecordedPayments ? "all" : List.of("all", "0", "1").get(random.nextInt(3));
     }
 
     /** Whether the daemon lacks blocks. */
@@ -120,42 +120,42 @@ final class KillRig {
     }
 
     /** Restores daemon, wallet and directory to one earlier moment. The other nodes keep the blocks mined since. */
-    private void restoreMachine() throws IOException {
-        forgotten = KillNetwork.goOn(data, machine, miner.acknowledged());
+    private void restoreHost() throws IOException {
+        unrecorded = KillNetwork.rollBackHost(data, hostCopy, miner.acknowledged());
         restoredAt = KillChecks.lastRecord(data);
-        forgetful = true;
+        hasUnrecordedPayments = true;
     }
 
     /** Finds the payments that the restored directory lacks because it is older than the chain. */
-    private void forget() {
+    private void findUnrecordedPayments() {
         try (RegtestChain chain = KillPoolProcess.chain(data);
                 RegtestServer node = RegtestServer.start(chain)) {
-            forgotten = KillChecks.forgotten(node, data);
+            unrecorded = KillChecks.unrecordedSends(node, data);
         }
         restoredAt = KillChecks.lastRecord(data);
-        forgetful = !forgotten.isEmpty();
+        hasUnrecordedPayments = !unrecorded.isEmpty();
     }
 
     /**
      * Runs a payout from the directory and from a copy of it concurrently.
      *
-     * @param copyLives whether the pool continues with the copy
+     * @param keepCopy whether the pool continues with the copy
      */
-    private void payAtOnce(boolean copyLives) throws IOException {
-        KillCopy both = new KillCopy(data, twin, false);
-        both.take(miner.acknowledged());
+    private void payConcurrently(boolean keepCopy) throws IOException {
+        KillCopy twinCopy = new KillCopy(data, twin, false);
+        twinCopy.take(miner.acknowledged());
         boolean isPaidByCopy = KillTwins.pay(data, twin);
-        if (copyLives) {
-            both.restore(miner.acknowledged());
+        if (keepCopy) {
+            twinCopy.restore(miner.acknowledged());
         }
-        if (isPaidByCopy != copyLives) {
-            forget();
+        if (isPaidByCopy != keepCopy) {
+            findUnrecordedPayments();
         }
     }
 
     /** Returns how often an old copy was restored. */
-    int restored() {
-        return copy.restored();
+    int restoreCount() {
+        return copy.restoreCount();
     }
 
     int acknowledged() {
@@ -163,24 +163,26 @@ final class KillRig {
     }
 
     /** Runs the pool without a kill point, and kills it once this many shares are acknowledged. */
-    void liveUntil(int shares) throws Exception {
-        live("never", 1, pool -> acknowledged() >= shares);
+    void runUntil(int shares) throws Exception {
+        runAndKill("never", 1, pool -> acknowledged() >= shares);
     }
 
     /**
-     * Like {@link #liveUntil}, but continues until the ledger has recorded every payment again, which must happen as
+     * Like {@link #runUntil}, but continues until the ledger has recorded every payment again, which must happen as
      * long as blocks are found.
      */
-    void liveUntilExplained(int shares) throws Exception {
-        AtomicInteger most = new AtomicInteger(Integer.MAX_VALUE);
-        List<String> said = live("never", 1, pool -> {
-            if (!isBehind() || pool.out().contains(KillNetwork.WHOLE)) {
-                most.compareAndSet(Integer.MAX_VALUE, Math.max(shares, acknowledged()) + MOST_UNTIL_EXPLAINED);
+    void runUntilReconciled(int shares) throws Exception {
+        AtomicInteger maxShares = new AtomicInteger(Integer.MAX_VALUE);
+        List<String> output = runAndKill("never", 1, pool -> {
+            if (!isBehind() || pool.out().contains(KillNetwork.SYNCED)) {
+                maxShares.compareAndSet(
+                        Integer.MAX_VALUE, Math.max(shares, acknowledged()) + MAX_SHARES_UNTIL_RECONCILED);
             }
-            return acknowledged() >= most.get() || (acknowledged() >= shares && !isForgetful(pool.out()));
+            return acknowledged() >= maxShares.get()
+                    || (acknowledged() >= shares && !leavesUnrecordedPayments(pool.out()));
         });
-        assertThat(forgetful && acknowledged() >= most.get())
-                .as("payments cannot be booked: " + said)
+        assertThat(hasUnrecordedPayments && acknowledged() >= maxShares.get())
+                .as("payments cannot be booked: " + output)
                 .isFalse();
     }
 
@@ -188,66 +190,68 @@ final class KillRig {
      * Runs the pool once and kills it.
      *
      * @param point the kill point at which it stops if it gets there for the {@code hit}-th time
-     * @param isOver evaluated between shares
+     * @param shouldStop evaluated between shares
      * @return the lines of its standard output
      */
-    List<String> live(String point, int hit, Predicate<PoolProcess> isOver) throws Exception {
-        String account = MINERS.get(lives++ % MINERS.size());
-        List<String> said;
+    List<String> runAndKill(String point, int hit, Predicate<PoolProcess> shouldStop) throws Exception {
+        String account = MINERS.get(runs++ % MINERS.size());
+        List<String> output;
         try (PoolProcess pool = start(point, Integer.toString(hit))) {
             String first = pool.awaitLine(l -> l.startsWith("at ") || l.startsWith("stratum: "));
             if (first.startsWith("stratum: ")) {
-                mine(pool, account, isOver);
+                mine(pool, account, shouldStop);
             }
             pool.kill();
-            said = pool.out();
-            lastSaid = said;
-            listen(said);
+            output = pool.out();
+            lastOutput = output;
+            processOutput(output);
         }
-        check("kill " + lives + ", point " + point + ", " + terms + ", wallet " + wallet + ", clock ahead " + hoursAhead
+        check("kill " + runs + ", point " + point + ", " + terms + ", wallet " + wallet + ", clock ahead " + hoursAhead
                 + " h");
-        return said;
+        return output;
     }
 
     /** Updates the state from what a run printed about unrecorded payments. */
-    private void listen(List<String> said) throws IOException {
-        assertThat(said).doesNotContain(KillOperator.TOO_EARLY);
-        forgetful = isForgetful(said);
-        if (said.contains(KillNetwork.WHOLE)) {
-            KillNetwork.forget(data);
+    private void processOutput(List<String> output) throws IOException {
+        assertThat(output).doesNotContain(KillOperator.TOO_EARLY);
+        hasUnrecordedPayments = leavesUnrecordedPayments(output);
+        if (output.contains(KillNetwork.SYNCED)) {
+            KillNetwork.delete(data);
         }
     }
 
     /** Returns whether unrecorded payments remain after a run with this output. */
-    private boolean isForgetful(List<String> said) {
-        int whole = said.indexOf(KillNetwork.WHOLE);
-        int explained = said.lastIndexOf(KillOperator.EXPLAINED);
-        int byHand = said.lastIndexOf(KillOperator.BY_HAND);
-        return byHand > explained || (forgetful && (explained < 0 || (isBehind() && whole < 0) || explained < whole));
+    private boolean leavesUnrecordedPayments(List<String> output) {
+        int syncedIndex = output.indexOf(KillNetwork.SYNCED);
+        int reconciledIndex = output.lastIndexOf(KillOperator.RECONCILED);
+        int manualPaymentIndex = output.lastIndexOf(KillOperator.MANUAL_PAYMENT);
+        return manualPaymentIndex > reconciledIndex
+                || (hasUnrecordedPayments
+                        && (reconciledIndex < 0 || (isBehind() && syncedIndex < 0) || reconciledIndex < syncedIndex));
     }
 
     /** Mines concurrently over Stratum V1 and Stratum V2 for the same account. */
-    private void mine(PoolProcess pool, String account, Predicate<PoolProcess> isOver) throws Exception {
+    private void mine(PoolProcess pool, String account, Predicate<PoolProcess> shouldStop) throws Exception {
         int port = pool.awaitPort();
-        AtomicBoolean over = new AtomicBoolean();
-        V2StepMiner.Kind kind = lives % 2 == 0 ? V2StepMiner.Kind.STANDARD : V2StepMiner.Kind.EXTENDED;
+        AtomicBoolean stopped = new AtomicBoolean();
+        V2StepMiner.Kind kind = runs % 2 == 0 ? V2StepMiner.Kind.STANDARD : V2StepMiner.Kind.EXTENDED;
         CompletableFuture<Void> second = CompletableFuture.runAsync(() -> {
             try (V2StepMiner v2 = new V2StepMiner(port, null, new Sha256dProofOfWork(), kind, account + ".v2")) {
-                v2.mineShares(miner.acknowledged(), () -> over.get() || isOver.test(pool));
+                v2.mineShares(miner.acknowledged(), () -> stopped.get() || shouldStop.test(pool));
             } catch (IOException e) {
                 // The pool stopped before this miner could start.
             } catch (AssertionError e) {
-                if (!over.get()) { // Ignore failures caused by the pool stopping while the miner was running.
+                if (!stopped.get()) { // Ignore failures caused by the pool stopping while the miner was running.
                     throw e;
                 }
             } catch (Exception e) {
                 throw new CompletionException(e);
             }
         });
-        miner.mine(port, account, () -> isOver.test(pool));
-        over.set(true);
+        miner.mine(port, account, () -> shouldStop.test(pool));
+        stopped.set(true);
         pool.kill();
-        second.get(PATIENCE_S, TimeUnit.SECONDS);
+        second.get(TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     private PoolProcess start(String... arguments) {
@@ -258,18 +262,18 @@ final class KillRig {
 
     private OfflineLedger check(String when) {
         try {
-            OfflineLedger books = KillChecks.journal(data, miner.acknowledged());
-            knowsAll = books.balance(DONEE).isPresent()
-                    && MINERS.stream().allMatch(m -> books.balance(m).isPresent());
+            OfflineLedger ledger = KillChecks.verifyJournal(data, miner.acknowledged());
+            hasAllAccounts = ledger.balance(DONEE).isPresent()
+                    && MINERS.stream().allMatch(m -> ledger.balance(m).isPresent());
             try (RegtestChain chain = KillPoolProcess.chain(data)) {
-                KillChecks.bookedFirst(data, restoredAt, KillChecks.mined(chain, forgotten));
-                if (!forgetful) {
-                    MINERS.forEach(account -> KillChecks.paidOnce(books, chain, account));
+                KillChecks.assertRecordedBeforeNewPayments(data, restoredAt, KillChecks.mined(chain, unrecorded));
+                if (!hasUnrecordedPayments) {
+                    MINERS.forEach(account -> KillChecks.assertPaidOnce(ledger, chain, account));
                 }
             }
-            return books;
+            return ledger;
         } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError("after " + when + "; it had said " + lastSaid, e);
+            throw new AssertionError("after " + when + "; it had said " + lastOutput, e);
         }
     }
 
@@ -281,42 +285,43 @@ final class KillRig {
             pool.awaitLine("settled"::equals);
             assertThat(pool.awaitExit()).as(pool.err()).isZero();
         }
-        forgetful = false;
-        OfflineLedger books = check("settling");
+        hasUnrecordedPayments = false;
+        OfflineLedger ledger = check("settling");
         try (RegtestChain chain = KillPoolProcess.chain(data)) {
             for (String account : MINERS) {
-                if (books.balance(account).isEmpty()) { // After only a few runs, some accounts have not mined yet.
+                if (ledger.balance(account).isEmpty()) { // After only a few runs, some accounts have not mined yet.
                     assertThat(PaymentAudit.received(chain, account)).isZero();
                     continue;
                 }
-                Balance balance = books.balance(account).orElseThrow();
-                assertThat(balance.paid()).isEqualTo(received(books, chain, account));
+                Balance balance = ledger.balance(account).orElseThrow();
+                assertThat(balance.paid()).isEqualTo(received(ledger, chain, account));
                 assertThat(balance.paying()).isZero();
                 assertThat(balance.immature()).isZero();
                 assertThat(balance.payable()).isLessThan(KillPoolProcess.THRESHOLD);
             }
-            assertThat(books.balance(DONEE).map(Balance::paid).orElse(0L)).isEqualTo(received(books, chain, DONEE));
-            assertThat(KillChecks.sum(books) + KillChecks.paymentFees(data))
+            assertThat(ledger.balance(DONEE).map(Balance::paid).orElse(0L)).isEqualTo(received(ledger, chain, DONEE));
+            assertThat(KillChecks.sum(ledger) + KillChecks.paymentFees(data))
                     .as("the ledger knows every block of the pool")
-                    .isEqualTo(earned(chain, books));
+                    .isEqualTo(earned(chain, ledger));
         }
-        assertThat(books.payments()).isEmpty();
+        assertThat(ledger.payments()).isEmpty();
         assertThat(CommandRun.of("ledger", "verify", "--data", data.toString()).exitCode())
                 .isZero();
-        return books;
+        return ledger;
     }
 
-    private static long received(OfflineLedger books, RegtestChain chain, String account) {
-        return PaymentAudit.received(chain, account) + PaymentAudit.receivedDirectly(books, chain, account);
+    private static long received(OfflineLedger ledger, RegtestChain chain, String account) {
+        return PaymentAudit.received(chain, account) + PaymentAudit.receivedDirectly(ledger, chain, account);
     }
 
     /**
      * Returns the total reward of all blocks in the chain whose coinbase pays the same scripts as the ledger's blocks.
      */
-    private static long earned(RegtestChain chain, OfflineLedger books) {
-        Set<Hash256> known = books.blocks().stream().map(BlockBook.Entry::hash).collect(Collectors.toSet());
+    private static long earned(RegtestChain chain, OfflineLedger ledger) {
+        Set<Hash256> ledgerBlocks =
+                ledger.blocks().stream().map(BlockBook.Entry::hash).collect(Collectors.toSet());
         Set<String> scripts = new HashSet<>();
-        known.forEach(hash -> chain.block(hash).ifPresent(block -> scripts.add(script(block))));
+        ledgerBlocks.forEach(hash -> chain.block(hash).ifPresent(block -> scripts.add(script(block))));
         long sum = 0;
         for (int height = 1; height <= chain.height(); height++) {
             RegtestBlock block = chain.blockAt(height).orElseThrow();

@@ -56,18 +56,18 @@ final class KillTrap {
             "after-state");
 
     private final String point;
-    private final AtomicInteger left;
+    private final AtomicInteger remainingHits;
     private volatile long newestPayment;
     private volatile PreparedTransaction prepared;
     private volatile PreparedTransaction newest;
 
     KillTrap(String point, int hit) {
         this.point = point;
-        this.left = new AtomicInteger(hit);
+        this.remainingHits = new AtomicInteger(hit);
     }
 
     void at(String name) {
-        if (name.equals(point) && left.decrementAndGet() == 0) {
+        if (name.equals(point) && remainingHits.decrementAndGet() == 0) {
             System.out.println("at " + name);
             System.out.flush();
             while (true) {
@@ -86,10 +86,10 @@ final class KillTrap {
         return newest;
     }
 
-    private <T> T around(String what, Supplier<T> call) {
-        at("before-" + what);
+    private <T> T around(String operation, Supplier<T> call) {
+        at("before-" + operation);
         T result = call.get();
-        at("after-" + what);
+        at("after-" + operation);
         return result;
     }
 

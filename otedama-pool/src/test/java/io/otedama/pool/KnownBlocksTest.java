@@ -60,31 +60,31 @@ class KnownBlocksTest {
     private final List<Solution> solutions = new CopyOnWriteArrayList<>();
 
     @Test
-    void mainnet227836() throws Exception {
+    void reproducesMainnetBlock227836() throws Exception {
         Vectors v = Vectors.mainnet(227836);
         // Split where the original pool did: extranonce1 58029a11, extranonce2 00000355.
-        Known block = new Known(v.bytes("header"), v.bytes("coinbase"), v.hashes("branch"), 17);
+        KnownBlock block = new KnownBlock(v.bytes("header"), v.bytes("coinbase"), v.hashes("branch"), 17);
         assertThat(Hex.encode(block.extranonce())).isEqualTo("58029a1100000355");
         assertBlock(block, "00000000000000d0dfd4c9d588d325dce4f32c1b31b7c0064cba7025a9b9adcc");
     }
 
     @Test
-    void mainnet383616() throws Exception {
+    void reproducesMainnetBlock383616() throws Exception {
         Vectors v = Vectors.mainnet(383616);
-        Known block = new Known(v.bytes("header"), v.bytes("coinbase"), v.hashes("branch"), 20);
+        KnownBlock block = new KnownBlock(v.bytes("header"), v.bytes("coinbase"), v.hashes("branch"), 20);
         assertBlock(block, BlockHeader.parse(v.bytes("header"), 0).hash().toString());
     }
 
     @Test
-    void mainnet481829WithWitness() throws Exception {
+    void reproducesMainnetBlock481829WithWitness() throws Exception {
         Vectors v = Vectors.mainnet(481829);
         byte[] coinbase = stripWitness(v.bytes("coinbase"));
-        Known block = new Known(v.bytes("header"), coinbase, v.hashes("branch"), 86);
+        KnownBlock block = new KnownBlock(v.bytes("header"), coinbase, v.hashes("branch"), 86);
         assertBlock(block, "000000000000000000917cba69f69b758fe396c8e30ae97bbcf08c4eb975e726");
     }
 
     @Test
-    void litecoinParentOfDogecoin371337() throws Exception {
+    void reproducesLitecoinParentOfDogecoinBlock371337() throws Exception {
         byte[] auxpow = Vectors.of("dogecoin_371337_auxpow.txt").bytes("auxpow");
         byte[] coinbase = Arrays.copyOf(auxpow, 141);
         List<Hash256> branch = new ArrayList<>();
@@ -92,7 +92,7 @@ class KnownBlocksTest {
             branch.add(Hash256.ofInternal(auxpow, 174 + 32 * i));
         }
         byte[] header = Arrays.copyOfRange(auxpow, auxpow.length - 80, auxpow.length);
-        Known parent = new Known(header, coinbase, branch, 48);
+        KnownBlock parent = new KnownBlock(header, coinbase, branch, 48);
         SubmitReply reply = mine(parent, new ScryptProofOfWork(), Difficulty.of(16));
         assertThat(reply.accepted()).as("%s", reply).isTrue();
         // The share met the auxiliary chain's target, but not the parent's.
@@ -102,7 +102,7 @@ class KnownBlocksTest {
 
     private Hash256 credited = Hash256.ZERO;
 
-    private void assertBlock(Known block, String hash) throws Exception {
+    private void assertBlock(KnownBlock block, String hash) throws Exception {
         SubmitReply reply = mine(block, new Sha256dProofOfWork(), Difficulty.of(65_536));
         assertThat(reply.accepted()).as("%s", reply).isTrue();
         assertThat(credited).hasToString(hash);
@@ -112,7 +112,7 @@ class KnownBlocksTest {
         assertThat(solutions.get(0).coinbase()).isEqualTo(block.coinbase);
     }
 
-    private SubmitReply mine(Known block, ProofOfWork pow, Difficulty difficulty) throws Exception {
+    private SubmitReply mine(KnownBlock block, ProofOfWork pow, Difficulty difficulty) throws Exception {
         InMemoryJournal journal = new InMemoryJournal();
         PoolClock clock = PoolClock.system();
         InMemoryMetrics metrics = new InMemoryMetrics();
@@ -163,7 +163,7 @@ class KnownBlocksTest {
                 () -> {});
     }
 
-    private static SubmitReply submit(Known block, ProofOfWork pow, int port) throws Exception {
+    private static SubmitReply submit(KnownBlock block, ProofOfWork pow, int port) throws Exception {
         try (StratumClient client = StratumClient.builder()
                 .server("127.0.0.1", port)
                 .user("known.block")
@@ -202,13 +202,13 @@ class KnownBlocksTest {
     }
 
     /** A historical block, and the position of the extranonce in its coinbase script. */
-    private record Known(byte[] header, byte[] coinbase, List<Hash256> branch, int scriptPosition) {
-        private int cut() {
+    private record KnownBlock(byte[] header, byte[] coinbase, List<Hash256> branch, int scriptPosition) {
+        private int extranonceOffset() {
             return SCRIPT_OFFSET + scriptPosition;
         }
 
         byte[] extranonce() {
-            return Arrays.copyOfRange(coinbase, cut(), cut() + EXTRANONCE_BYTES);
+            return Arrays.copyOfRange(coinbase, extranonceOffset(), extranonceOffset() + EXTRANONCE_BYTES);
         }
 
         byte[] extranonce1() {
@@ -221,8 +221,8 @@ class KnownBlocksTest {
 
         Job job(List<Solution> solutions) {
             BlockHeader h = BlockHeader.parse(header, 0);
-            byte[] prefix = Arrays.copyOf(coinbase, cut());
-            byte[] suffix = Arrays.copyOfRange(coinbase, cut() + EXTRANONCE_BYTES, coinbase.length);
+            byte[] prefix = Arrays.copyOf(coinbase, extranonceOffset());
+            byte[] suffix = Arrays.copyOfRange(coinbase, extranonceOffset() + EXTRANONCE_BYTES, coinbase.length);
             return Job.builder()
                     .number(1)
                     .header(h.version(), h.previousBlock(), h.bits(), 1)
@@ -235,10 +235,10 @@ class KnownBlocksTest {
 
         /** Returns an allocator whose next extranonce1 is that of the block. */
         ExtranonceAllocator allocator(JobTable jobs) {
-            ByteBuffer own = ByteBuffer.wrap(extranonce1());
+            ByteBuffer extranonce1 = ByteBuffer.wrap(extranonce1());
             ExtranonceAllocator allocator =
-                    new ExtranonceAllocator(new ExtranonceLayout(4, 4, 16, own.getShort() & 0xffff));
-            int counter = own.getShort() & 0xffff;
+                    new ExtranonceAllocator(new ExtranonceLayout(4, 4, 16, extranonce1.getShort() & 0xffff));
+            int counter = extranonce1.getShort() & 0xffff;
             for (int i = 0; i < counter; i++) {
                 allocator.allocate(jobs.generation());
             }

@@ -37,12 +37,12 @@ class LateBlockOfPluginTest {
     private final InMemoryJournal journal = new InMemoryJournal();
 
     @Test
-    void theAuditDoesNotNameItWhereSharesArePaidAtOnce() {
+    void auditIgnoresLateBlockUnderPayPerShare() {
         assertThat(audit(PerShareScheme.NAME).late()).isEmpty();
     }
 
     @Test
-    void theAuditNamesItWhereSharesAreWeighed() {
+    void auditReportsLateBlockUnderAWeightedScheme() {
         assertThat(audit(TimeAndWorkerScheme.NAME).late())
                 .extracting(LedgerAudit.LateBlock::fault)
                 .containsExactly(LedgerAudit.LateBlock.Fault.WRONG_MOMENT);

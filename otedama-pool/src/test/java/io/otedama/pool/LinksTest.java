@@ -19,7 +19,7 @@ class LinksTest {
             TREE.pages().stream().collect(Collectors.toMap(ManualPage::path, Function.identity()));
 
     @Test
-    void everyLinkLeadsToAFileAndAHeading() {
+    void everyLinkResolvesToAFileAndHeading() {
         List<String> broken = new ArrayList<>();
         int links = 0;
         for (ManualPage page : TREE.pages()) {

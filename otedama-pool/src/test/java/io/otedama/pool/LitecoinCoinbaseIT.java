@@ -21,14 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With MWEB active, a real Litecoin node decides which scripts a coinbase can pay. */
 class LitecoinCoinbaseIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String WALLET = "w";
 
     @TempDir
     private Path directory;
 
     @Test
-    void aPegInIsRefusedAndEveryAddressIsTaken() {
+    void rejectsPegInScriptAndAcceptsEveryAddressType() {
         try (LitecoinRegtest chain = LitecoinRegtest.start(directory, 2)) {
             chain.fundedWallet(0, WALLET);
             chain.mine(
@@ -41,24 +41,25 @@ class LitecoinCoinbaseIT {
                     .endpoint("http://" + LitecoinNode.USER + ":" + LitecoinNode.PASSWORD + "@"
                             + chain.node(0).rpcUrl().getAuthority())
                     .build()) {
-                Listener heard = new Listener(node.submitters().get(0));
+                RecordingSubmitter recorder =
+                        new RecordingSubmitter(node.submitters().get(0));
                 ScriptForms forms = new ScriptForms(
-                        List.of(heard),
+                        List.of(recorder),
                         Address.parse(address, Network.LITECOIN_REGTEST).script());
                 node.templates().subscribe(update -> forms.onTemplate(update.template()));
                 node.start();
 
                 byte[] extensionBlock = Hex.decode("5920" + "11".repeat(32));
-                await().atMost(PATIENCE)
-                        .until(() ->
-                                !forms.isPayable(extensionBlock) && heard.reasons.contains("bad-tx-unexpected-pegin"));
+                await().atMost(TIMEOUT)
+                        .until(() -> !forms.isPayable(extensionBlock)
+                                && recorder.reasons.contains("bad-tx-unexpected-pegin"));
                 for (String script : List.of(
                         "0014" + "22".repeat(20),
                         "0020" + "33".repeat(32),
                         "5120" + "44".repeat(32),
                         "a914" + "55".repeat(20) + "87",
                         "76a914" + "66".repeat(20) + "88ac")) {
-                    await(script).atMost(PATIENCE).until(() -> forms.isPayable(Hex.decode(script)));
+                    await(script).atMost(TIMEOUT).until(() -> forms.isPayable(Hex.decode(script)));
                 }
                 assertThat(forms.isPayable(extensionBlock)).isFalse();
             }
@@ -66,8 +67,8 @@ class LitecoinCoinbaseIT {
     }
 
     /** Records the node's reasons for rejecting blocks. */
-    private record Listener(BlockSubmitter node, List<String> reasons) implements BlockSubmitter {
-        private Listener(BlockSubmitter node) {
+    private record RecordingSubmitter(BlockSubmitter node, List<String> reasons) implements BlockSubmitter {
+        private RecordingSubmitter(BlockSubmitter node) {
             this(node, new CopyOnWriteArrayList<>());
         }
 
@@ -83,9 +84,9 @@ class LitecoinCoinbaseIT {
 
         @Override
         public Optional<String> refusalOf(byte[] rawBlock) {
-            Optional<String> refusal = node.refusalOf(rawBlock);
-            refusal.ifPresent(reasons::add);
-            return refusal;
+            Optional<String> rejection = node.refusalOf(rawBlock);
+            rejection.ifPresent(reasons::add);
+            return rejection;
         }
     }
 }

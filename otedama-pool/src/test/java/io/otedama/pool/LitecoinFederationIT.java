@@ -28,27 +28,27 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class LitecoinFederationIT {
-    private static final Duration GENEROUS = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final String WALLET = "w";
 
     /** The number of blocks that both pairs start with. The remainder is enough to test catching up. */
-    private static final int COMMON = 300;
+    private static final int COMMON_BLOCKS = 300;
 
     @TempDir
     private Path directory;
 
     @Test
-    void blocksGoFromPairToPair() throws Exception {
+    void federationRelaysBlocksBetweenDisconnectedNetworks() throws Exception {
         try (LitecoinRegtest left = LitecoinRegtest.start(directory.resolve("left"), 2);
                 LitecoinRegtest right = LitecoinRegtest.start(directory.resolve("right"), 2)) {
             left.fundedWallet(0, WALLET);
             left.mine(0, WALLET, LitecoinRegtest.MWEB_HEIGHT - 1 - left.node(0).height());
-            copy(left, right, COMMON);
+            copy(left, right, COMMON_BLOCKS);
             left.pegIn(0, WALLET); // Without this there is no template on top of the last block before MWEB activation.
 
             String address = left.newAddress(0, WALLET);
-            StratumServer leftPort = port();
-            StratumServer rightPort = port();
+            StratumServer leftPort = stratumServer();
+            StratumServer rightPort = stratumServer();
             Federation first = listening();
             try (Pool one = pool(left, address, leftPort, first)) {
                 one.start();
@@ -66,28 +66,28 @@ class LitecoinFederationIT {
 
     /** Every block that a daemon lacks comes from the other pair, without failed attempts. */
     @Test
-    void aDaemonGetsTheBlocksThatItLacks() throws Exception {
+    void daemonReceivesMissingBlocksThroughTheFederation() throws Exception {
         try (LitecoinRegtest left = LitecoinRegtest.start(directory.resolve("left"), 2);
                 LitecoinRegtest right = LitecoinRegtest.start(directory.resolve("right"), 2, "-debug=rpc")) {
             left.fundedWallet(0, WALLET);
             copy(left, right, left.node(0).height());
             String address = left.newAddress(0, WALLET);
             Federation first = listening();
-            try (Pool one = pool(left, address, port(), first)) {
+            try (Pool one = pool(left, address, stratumServer(), first)) {
                 one.start();
-                onlyHeaders(left, right, 12);
-                try (Pool other = pool(right, address, port(), dialling(first))) {
+                submitOnlyHeaders(left, right, 12);
+                try (Pool other = pool(right, address, stratumServer(), dialling(first))) {
                     other.start();
                     awaitEqual(left, right, left.node(0).height());
-                    afterAKill(left, right);
-                    afterAnInvalidation(left, right);
+                    assertCatchUpAfterKill(left, right);
+                    assertCatchUpAfterInvalidation(left, right);
                 }
             }
         }
     }
 
     /** Mines blocks on the left pair and gives the right pair only their headers. */
-    private static void onlyHeaders(LitecoinRegtest left, LitecoinRegtest right, int blocks) {
+    private static void submitOnlyHeaders(LitecoinRegtest left, LitecoinRegtest right, int blocks) {
         for (String hash : left.mine(0, WALLET, blocks)) {
             String header = left.node(0).call("getblockheader", hash, false).asText();
             right.nodes().forEach(node -> node.call("submitheader", header));
@@ -100,7 +100,7 @@ class LitecoinFederationIT {
      * Both daemons restart without the blocks that they had not flushed, and must catch up although no new block is
      * found.
      */
-    private static void afterAKill(LitecoinRegtest left, LitecoinRegtest right) {
+    private static void assertCatchUpAfterKill(LitecoinRegtest left, LitecoinRegtest right) {
         int height = right.node(0).height();
         right.nodes().forEach(LitecoinNode::kill);
         right.restart(0);
@@ -112,16 +112,16 @@ class LitecoinFederationIT {
      * An operator invalidates a block and later reconsiders it. The other pair mines more blocks in between, and none
      * afterwards.
      */
-    private static void afterAnInvalidation(LitecoinRegtest left, LitecoinRegtest right) {
-        String refused = left.mine(0, WALLET, 1).get(0);
+    private static void assertCatchUpAfterInvalidation(LitecoinRegtest left, LitecoinRegtest right) {
+        String invalidated = left.mine(0, WALLET, 1).get(0);
         awaitEqual(left, right, left.node(0).height());
-        right.nodes().forEach(node -> node.call("invalidateblock", refused));
+        right.nodes().forEach(node -> node.call("invalidateblock", invalidated));
         for (int i = 0; i < 4; i++) {
             left.mine(0, WALLET, 1);
             left.awaitSameTip();
         }
         assertThat(right.node(0).height()).isEqualTo(left.node(0).height() - 5);
-        right.nodes().forEach(node -> node.call("reconsiderblock", refused));
+        right.nodes().forEach(node -> node.call("reconsiderblock", invalidated));
         awaitEqual(left, right, left.node(0).height());
     }
 
@@ -151,13 +151,13 @@ class LitecoinFederationIT {
                 .build();
     }
 
-    private static StratumServer port() {
+    private static StratumServer stratumServer() {
         return new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .build());
     }
 
-    private static Pool pool(LitecoinRegtest chain, String address, StratumServer port, Federation federation) {
+    private static Pool pool(LitecoinRegtest chain, String address, StratumServer stratum, Federation federation) {
         CoreNodeBuilder nodes = CoreNode.builder();
         chain.nodes()
                 .forEach(node -> nodes.endpoint("http://" + LitecoinNode.USER + ":" + LitecoinNode.PASSWORD + "@"
@@ -165,27 +165,27 @@ class LitecoinFederationIT {
         return Pool.builder()
                 .node(nodes.build())
                 .payoutAddress(address)
-                .frontEnd(port)
+                .frontEnd(stratum)
                 .relay(federation)
                 .build();
     }
 
     /** Mines one block, first waiting for the daemon's template for the new tip. */
-    private static void mine(Pool pool, LitecoinRegtest chain, StratumServer port) throws Exception {
+    private static void mine(Pool pool, LitecoinRegtest chain, StratumServer stratum) throws Exception {
         String tip = chain.node(0).tip();
-        await().atMost(GENEROUS)
+        await().atMost(TIMEOUT)
                 .until(() -> Objects.requireNonNull(pool.snapshot().job())
                         .previousBlock()
                         .toString()
                         .equals(tip));
-        try (StepMiner miner = new StepMiner(port.localAddress().getPort(), new ScryptProofOfWork())) {
+        try (StepMiner miner = new StepMiner(stratum.localAddress().getPort(), new ScryptProofOfWork())) {
             miner.mine(1);
         }
     }
 
     /** Waits until all four daemons have the same tip, and compares that block byte for byte. */
     private static void awaitEqual(LitecoinRegtest left, LitecoinRegtest right, int height) {
-        await().atMost(GENEROUS)
+        await().atMost(TIMEOUT)
                 .until(() -> left.node(0).height() == height
                         && right.node(0).height() == height
                         && left.node(0).tip().equals(right.node(0).tip()));

@@ -28,7 +28,7 @@ class LitecoinGuardsIT {
     /** The mempool drops unconfirmed transactions after this time. */
     private static final Duration EXPIRY = Duration.ofDays(15);
 
-    private static final int DEEP = 11;
+    private static final int FINAL_DEPTH = 11;
 
     @TempDir
     private static Path nodes;
@@ -66,7 +66,7 @@ class LitecoinGuardsIT {
 
     /** This happens in practice because running pools all pay on the hour. */
     @Test
-    void aDirectoryAndItsCopyPayOnceAtTheSameMoment() throws Exception {
+    void concurrentPayoutsFromADirectoryAndItsCopyPayOnce() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
             String miner = miner();
             PayingDirectory pool = directory(wallet);
@@ -82,7 +82,7 @@ class LitecoinGuardsIT {
     }
 
     @Test
-    void aPaymentThatTheOperatorAbandonedWaitsForHisDecision() throws Exception {
+    void abandonedPaymentWaitsForTheOperatorsDecision() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
             String miner = miner();
             PayingDirectory pool = directory(wallet);
@@ -92,15 +92,15 @@ class LitecoinGuardsIT {
             CommandRun held = pool.payout("run");
             assertThat(held.exitCode()).isEqualTo(ExitCode.FAILURE);
             assertThat(held.err()).contains("abandoned", "payout book", "payout cancel 1");
-            String byHand = chain.node(0)
+            String manualPayment = chain.node(0)
                     .callWallet(wallet.name(), "sendtoaddress", miner, "0.02")
                     .asText();
             assertThat(pool.payout("run").exitCode()).isEqualTo(ExitCode.FAILURE);
             assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
 
-            CommandRun booked = pool.payout("book", byHand);
+            CommandRun booked = pool.payout("book", manualPayment);
             assertThat(booked.exitCode()).as(booked.err()).isZero();
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
             CommandRun after = pool.payout("run");
             assertThat(after.exitCode()).as(after.err()).isZero();
             assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
@@ -109,7 +109,7 @@ class LitecoinGuardsIT {
     }
 
     @Test
-    void anAbandonedPaymentIsOwedAgainOrSentAnew() throws Exception {
+    void abandonedPaymentCanBeCancelledOrResent() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
             String miner = miner();
             PayingDirectory pool = directory(wallet);
@@ -124,7 +124,7 @@ class LitecoinGuardsIT {
             CommandRun raised = pool.payout("raise", "2");
             assertThat(raised.exitCode()).as(raised.err()).isZero();
 
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
             CommandRun after = pool.payout("run");
             assertThat(after.exitCode()).as(after.err()).isZero();
             assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
@@ -154,7 +154,7 @@ class LitecoinGuardsIT {
             assertThat(pool.payout("run").err()).contains(cancelled);
             assertThat(pool.received(later)).isZero();
 
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
             CommandRun after = pool.payout("run");
             assertThat(after.exitCode()).as(after.err()).isZero();
             assertThat(pool.received(later)).isEqualTo(PayingDirectory.OWED);
@@ -164,13 +164,13 @@ class LitecoinGuardsIT {
 
     private static void abandonPayment(PayingDirectory pool) throws Exception {
         String payment = pool.openTransaction();
-        forgetWhatWaits();
+        expireMempool();
         await().ignoreExceptionsInstanceOf(
                         LitecoinRpc.RpcFailure.class) // The wallet learns of the expiry a moment later.
                 .untilAsserted(() -> chain.node(0).callWallet(pool.wallet().name(), "abandontransaction", payment));
     }
 
-    private static void forgetWhatWaits() {
+    private static void expireMempool() {
         long now = System.currentTimeMillis() / 1_000;
         chain.node(0).call("setmocktime", now + EXPIRY.toSeconds());
         chain.node(0).callWallet(LitecoinWallet.BANK, "sendtoaddress", miner(), 1);
@@ -178,14 +178,14 @@ class LitecoinGuardsIT {
     }
 
     @Test
-    void aClockThatWasAheadOnceHidesNoPayment() throws Exception {
+    void detectsUnrecordedPaymentAfterTheClockWasAhead() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
             String miner = miner();
             PayingDirectory pool = directory(wallet);
             pool.owe(System.currentTimeMillis() + Duration.ofHours(2).toMillis(), miner);
             PayingDirectory copy = pool.copy(directory.resolve("copy"));
             assertThat(pool.payout("run").exitCode()).isZero();
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
             CommandRun held = copy.payout("run");
             assertThat(held.exitCode()).isEqualTo(ExitCode.FAILURE);
             assertThat(held.err()).contains("older copy");
@@ -195,10 +195,10 @@ class LitecoinGuardsIT {
 
     /** The payment spends the change of an earlier payment, of which a different version confirms. */
     @Test
-    void aPaymentWhoseCoinIsGoneCanBeCancelled() throws Exception {
+    void paymentWhoseInputNoLongerExistsCanBeCancelled() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
             LitecoinNode node = chain.node(0);
-            joinCoins(wallet);
+            consolidateUtxos(wallet);
             String miner = miner();
             PayingDirectory pool = directory(wallet);
             pool.owe(miner);
@@ -207,7 +207,7 @@ class LitecoinGuardsIT {
                     .path("hex")
                     .asText();
             assertThat(pool.payout("raise", "1").exitCode()).isZero();
-            String dearer = node.callWallet(wallet.name(), "gettransaction", pool.openTransaction())
+            String replacement = node.callWallet(wallet.name(), "gettransaction", pool.openTransaction())
                     .path("hex")
                     .asText();
             String block = wallet.mineOnly(first);
@@ -218,11 +218,11 @@ class LitecoinGuardsIT {
             assertThat(second.exitCode()).as(second.err()).isZero();
 
             node.call("invalidateblock", block);
-            wallet.mineOnly(dearer);
+            wallet.mineOnly(replacement);
             CommandRun held = pool.payout("run");
             assertThat(held.err()).contains("no longer exists", "payout cancel 2");
             assertThat(pool.payout("cancel", "2").exitCode()).isEqualTo(ExitCode.FAILURE);
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
             CommandRun cancelled = pool.payout("cancel", "2");
             assertThat(cancelled.exitCode()).as(cancelled.err()).isZero();
             CommandRun again = pool.payout("run");
@@ -247,7 +247,7 @@ class LitecoinGuardsIT {
             assertThat(pool.payout("run").exitCode()).isZero();
 
             node.call("invalidateblock", block);
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
             CommandRun cancelled = pool.payout("cancel", "1");
 
             assertThat(cancelled.exitCode()).as(cancelled.err()).isZero();
@@ -264,7 +264,7 @@ class LitecoinGuardsIT {
             assertThat(pool.payout("run").exitCode()).isZero();
             long funds = pool.walletFunds();
 
-            forgetWhatWaits();
+            expireMempool();
             await().until(() -> wallet.wallet().funds() < funds); // the wallet learns of it a moment later
 
             assertThat(pool.walletFunds()).isEqualTo(funds);
@@ -272,14 +272,14 @@ class LitecoinGuardsIT {
     }
 
     @Test
-    void aMatureBlockThatIsGoneHoldsPaymentsUntilTheOperatorDecides() throws Exception {
+    void lostMatureBlockHoldsPaymentsUntilTheOperatorDecides() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
             LitecoinNode node = chain.node(0);
             String miner = miner();
             PayingDirectory pool = directory(wallet);
             pool.owe(miner);
             String block = chain.mine(0, LitecoinWallet.BANK, 1).get(0);
-            pool.mature(Hash256.ofDisplay(block), node.height());
+            pool.recordMatureBlock(Hash256.ofDisplay(block), node.height());
             node.call("invalidateblock", block);
             wallet.mine(2);
             CommandRun held = pool.payout("run");
@@ -294,11 +294,11 @@ class LitecoinGuardsIT {
     }
 
     /** Consolidates the wallet into one UTXO, so that each payment spends the previous one's change. */
-    private static void joinCoins(LitecoinWallet wallet) {
+    private static void consolidateUtxos(LitecoinWallet wallet) {
         LitecoinNode node = chain.node(0);
-        String own = chain.newAddress(0, wallet.name());
+        String ownAddress = chain.newAddress(0, wallet.name());
         JsonNode all = node.callWallet(wallet.name(), "getbalance");
-        node.callWallet(wallet.name(), "sendtoaddress", own, all.asText(), "", "", true);
+        node.callWallet(wallet.name(), "sendtoaddress", ownAddress, all.asText(), "", "", true);
         wallet.mine(1);
     }
 }

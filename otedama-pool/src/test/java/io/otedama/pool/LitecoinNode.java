@@ -62,9 +62,8 @@ final class LitecoinNode implements AutoCloseable {
         builder.environment()
                 .put(
                         "HOME",
-                        directory
-                                .toString()); // Debian's wrapper script creates a directory in HOME, which concurrent
-                                              // daemons must not share.
+                        directory.toString()); // Debian's wrapper script creates a directory in HOME, which concurrent
+        // daemons must not share.
         builder.redirectErrorStream(true);
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(
                 directory.resolve("console.log").toFile()));
@@ -101,10 +100,10 @@ final class LitecoinNode implements AutoCloseable {
         await("RPC of " + this)
                 .atMost(START_TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
-                .until(this::answers);
+                .until(this::responds);
     }
 
-    private boolean answers() throws IOException {
+    private boolean responds() throws IOException {
         if (!isRunning()) {
             throw new IllegalStateException(this + " ended: " + Files.readString(directory.resolve("console.log")));
         }
@@ -129,7 +128,7 @@ final class LitecoinNode implements AutoCloseable {
         } catch (IOException | LitecoinRpc.RpcFailure e) {
             process.destroy();
         }
-        if (!ended()) {
+        if (!awaitExit()) {
             kill();
         }
     }
@@ -149,13 +148,13 @@ final class LitecoinNode implements AutoCloseable {
     void kill() {
         if (process != null) {
             process.destroyForcibly();
-            if (!ended()) {
+            if (!awaitExit()) {
                 throw new IllegalStateException(this + " cannot be killed");
             }
         }
     }
 
-    private boolean ended() {
+    private boolean awaitExit() {
         try {
             return process.waitFor(STOP_TIMEOUT_S, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

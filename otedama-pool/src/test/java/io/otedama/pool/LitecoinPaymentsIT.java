@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class LitecoinPaymentsIT {
     /** One more than the default policy's number of confirmations. */
-    private static final int DEEP = 11;
+    private static final int FINAL_DEPTH = 11;
 
     @TempDir
     private static Path nodes;
@@ -76,7 +76,7 @@ class LitecoinPaymentsIT {
 
     /** A long-pending payment is fee-bumped by the pool and then by the wallet's owner. */
     @Test
-    void aRaisedPaymentIsPaidOnce() throws Exception {
+    void feeBumpedPaymentIsPaidOnce() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
             String one = chain.newAddress(0, LitecoinWallet.BANK);
             String two = chain.newAddress(0, LitecoinWallet.BANK);
@@ -102,7 +102,7 @@ class LitecoinPaymentsIT {
             CommandRun cancelled = pool.payout("cancel", "1");
             assertThat(cancelled.exitCode()).isEqualTo(ExitCode.FAILURE);
 
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
             pool.payout("run");
             assertThat(pool.status().path("confirmed").asLong()).isEqualTo(1);
             assertThat(pool.received(one)).isEqualTo(PayingDirectory.OWED);
@@ -111,14 +111,14 @@ class LitecoinPaymentsIT {
     }
 
     @Test
-    void aRestoredDirectoryPaysNobodyAgain() throws Exception {
+    void restoredDirectoryDoesNotPayTwice() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
             String miner = chain.newAddress(0, LitecoinWallet.BANK);
             PayingDirectory pool = directory(wallet);
             pool.owe(miner);
             PayingDirectory copy = pool.copy(directory.resolve("copy"));
             assertThat(pool.payout("run").exitCode()).isZero();
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
 
             CommandRun held = copy.payout("run");
             assertThat(held.exitCode()).isEqualTo(ExitCode.FAILURE);
@@ -137,7 +137,7 @@ class LitecoinPaymentsIT {
 
     /** The payment is sent from one wallet and confirms while another is configured. */
     @Test
-    void anotherWalletFollowsAnOpenPaymentToItsEnd() throws Exception {
+    void pendingPaymentIsTrackedToConfirmationAfterAWalletChange() throws Exception {
         try (LitecoinWallet before = wallet();
                 LitecoinWallet after = wallet()) {
             String miner = chain.newAddress(0, LitecoinWallet.BANK);
@@ -148,7 +148,7 @@ class LitecoinPaymentsIT {
             PayingDirectory next = directory(after);
             CommandRun other = next.payout("run");
             assertThat(other.exitCode()).as(other.err()).isZero();
-            after.mine(DEEP);
+            after.mine(FINAL_DEPTH);
             other = next.payout("run");
             assertThat(other.exitCode()).as(other.err()).isZero();
             assertThat(pool.status().path("confirmed").asLong()).isEqualTo(2);
@@ -157,7 +157,7 @@ class LitecoinPaymentsIT {
     }
 
     @Test
-    void aMinerThatAListLeftOutIsNotPaidAgain() throws Exception {
+    void minerOmittedFromAPaymentListIsNotPaidTwice() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
             String one = chain.newAddress(0, LitecoinWallet.BANK);
             String two = chain.newAddress(0, LitecoinWallet.BANK);
@@ -180,7 +180,7 @@ class LitecoinPaymentsIT {
     }
 
     @Test
-    void theFeeThatMinersHaveBorneIsNotOwedAfterARestore() throws Exception {
+    void feePaidByMinersIsNotOwedAgainAfterARestore() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
             String one = chain.newAddress(0, LitecoinWallet.BANK);
             String two = chain.newAddress(0, LitecoinWallet.BANK);
@@ -188,7 +188,7 @@ class LitecoinPaymentsIT {
             pool.owe(one, two, two);
             PayingDirectory copy = pool.copy(directory.resolve("copy"));
             assertThat(pool.payout("run", "--fee", "miners").exitCode()).isZero();
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
             copy.owe(one);
             assertThat(copy.payout("book", "all", "--fee", "miners").exitCode()).isZero();
             assertThat(copy.balance(one, "payable")).isEqualTo(PayingDirectory.OWED);
@@ -198,7 +198,7 @@ class LitecoinPaymentsIT {
 
     /** In the new branch, the bank double-spends its deposit. */
     @Test
-    void aFinalPaymentThatAReorganisationUndoesIsOwedAgain() throws Exception {
+    void finalPaymentUndoneByAReorgIsOwedAgain() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
             LitecoinNode node = chain.node(0);
             String deposit = node.callWallet(
@@ -216,13 +216,13 @@ class LitecoinPaymentsIT {
             pool.owe(miner);
             // The payment then spends this deposit, which is the largest UTXO.
             assertThat(pool.payout("run").exitCode()).isZero();
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
             pool.payout("run");
             assertThat(pool.balance(miner, "paid")).isEqualTo(PayingDirectory.OWED);
 
             node.call("invalidateblock", fork);
             wallet.mineOnly(wallet.signedElsewhere(LitecoinWallet.BANK, List.of(spent)));
-            wallet.mine(DEEP + 1);
+            wallet.mine(FINAL_DEPTH + 1);
             CommandRun held = pool.payout("run");
             assertThat(held.exitCode()).isEqualTo(ExitCode.FAILURE);
             assertThat(held.err()).contains("reorganisation", "payout cancel 1");
@@ -240,14 +240,14 @@ class LitecoinPaymentsIT {
      * Litecoin stands in for a merged coin whose ledger remembers no earlier payments, like those of older versions.
      */
     @Test
-    void whatWasPaidBeforeAShortenedJournalBeginsHoldsNothing() throws Exception {
+    void paymentsOlderThanATruncatedJournalDoNotHoldPayouts() throws Exception {
         FaultyJournal journal = new FaultyJournal();
-        MergedBooks books = new MergedBooks(journal, Network.LITECOIN_REGTEST.name(), "LTC");
+        MergedBooks ledger = new MergedBooks(journal, Network.LITECOIN_REGTEST.name(), "LTC");
         try (LitecoinWallet wallet = wallet();
-                SharePipeline ring = ring(journal)) {
-            ring.merged().add(books);
-            ring.start();
-            MergedGate gate = new MergedGate(ring, books);
+                SharePipeline pipeline = pipeline(journal)) {
+            pipeline.merged().add(ledger);
+            pipeline.start();
+            MergedGate gate = new MergedGate(pipeline, ledger);
             String miner = chain.newAddress(0, LitecoinWallet.BANK);
             int height = chain.node(0).height();
             Hash256 block =
@@ -255,7 +255,7 @@ class LitecoinPaymentsIT {
             gate.write(new CorrectionRecord()
                     .encode(LittleEndian.bytes(256), 1, PayingDirectory.OWED, "pool:fee", miner, "test"));
             assertThat(run(gate, wallet).openPayments()).isEqualTo(1);
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
             assertThat(run(gate, wallet).openPayments()).isZero();
 
             journal.first = gate.write(new BlockRecord()
@@ -267,7 +267,7 @@ class LitecoinPaymentsIT {
                             block,
                             1,
                             1,
-                            DEEP + 1,
+                            FINAL_DEPTH + 1,
                             1,
                             0));
             PayoutStatus next = run(gate, wallet);
@@ -275,7 +275,7 @@ class LitecoinPaymentsIT {
         }
     }
 
-    private static SharePipeline ring(FaultyJournal journal) {
+    private static SharePipeline pipeline(FaultyJournal journal) {
         PipelineConfig small = PipelineConfig.forCores(1).withRingSize(64).withDuplicates(64, 64);
         return new SharePipeline(
                 small,
@@ -288,9 +288,9 @@ class LitecoinPaymentsIT {
                 (where, error, fatal) -> {});
     }
 
-    private static PayoutStatus run(MergedGate books, LitecoinWallet wallet) {
+    private static PayoutStatus run(MergedGate gate, LitecoinWallet wallet) {
         try (PayoutRun run = new PayoutRun(
-                books,
+                gate,
                 wallet.builder().build(),
                 PaymentPolicy.defaults(),
                 Network.LITECOIN_REGTEST,

@@ -47,8 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class LitecoinPayoutIT {
     private static final Network NETWORK = Network.LITECOIN_REGTEST;
-    private static final Duration WAIT = Duration.ofMinutes(5);
-    private static final Duration OFTEN = Duration.ofMillis(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final int MINERS = SeededRandom.rounds(25, 300);
     private static final int DEPTH = 2;
     private static final String WALLET = "pool";
@@ -76,7 +76,7 @@ class LitecoinPayoutIT {
                 }
                 chain.mine(0, WALLET, Network.COINBASE_MATURITY);
                 PayoutRun payouts = pool.payouts().orElseThrow();
-                await().atMost(WAIT).until(() -> payouts.plan().payees() == MINERS);
+                await().atMost(TIMEOUT).until(() -> payouts.plan().payees() == MINERS);
                 long owed = payouts.plan().total();
 
                 // Flushes the chain to disk, because a kill would otherwise lose it.
@@ -88,14 +88,14 @@ class LitecoinPayoutIT {
                 chain.restart(0);
                 chain.node(0).call("loadwallet", WALLET);
 
-                await().atMost(WAIT).untilAsserted(() -> {
+                await().atMost(TIMEOUT).untilAsserted(() -> {
                     assertThat(payouts.health().status())
                             .as("%s", payouts.status())
                             .isEqualTo(ComponentHealth.Status.UP);
                     assertThat(payouts.status().openPayments()).isEqualTo(1);
                 });
                 mine(pool, miners.get(0), DEPTH + 2); // The first block may come from a job that predates the payment.
-                await().atMost(WAIT).until(() -> payouts.status().openPayments() == 0);
+                await().atMost(TIMEOUT).until(() -> payouts.status().openPayments() == 0);
                 assertPaidOnce(miners, owed);
             }
         }
@@ -127,13 +127,13 @@ class LitecoinPayoutIT {
     /** Returns miner addresses that cycle through P2PKH, P2SH, P2WPKH, P2WSH and P2TR. */
     private List<String> miners() {
         Random random = new Random(5);
-        List<String> heads = List.of("76a914", "a914", "0014", "0020", "5120");
-        List<String> tails = List.of("88ac", "87", "", "", "");
+        List<String> prefixes = List.of("76a914", "a914", "0014", "0020", "5120");
+        List<String> suffixes = List.of("88ac", "87", "", "", "");
         List<String> addresses = new ArrayList<>();
         for (int i = 0; i < MINERS; i++) {
             byte[] program = new byte[i % 5 < 3 ? 20 : 32];
             random.nextBytes(program);
-            String script = heads.get(i % 5) + Hex.encode(program) + tails.get(i % 5);
+            String script = prefixes.get(i % 5) + Hex.encode(program) + suffixes.get(i % 5);
             addresses.add(chain.node(0)
                     .call("decodescript", script)
                     .path("addresses")
@@ -145,14 +145,16 @@ class LitecoinPayoutIT {
 
     private void mine(Pool pool, String account, int blocks) throws Exception {
         int next = chain.node(0).height() + 1;
-        await().pollInterval(OFTEN)
-                .atMost(WAIT)
+        await().pollInterval(POLL_INTERVAL)
+                .atMost(TIMEOUT)
                 .until(() -> Objects.requireNonNull(pool.snapshot().job()).height() == next);
         try (StepMiner miner = new StepMiner(
                 stratum.localAddress().getPort(), new ScryptProofOfWork(), account + ".rig", "step/1.0")) {
             miner.mine(blocks);
         }
-        await().pollInterval(OFTEN).atMost(WAIT).until(() -> chain.node(0).height() == next - 1 + blocks);
+        await().pollInterval(POLL_INTERVAL)
+                .atMost(TIMEOUT)
+                .until(() -> chain.node(0).height() == next - 1 + blocks);
     }
 
     private void assertPaidOnce(List<String> miners, long owed) {
@@ -171,10 +173,10 @@ class LitecoinPayoutIT {
             }
         }
         try (JournalReader journal = JournalReader.open(directory.resolve("journal"))) {
-            OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
+            OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
             long sum = 0;
             for (String miner : miners) {
-                Balance balance = books.balance(miner).orElseThrow();
+                Balance balance = ledger.balance(miner).orElseThrow();
                 String script = Hex.encode(Address.parse(miner, NETWORK).script());
                 assertThat(received.get(script)).as(miner).isPositive().isEqualTo(balance.paid());
                 sum += balance.paid();

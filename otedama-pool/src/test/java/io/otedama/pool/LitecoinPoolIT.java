@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Three connected Litecoin Core daemons accept every block mined over TCP through the Stratum server, from height 0
  * through MWEB activation (432) to BIP 34 enforcement (500). One daemon is restarted and another killed, which causes
- * failovers. {@link WitnessStrangers} then runs on the same chain.
+ * failovers. {@link WitnessVersionScenario} then runs on the same chain.
  */
 @Timeout(600)
 class LitecoinPoolIT {
@@ -52,13 +52,13 @@ class LitecoinPoolIT {
                 pool.start();
                 mineThroughFailures(chain, pool);
                 mineUpTo(LitecoinRegtest.MWEB_HEIGHT - 5, chain, pool);
-                throughMwebActivation(chain, pool);
+                mineThroughMwebActivation(chain, pool);
                 mineUpTo(BIP34_HEIGHT - 5, chain, pool);
                 mine(15, chain, pool);
                 verify(chain, address);
-                await().atMost(Duration.ofMinutes(5)).until(() -> settled(pool.snapshot(), chain));
+                await().atMost(Duration.ofMinutes(5)).until(() -> isSettled(pool.snapshot(), chain));
             }
-            new WitnessStrangers(chain, WALLET, directory).meet();
+            new WitnessVersionScenario(chain, WALLET, directory).run();
         }
     }
 
@@ -118,7 +118,7 @@ class LitecoinPoolIT {
     }
 
     /** Block 432 must spend into the extension block, so a peg-in must first be in every mempool. */
-    private void throughMwebActivation(LitecoinRegtest chain, Pool pool) throws Exception {
+    private void mineThroughMwebActivation(LitecoinRegtest chain, Pool pool) throws Exception {
         mine(LitecoinRegtest.MWEB_HEIGHT - 1 - chain.node(0).height(), chain, pool);
         String pegIn = chain.pegIn(0, WALLET);
         mine(1, chain, pool);
@@ -150,7 +150,7 @@ class LitecoinPoolIT {
         }
     }
 
-    private boolean settled(PoolSnapshot snapshot, LitecoinRegtest chain) {
+    private boolean isSettled(PoolSnapshot snapshot, LitecoinRegtest chain) {
         assertThat(snapshot.blocks()).noneMatch(b -> b.status() == Status.ORPHANED);
         int immature = chain.node(0).height() - Network.COINBASE_MATURITY;
         return snapshot.blocks().size() == found.size()

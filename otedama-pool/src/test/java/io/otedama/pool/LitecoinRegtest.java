@@ -34,10 +34,10 @@ final class LitecoinRegtest implements AutoCloseable {
     private static final int BLOCKS_TO_SPENDABLE = 101;
 
     private final List<LitecoinNode> nodes = new ArrayList<>();
-    private final Thread lastResort = new Thread(() -> nodes.forEach(LitecoinNode::kill), "litecoind-last-resort");
+    private final Thread shutdownHook = new Thread(() -> nodes.forEach(LitecoinNode::kill), "litecoind-last-resort");
 
     private LitecoinRegtest() {
-        Runtime.getRuntime().addShutdownHook(lastResort);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
     /** Starts that many daemons and waits until all are connected. Skips or fails the test when there is no daemon. */
@@ -158,6 +158,6 @@ final class LitecoinRegtest implements AutoCloseable {
     @Override
     public void close() {
         nodes.forEach(LitecoinNode::close);
-        Runtime.getRuntime().removeShutdownHook(lastResort);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
     }
 }

@@ -20,7 +20,7 @@ class LitecoinRegtestIT {
     private Path directory;
 
     @Test
-    void threeDaemonsAgreeAndOneComesBackAfterBeingKilled() {
+    void threeDaemonsSynchronizeAndRecoverAfterAKill() {
         try (LitecoinRegtest chain = LitecoinRegtest.start(directory, 3)) {
             assertThat(chain.node(0).call("getblockhash", 0).asText()).isEqualTo(GENESIS);
             chain.node(0).call("createwallet", "w");
@@ -45,7 +45,7 @@ class LitecoinRegtestIT {
     }
 
     @Test
-    void aPegInMakesTheFirstTemplateWithAnExtensionBlock() {
+    void pegInEnablesTheFirstMwebTemplate() {
         try (LitecoinRegtest chain = LitecoinRegtest.start(directory, 2)) {
             chain.fundedWallet(0, "w");
             chain.mine(0, "w", LitecoinRegtest.MWEB_HEIGHT - 1 - chain.node(0).height());

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Restored data directories with a real wallet. */
 @Timeout(300)
 class LitecoinRestoreIT {
-    private static final int DEEP = 11;
+    private static final int FINAL_DEPTH = 11;
 
     @TempDir
     private Path directory;
@@ -25,7 +25,7 @@ class LitecoinRestoreIT {
      * has yet to download.
      */
     @Test
-    void nobodyIsPaidWhileTheDaemonLacksBlocks() throws Exception {
+    void noPayoutRunsWhileTheDaemonIsSyncing() throws Exception {
         Path nodes = directory.resolve("nodes");
         Path backup = directory.resolve("backup");
         try (LitecoinRegtest chain = LitecoinWallet.startWithBank(nodes);
@@ -41,7 +41,7 @@ class LitecoinRestoreIT {
             PayingDirectory restored = pool.copy(directory.resolve("copy"));
             int before = node.height();
             assertThat(pool.payout("run").exitCode()).isZero();
-            wallet.mine(DEEP);
+            wallet.mine(FINAL_DEPTH);
             List<String> blocks = wallet.blocksAfter(before);
 
             wallet.stop();
@@ -73,34 +73,36 @@ class LitecoinRestoreIT {
         wallet.mine(1);
         original.fundReserveInOlderFormat(3 * PayingDirectory.OWED);
         String backups = directory.resolve("backups").toString();
-        succeed(original, "backup", backups);
+        runSuccessfully(original, "backup", backups);
         String correction = "ledger correct --from pool:reserve --reason refund --amount " + PayingDirectory.OWED
                 + " --to " + payee;
-        succeed(original, correction.split(" "));
+        runSuccessfully(original, correction.split(" "));
         CommandRun paid = original.payout("run");
         assertThat(paid.exitCode()).as(paid.err()).isZero();
         String txid = original.openTransaction();
-        succeed(restored, "restore", backups);
+        runSuccessfully(restored, "restore", backups);
 
         assertThat(restored.payout("run").err()).contains("restored from a backup", "payout book");
         CommandRun booked = restored.payout("book", "all");
         assertThat(booked.exitCode()).as(booked.err()).isZero();
         String fromFees = correction.replace("pool:reserve", "pool:fee") + " --dry-run";
-        assertThat(succeed(restored, fromFees.split(" ")))
+        assertThat(runSuccessfully(restored, fromFees.split(" ")))
                 .as("pool:fee has nothing, and loses nothing")
                 .contains("alreadyPaid=" + PayingDirectory.OWED);
-        assertThat(succeed(restored, correction.split(" "))).contains("alreadyPaid=" + PayingDirectory.OWED);
+        assertThat(runSuccessfully(restored, correction.split(" "))).contains("alreadyPaid=" + PayingDirectory.OWED);
 
         assertThat(restored.balance(payee, "payable")).isZero();
-        assertThat(succeed(restored, "journal", "tail", "--from", "1")).contains("OVERPAYMENT", txid, "RECONCILED");
-        assertThat(succeed(restored, (correction + " --additional").split(" "))).contains("alreadyPaid=0");
+        assertThat(runSuccessfully(restored, "journal", "tail", "--from", "1"))
+                .contains("OVERPAYMENT", txid, "RECONCILED");
+        assertThat(runSuccessfully(restored, (correction + " --additional").split(" ")))
+                .contains("alreadyPaid=0");
         assertThat(restored.balance(payee, "payable")).isEqualTo(PayingDirectory.OWED);
-        succeed(restored, "ledger", "verify");
+        runSuccessfully(restored, "ledger", "verify");
     }
 
-    private static String succeed(PayingDirectory pool, String... words) {
+    private static String runSuccessfully(PayingDirectory pool, String... args) {
         CommandRun run = CommandRun.of(
-                Stream.concat(Stream.of(words), Stream.of("--data", pool.data().toString()))
+                Stream.concat(Stream.of(args), Stream.of("--data", pool.data().toString()))
                         .toArray(String[]::new));
         assertThat(run.exitCode()).as(run.err()).isZero();
         return String.join("\n", run.out());

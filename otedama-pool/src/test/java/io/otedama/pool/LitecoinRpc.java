@@ -25,8 +25,8 @@ final class LitecoinRpc {
 
     LitecoinRpc(URI base, String user, String password) {
         this.base = base;
-        byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
-        this.authorization = "Basic " + Base64.getEncoder().encodeToString(both);
+        byte[] credentials = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+        this.authorization = "Basic " + Base64.getEncoder().encodeToString(credentials);
     }
 
     /**
@@ -54,23 +54,23 @@ final class LitecoinRpc {
         try (OutputStream out = connection.getOutputStream()) {
             JSON.writeValue(out, Map.of("id", 1, "method", method, "params", List.of(parameters)));
         }
-        JsonNode answer = read(connection);
-        if (answer.hasNonNull("error")) {
-            JsonNode error = answer.get("error");
+        JsonNode response = read(connection);
+        if (response.hasNonNull("error")) {
+            JsonNode error = response.get("error");
             throw new RpcFailure(
                     method, error.path("code").asInt(), error.path("message").asText());
         }
-        return answer.path("result");
+        return response.path("result");
     }
 
     private static JsonNode read(HttpURLConnection connection) throws IOException {
         boolean failed = connection.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST;
         try (InputStream in = failed ? connection.getErrorStream() : connection.getInputStream()) {
-            JsonNode answer = in == null ? JSON.missingNode() : JSON.readTree(in);
-            if (answer.isMissingNode()) {
+            JsonNode response = in == null ? JSON.missingNode() : JSON.readTree(in);
+            if (response.isMissingNode()) {
                 throw new IOException("empty answer, HTTP " + connection.getResponseCode());
             }
-            return answer;
+            return response;
         }
     }
 

@@ -25,10 +25,10 @@ import java.util.stream.IntStream;
  */
 final class LitecoinWallet implements WalletContract.Fixture {
     static final String BANK = "bank";
-    static final int COINS = 4;
+    static final int UTXO_COUNT = 4;
 
-    private static final String COIN = "1.5";
-    private static final int MATURE = 110;
+    private static final String UTXO_AMOUNT = "1.5";
+    private static final int BANK_FUNDING_BLOCKS = 110;
 
     private final LitecoinRegtest chain;
     private final String name;
@@ -45,8 +45,8 @@ final class LitecoinWallet implements WalletContract.Fixture {
         this.name = name;
         this.random = new Random(seed);
         node().call("createwallet", name);
-        for (int i = 0; i < COINS; i++) {
-            node().callWallet(BANK, "sendtoaddress", chain.newAddress(0, name), new BigDecimal(COIN));
+        for (int i = 0; i < UTXO_COUNT; i++) {
+            node().callWallet(BANK, "sendtoaddress", chain.newAddress(0, name), new BigDecimal(UTXO_AMOUNT));
         }
         mine(1);
         this.firstHeight = node().height();
@@ -57,7 +57,7 @@ final class LitecoinWallet implements WalletContract.Fixture {
     static LitecoinRegtest startWithBank(Path directory, String... options) {
         LitecoinRegtest chain = LitecoinRegtest.start(directory, 1, options);
         chain.node(0).call("createwallet", BANK);
-        chain.mine(0, BANK, MATURE);
+        chain.mine(0, BANK, BANK_FUNDING_BLOCKS);
         return chain;
     }
 
@@ -100,10 +100,10 @@ final class LitecoinWallet implements WalletContract.Fixture {
         };
     }
 
-    private byte[] script(String head, int length, String tail) {
+    private byte[] script(String prefix, int length, String suffix) {
         byte[] program = new byte[length];
         random.nextBytes(program);
-        return Hex.decode(head + Hex.encode(program) + tail);
+        return Hex.decode(prefix + Hex.encode(program) + suffix);
     }
 
     @Override

@@ -34,7 +34,7 @@ class ManualNamesTest {
     /** {@code rule18_…}, {@code Rule21BansTest}. */
     private static final Pattern RULE = Pattern.compile("^[rR]ule(\\d+)");
 
-    private static final Pattern DRAWING = Pattern.compile("(?s)<pre>.*?</pre>|```.*?```");
+    private static final Pattern DIAGRAM = Pattern.compile("(?s)<pre>.*?</pre>|```.*?```");
 
     /**
      * Matches names such as {@code BlockTracker}. The inner capitals distinguish an identifier from an ordinary word.
@@ -42,7 +42,7 @@ class ManualNamesTest {
     private static final Pattern NAME = Pattern.compile("\\b[A-Z][a-z0-9]+(?:[A-Z][a-z0-9]*)+\\b");
 
     /** Names in diagrams that are not in any module's sources: external terms and separately compiled code. */
-    private static final Set<String> NOT_OF_THE_MODULES = Set.of(
+    private static final Set<String> EXTERNAL_NAMES = Set.of(
             "AuxPoW",
             "BouncyCastle",
             "ChaCha20",
@@ -58,7 +58,7 @@ class ManualNamesTest {
             TREE.tests().stream().collect(Collectors.toMap(JavaSource::name, Function.identity(), (one, other) -> one));
 
     @Test
-    void everythingThatIsNamedExists() {
+    void everyNameInTheManualExists() {
         List<String> unknown = new ArrayList<>();
         for (ManualPage page : TREE.pages()) {
             page.code().stream()
@@ -69,7 +69,7 @@ class ManualNamesTest {
     }
 
     @Test
-    void everyRuleThatATestIsNamedAfterIsExplained() {
+    void everyRuleInATestNameIsDocumented() {
         String page = page("docs/rules.md").text();
         TreeSet<Integer> named = TREE.tests().stream()
                 .flatMap(file -> Stream.concat(
@@ -86,21 +86,21 @@ class ManualNamesTest {
      * source contains.
      */
     @Test
-    void whatADrawingNamesExists() {
-        Set<String> known = Stream.concat(TREE.main().stream(), TREE.tests().stream())
+    void everyNameInADiagramExists() {
+        Set<String> identifiers = Stream.concat(TREE.main().stream(), TREE.tests().stream())
                 .flatMap(file -> NAME.matcher(file.code()).results())
                 .map(MatchResult::group)
-                .collect(Collectors.toCollection(() -> new HashSet<>(NOT_OF_THE_MODULES)));
+                .collect(Collectors.toCollection(() -> new HashSet<>(EXTERNAL_NAMES)));
         List<String> unknown = new ArrayList<>();
         Stream.concat(
                         TREE.main().stream()
                                 .filter(file -> file.name().equals("package-info"))
                                 .map(JavaSource::text),
                         Stream.of(page("docs/architecture.md").text()))
-                .flatMap(text -> DRAWING.matcher(text).results())
-                .flatMap(drawing -> NAME.matcher(drawing.group()).results())
+                .flatMap(text -> DIAGRAM.matcher(text).results())
+                .flatMap(diagram -> NAME.matcher(diagram.group()).results())
                 .map(MatchResult::group)
-                .filter(name -> !known.contains(name) && !known.contains(name.replaceFirst("s$", "")))
+                .filter(name -> !identifiers.contains(name) && !identifiers.contains(name.replaceFirst("s$", "")))
                 .forEach(unknown::add);
         assertThat(unknown).isEmpty();
     }
@@ -126,13 +126,14 @@ class ManualNamesTest {
                 || Files.exists(TREE.root().resolve(name));
     }
 
-    private static boolean hasTest(String type, String method, String more) {
+    private static boolean hasTest(String type, String method, String wildcard) {
         JavaSource source = TESTS.get(type);
         return source != null
                 && (method == null
                         || source.methods().stream()
                                 .map(JavaSource.Method::name)
-                                .anyMatch(found -> more.isEmpty() ? found.equals(method) : found.startsWith(method)));
+                                .anyMatch(
+                                        found -> wildcard.isEmpty() ? found.equals(method) : found.startsWith(method)));
     }
 
     /** Returns whether this is the name of a package, a class or a flight recorder event. */

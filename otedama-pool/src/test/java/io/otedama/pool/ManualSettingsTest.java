@@ -29,27 +29,27 @@ class ManualSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"benchmarks.md", "stratum.md", "nodes.md", "operating.md", "payouts.md"})
-    void theSettingsOfAPageFitTogether(String page) throws IOException {
+    void yamlFragmentsOfAPageFormValidSettings(String page) throws IOException {
         String text =
                 SourceTree.read(SourceTree.ofRepository().root().resolve("docs").resolve(page));
-        String shown = YAML.matcher(text)
+        String fragments = YAML.matcher(text)
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining())
                 .replace("bc1q…", ADDRESS);
         Path file = Files.writeString(
                 directory.resolve("pool.yaml"),
-                shown
-                        + (shown.contains("nodes:") ? "" : "nodes: http://user:password@127.0.0.1:8332\n")
-                        + (shown.contains("address:") ? "" : "address: " + ADDRESS + "\n"));
+                fragments
+                        + (fragments.contains("nodes:") ? "" : "nodes: http://user:password@127.0.0.1:8332\n")
+                        + (fragments.contains("address:") ? "" : "address: " + ADDRESS + "\n"));
 
         assertThatCode(() -> read(file)).doesNotThrowAnyException();
     }
 
     @Test
-    void soloBesideSharedAreTwoPoolsWhosePagesLeadToEachOther() {
-        PoolSettings shared = beside("shared.yaml");
-        PoolSettings solo = beside("solo.yaml");
+    void soloAndSharedExamplesDoNotConflictAndLinkToEachOther() {
+        PoolSettings shared = soloBesideShared("shared.yaml");
+        PoolSettings solo = soloBesideShared("solo.yaml");
         assertThat(solo.data()).isNotEqualTo(shared.data());
         assertThat(solo.listenAddresses().values())
                 .doesNotContainAnyElementsOf(shared.listenAddresses().values());
@@ -60,7 +60,7 @@ class ManualSettingsTest {
     }
 
     @Test
-    void aLinkLeadsToAWebPage() throws IOException {
+    void rejectsDashboardLinkThatIsNotAWebUrl() throws IOException {
         Path file = Files.writeString(
                 directory.resolve("pool.yaml"), "httpLinks:\n  - name: Solo\n    url: javascript:alert(1)\n");
         assertThatCode(() -> read(file))
@@ -68,7 +68,7 @@ class ManualSettingsTest {
                 .hasMessageContaining("is not the address of a web page");
     }
 
-    private static PoolSettings beside(String name) {
+    private static PoolSettings soloBesideShared(String name) {
         return read(SourceTree.ofRepository().root().resolve(Path.of("examples", "solo-beside-shared", name)));
     }
 

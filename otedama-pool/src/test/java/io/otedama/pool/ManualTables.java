@@ -27,7 +27,7 @@ final class ManualTables {
      *
      * @param rows the rows, each as a list of cells
      */
-    record Table(List<String> head, List<List<String>> rows) {}
+    record Table(List<String> header, List<List<String>> rows) {}
 
     /** Returns the page's tables in order. */
     List<Table> tables() {

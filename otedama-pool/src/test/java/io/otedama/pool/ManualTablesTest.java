@@ -24,7 +24,7 @@ class ManualTablesTest {
 
     /** An operator copies the list into {@code rpcwhitelist}. */
     @Test
-    void everyCallToADaemonIsListed() {
+    void everyDaemonRpcCallIsListed() {
         Set<String> listed = Stream.concat(
                         new ManualTables("nodes.md")
                                 .rowsBelow("What the pool needs of it")
@@ -35,11 +35,11 @@ class ManualTablesTest {
                 .map(name -> name.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
 
-        assertThat(listed).containsAll(called());
+        assertThat(listed).containsAll(calledRpcMethods());
     }
 
     /** Returns the daemon RPC method names that appear in the sources of the node module. */
-    private static Set<String> called() {
+    private static Set<String> calledRpcMethods() {
         RegtestChain chain = RegtestChain.builder().mergedChainId(1).build();
         try (RegtestServer daemon = RegtestServer.start(chain);
                 JsonRpcClient client = new JsonRpcClient(NodeEndpoint.parse(daemon.url()), RpcLimits.DEFAULT)) {
@@ -66,7 +66,7 @@ class ManualTablesTest {
     }
 
     @Test
-    void everyEventOfARecordingIsListed() {
+    void everyFlightRecorderEventIsListed() {
         assertThat(firstCells("metrics.md", "Flight recordings").filter(name -> name.startsWith("io.")))
                 .containsExactlyInAnyOrderElementsOf(TREE.main().stream()
                         .flatMap(file -> EVENT.matcher(file.text()).results())

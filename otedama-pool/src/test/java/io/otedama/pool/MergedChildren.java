@@ -113,7 +113,7 @@ final class MergedChildren implements AutoCloseable {
     }
 
     /** Returns the height of the shortest chain. */
-    int leastHeight() {
+    int minHeight() {
         return servers.values().stream()
                 .mapToInt(server -> server.chain().height())
                 .min()

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two federated pools merge-mine the same chains, with daemons that have no other connection to each other. */
 @Timeout(600)
 class MergedFederationIT {
-    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir
     private Path keys;
@@ -43,8 +43,8 @@ class MergedFederationIT {
         private final Federation federation;
         private final Pool pool;
 
-        private Site(FederationBuilder others) throws Exception {
-            federation = others.build();
+        private Site(FederationBuilder federationBuilder) throws Exception {
+            federation = federationBuilder.build();
             pool = children.addTo(
                             RegtestPool.builder(node.url(), "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn", stratum)
                                     .relay(federation),
@@ -59,10 +59,10 @@ class MergedFederationIT {
 
         /** Mines until both chains have grown by this many blocks. */
         private void mine(int blocks) throws Exception {
-            int height = children.leastHeight() + blocks;
+            int height = children.minHeight() + blocks;
             try (TestMiner miner = new TestMiner(stratum.localAddress().getPort(), new ScryptProofOfWork())) {
                 miner.start();
-                await().atMost(SOON).until(() -> children.leastHeight() >= height);
+                await().atMost(TIMEOUT).until(() -> children.minHeight() >= height);
             }
         }
 
@@ -76,7 +76,7 @@ class MergedFederationIT {
     }
 
     private static void awaitEqualChains(Site one, Site other) {
-        await().atMost(SOON).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(other.tip(98)).isEqualTo(one.tip(98));
             assertThat(other.tip(63)).isEqualTo(one.tip(63));
         });

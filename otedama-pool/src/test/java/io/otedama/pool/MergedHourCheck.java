@@ -48,21 +48,21 @@ import org.junit.jupiter.api.io.TempDir;
  * reorganisations. Each chain's blocks must be in its ledger exactly once, and nobody may be overpaid.
  */
 class MergedHourCheck {
-    private static final Duration LIFE =
+    private static final Duration RUN_DURATION =
             Duration.ofMinutes(Integer.getInteger("minutes", 10)).dividedBy(5);
-    private static final Duration SOON = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final List<Integer> IDS = List.of(98, 63, 1, 2);
     private static final String MINER = "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r";
-    private static final String THERE = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
+    private static final String MERGED_ADDRESS = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
 
     /** The AuxPoW bit of the block version. Blocks that a daemon generates itself lack it. */
-    private static final int MERGED = 0x100;
+    private static final int AUXPOW_VERSION_BIT = 0x100;
 
     /** Makes blocks of the parent chain rare. On the merged chains, every second hash solves a block. */
     private static final int PARENT_BITS = 0x2007ffff;
 
     /** The depth at which a block's status is final. */
-    private static final int DECISIVE = BlockTracker.ORPHAN_DEPTH + 1;
+    private static final int FINAL_DEPTH = BlockTracker.ORPHAN_DEPTH + 1;
 
     @TempDir
     Path data;
@@ -70,7 +70,7 @@ class MergedHourCheck {
     private final MergedChildren children = new MergedChildren(IDS);
 
     /** Throttles hashing to leave CPU time for other processes. */
-    private record Slow(ProofOfWork work) implements ProofOfWork {
+    private record ThrottledProofOfWork(ProofOfWork work) implements ProofOfWork {
         private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
         @Override
@@ -99,7 +99,7 @@ class MergedHourCheck {
     }
 
     @Test
-    void everyBlockOfFourChainsIsInTheirBooksOnce() throws Exception {
+    void everyBlockOfFourMergedChainsIsInItsLedgerOnce() throws Exception {
         RegtestChain parent = RegtestChain.builder()
                 .network(Network.LITECOIN_REGTEST)
                 .proofOfWork(new ScryptProofOfWork())
@@ -107,17 +107,17 @@ class MergedHourCheck {
                 .build();
         try (RegtestServer node = RegtestServer.start(parent);
                 MergedChildren all = children) {
-            live(node, () -> {}, () -> {});
-            live(node, () -> all.chain(63).reorg(1), () -> {});
-            live(node, () -> all.stopDaemon(1), () -> all.startDaemon(1));
-            live(node, () -> all.chain(2).reorg(1), () -> all.chain(2).reorg(1));
-            live(node, () -> all.chain(98).reorg(1), () -> {});
+            runPool(node, () -> {}, () -> {});
+            runPool(node, () -> all.chain(63).reorg(1), () -> {});
+            runPool(node, () -> all.stopDaemon(1), () -> all.startDaemon(1));
+            runPool(node, () -> all.chain(2).reorg(1), () -> all.chain(2).reorg(1));
+            runPool(node, () -> all.chain(98).reorg(1), () -> {});
             IDS.forEach(this::compareWithTheJournal);
         }
     }
 
     /** Runs the pool once, with one action in the middle of the run and one at the end. */
-    private void live(RegtestServer node, Runnable middle, Runnable end) throws Exception {
+    private void runPool(RegtestServer node, Runnable middle, Runnable end) throws Exception {
         StratumServer stratum = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .build());
@@ -133,21 +133,21 @@ class MergedHourCheck {
                     TestMiner second = miner(port, IDS.subList(2, 4))) {
                 first.start();
                 second.start();
-                mine(LIFE.dividedBy(2));
+                mine(RUN_DURATION.dividedBy(2));
                 middle.run();
-                mine(LIFE.dividedBy(2));
+                mine(RUN_DURATION.dividedBy(2));
                 end.run();
             }
-            IDS.forEach(id -> children.chain(id).mineBlocks(DECISIVE));
-            await().atMost(SOON).untilAsserted(() -> pool.merged().forEach(MergedHourCheck.this::compare));
+            IDS.forEach(id -> children.chain(id).mineBlocks(FINAL_DEPTH));
+            await().atMost(TIMEOUT).untilAsserted(() -> pool.merged().forEach(MergedHourCheck.this::compare));
         }
     }
 
     private static TestMiner miner(int port, List<Integer> ids) {
         String addresses = ids.stream()
-                .map(id -> MergedChildren.network(id).rules().ticker() + "=" + THERE)
+                .map(id -> MergedChildren.network(id).rules().ticker() + "=" + MERGED_ADDRESS)
                 .collect(Collectors.joining(","));
-        return new TestMiner(port, new Slow(new ScryptProofOfWork()), MINER + ".rig", addresses);
+        return new TestMiner(port, new ThrottledProofOfWork(new ScryptProofOfWork()), MINER + ".rig", addresses);
     }
 
     private static void mine(Duration time) {
@@ -162,18 +162,18 @@ class MergedHourCheck {
         compare(children.chain(id), coin.blocks());
     }
 
-    private static void compare(RegtestChain chain, List<BlockBook.Entry> books) {
+    private static void compare(RegtestChain chain, List<BlockBook.Entry> ledgerBlocks) {
         String name = chain.network().name();
-        Map<Hash256, BlockBook.Entry> booked = new HashMap<>();
-        books.forEach(entry -> assertThat(booked.put(entry.hash(), entry))
+        Map<Hash256, BlockBook.Entry> recorded = new HashMap<>();
+        ledgerBlocks.forEach(entry -> assertThat(recorded.put(entry.hash(), entry))
                 .as("%s twice", entry)
                 .isNull());
         Set<Hash256> inChain = new HashSet<>();
         for (int height = 1; height <= chain.height(); height++) {
             RegtestBlock block = chain.blockAt(height).orElseThrow();
-            if ((block.header().version() & MERGED) != 0) {
+            if ((block.header().version() & AUXPOW_VERSION_BIT) != 0) {
                 inChain.add(block.hash());
-                BlockBook.Entry entry = booked.get(block.hash());
+                BlockBook.Entry entry = recorded.get(block.hash());
                 assertThat(entry).as("%s %s at %d", name, block, height).isNotNull();
                 assertThat(entry.status()).as("%s", entry).isIn(Status.IN_CHAIN, Status.MATURE);
                 assertThat(entry.height()).isEqualTo(height);
@@ -181,7 +181,7 @@ class MergedHourCheck {
             }
         }
         assertThat(inChain).as("blocks of %s", name).isNotEmpty();
-        assertThat(books)
+        assertThat(ledgerBlocks)
                 .as("%s at %d", name, chain.height())
                 .filteredOn(entry -> entry.status() != Status.ORPHANED && !inChain.contains(entry.hash()))
                 .isEmpty();
@@ -190,16 +190,17 @@ class MergedHourCheck {
     private void compareWithTheJournal(int id) {
         RegtestChain chain = children.chain(id);
         try (JournalReader journal = JournalReader.open(data)) {
-            OfflineLedger books = OfflineLedger.replay(
+            OfflineLedger ledger = OfflineLedger.replay(
                     OfflineCoin.of(MergedChildren.network(id)).journal(journal), at -> {});
-            compare(chain, books.blocks());
-            String account = Address.parse(THERE, chain.network()).canonical();
-            Balance miner = books.balance(account).orElseThrow();
+            compare(chain, ledger.blocks());
+            String account = Address.parse(MERGED_ADDRESS, chain.network()).canonical();
+            Balance miner = ledger.balance(account).orElseThrow();
             assertThat(miner.paid()).as("of %s", chain.network().name()).isPositive();
-            assertThat(PaymentAudit.received(chain, THERE)).isBetween(miner.paid(), miner.paid() + miner.paying());
+            assertThat(PaymentAudit.received(chain, MERGED_ADDRESS))
+                    .isBetween(miner.paid(), miner.paid() + miner.paying());
             System.out.printf(
                     "%s: %d blocks in the chain, %d in the books, %d units paid%n",
-                    chain.network().name(), chain.height(), books.blocks().size(), miner.paid());
+                    chain.network().name(), chain.height(), ledger.blocks().size(), miner.paid());
         }
     }
 }

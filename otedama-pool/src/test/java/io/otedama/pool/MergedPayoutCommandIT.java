@@ -34,13 +34,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class MergedPayoutCommandIT {
     private static final String MINER = "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r";
-    private static final String THERE = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
+    private static final String MERGED_ADDRESS = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
 
     @TempDir
     Path data;
 
     @Test
-    void aStoppedPoolPaysTheOtherCoinOnce() throws Exception {
+    void payoutCommandPaysTheMergedCoinOfAStoppedPoolOnce() throws Exception {
         try (MergedChildren children = new MergedChildren()) {
             mine(children);
             long owed = payout("plan", "--coin", "doge").path("total").asLong();
@@ -54,7 +54,8 @@ class MergedPayoutCommandIT {
             run = payout("run", "--coin", "DOGE", "--wallet", children.url(98));
             assertThat(run.path("payments").asInt()).as("%s", run).isZero();
             children.chain(98).mineBlocks(1);
-            assertThat(PaymentAudit.received(children.chain(98), THERE)).isEqualTo(owed);
+            assertThat(PaymentAudit.received(children.chain(98), MERGED_ADDRESS))
+                    .isEqualTo(owed);
 
             CommandRun wrong = command("payout", "status", "--coin", "BTC");
             assertThat(wrong.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
@@ -84,7 +85,7 @@ class MergedPayoutCommandIT {
                     stratum.localAddress().getPort(),
                     new ScryptProofOfWork(),
                     MINER + ".rig",
-                    "d=0.001, doge=" + THERE)) {
+                    "d=0.001, doge=" + MERGED_ADDRESS)) {
                 miner.start();
                 await().atMost(Duration.ofMinutes(2))
                         .until(() -> pool.merged().get(0).payable() > 0);
@@ -93,18 +94,18 @@ class MergedPayoutCommandIT {
     }
 
     @Test
-    void aDemoPaysOutOfItsOtherChain() throws Exception {
-        CommandRun demo = CommandRun.of(QuickDemo.words(data, "--merged", "--algorithm", "scrypt", "--blocks", "2")
+    void payoutCommandWorksOnTheMergedChainOfADemo() throws Exception {
+        CommandRun demo = CommandRun.of(QuickDemo.arguments(data, "--merged", "--algorithm", "scrypt", "--blocks", "2")
                 .toArray(String[]::new));
         assertThat(demo.exitCode()).as(demo.err()).isZero();
         assertThat(payout("run", "--coin", "DOGE").path("state").asText()).isEqualTo("idle");
     }
 
-    private JsonNode payout(String command, String... more) throws IOException {
-        return new DataCommands(data).payout(command, more);
+    private JsonNode payout(String command, String... options) throws IOException {
+        return new DataCommands(data).payout(command, options);
     }
 
-    private CommandRun command(String... words) {
-        return new DataCommands(data).run(words);
+    private CommandRun command(String... args) {
+        return new DataCommands(data).run(args);
     }
 }

@@ -40,9 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Miners who provide an address for a merge-mined coin are paid that coin exactly once, across a pool restart. */
 @Timeout(600)
 class MergedPayoutIT {
-    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String MINER = "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r";
-    private static final String THERE = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
+    private static final String MERGED_ADDRESS = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
 
     @TempDir
     Path data;
@@ -70,21 +70,21 @@ class MergedPayoutIT {
     }
 
     @Test
-    void whoNamesAnAddressGetsTheOtherCoin() throws Exception {
+    void minerWithAMergedCoinAddressIsPaidThatCoin() throws Exception {
         try (RegtestServer node = RegtestServer.start(parent);
                 MergedChildren children = new MergedChildren()) {
-            for (int life = 1; life <= 2; life++) {
-                long before = PaymentAudit.received(children.chain(98), THERE);
+            for (int run = 1; run <= 2; run++) {
+                long before = PaymentAudit.received(children.chain(98), MERGED_ADDRESS);
                 StratumServer stratum = stratum();
                 try (Pool pool = start(node, children, stratum);
                         TestMiner miner = new TestMiner(
                                 stratum.localAddress().getPort(),
                                 new ScryptProofOfWork(),
                                 MINER + ".rig",
-                                "d=0.001, doge=" + THERE)) {
+                                "d=0.001, doge=" + MERGED_ADDRESS)) {
                     miner.start();
-                    await().atMost(SOON)
-                            .untilAsserted(() -> assertThat(PaymentAudit.received(children.chain(98), THERE))
+                    await().atMost(TIMEOUT)
+                            .untilAsserted(() -> assertThat(PaymentAudit.received(children.chain(98), MERGED_ADDRESS))
                                     .as("to %s", pool.snapshot().workers())
                                     .isGreaterThan(before));
                     MergedCoinStatus first = pool.merged().get(0);
@@ -104,7 +104,7 @@ class MergedPayoutIT {
      * Checks that each block record directly follows its share, so that the reward is split among the shares up to that
      * one, however late the daemon responds.
      */
-    private static void checkThatBlocksStandBehindTheirShares(JournalReader journal) {
+    private static void assertBlockRecordsFollowTheirShares(JournalReader journal) {
         Set<Hash256> found = new HashSet<>();
         long jobOfLastShare = 0;
         RecordType before = RecordType.BOOT;
@@ -137,16 +137,16 @@ class MergedPayoutIT {
     /** Checks that replaying the journal reproduces what the chain shows. */
     private void check(MergedChildren children) {
         try (JournalReader journal = JournalReader.open(data)) {
-            checkThatBlocksStandBehindTheirShares(journal);
-            OfflineLedger other = OfflineLedger.replay(
+            assertBlockRecordsFollowTheirShares(journal);
+            OfflineLedger mergedLedger = OfflineLedger.replay(
                     OfflineCoin.of(MergedChildren.network(98)).journal(journal), at -> {});
-            Balance miner = other.balance(THERE).orElseThrow();
-            assertThat(PaymentAudit.received(children.chain(98), THERE))
+            Balance miner = mergedLedger.balance(MERGED_ADDRESS).orElseThrow();
+            assertThat(PaymentAudit.received(children.chain(98), MERGED_ADDRESS))
                     .isBetween(miner.paid(), miner.paid() + miner.paying());
-            assertThat(other.blocks())
+            assertThat(mergedLedger.blocks())
                     .allMatch(block -> children.chain(98).block(block.hash()).isPresent());
-            OfflineLedger own = OfflineLedger.replay(journal, at -> {});
-            assertThat(own.balance(THERE))
+            OfflineLedger parentLedger = OfflineLedger.replay(journal, at -> {});
+            assertThat(parentLedger.balance(MERGED_ADDRESS))
                     .as("in the books of the pool's own coin")
                     .isEmpty();
         }

@@ -31,10 +31,10 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(600)
 class MergedPoolIT {
-    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Test
-    void minersOfOneChainFindBlocksOfTwoMore() throws Exception {
+    void parentChainMinersFindBlocksOnTwoMergedChains() throws Exception {
         AuthorityKeyPair authority = AuthorityKeyPair.generate(new SecureRandom());
         RegtestChain parent = RegtestChain.builder()
                 .network(Network.LITECOIN_REGTEST)
@@ -55,8 +55,8 @@ class MergedPoolIT {
             mineOverV2(pool, port, authority, children, parent);
             try (TestMiner miner = new TestMiner(port, new ScryptProofOfWork())) {
                 miner.start();
-                await().atMost(SOON).until(() -> children.leastHeight() >= 8);
-                assertThat(merged(pool).status()).isEqualTo(Status.UP);
+                await().atMost(TIMEOUT).until(() -> children.minHeight() >= 8);
+                assertThat(mergedHealth(pool).status()).isEqualTo(Status.UP);
                 loseOneDaemon(pool, children, parent);
             }
         }
@@ -64,14 +64,14 @@ class MergedPoolIT {
 
     private static void loseOneDaemon(Pool pool, MergedChildren children, RegtestChain parent) {
         children.stopDaemon(98);
-        await().atMost(SOON).until(() -> merged(pool).status() == Status.DEGRADED);
-        int other = children.height(63);
-        int own = parent.height();
-        await().atMost(SOON).until(() -> children.height(63) > other && parent.height() > own);
+        await().atMost(TIMEOUT).until(() -> mergedHealth(pool).status() == Status.DEGRADED);
+        int otherHeight = children.height(63);
+        int parentHeight = parent.height();
+        await().atMost(TIMEOUT).until(() -> children.height(63) > otherHeight && parent.height() > parentHeight);
 
         int before = children.height(98);
         children.startDaemon(98);
-        await().atMost(SOON).until(() -> children.height(98) > before);
+        await().atMost(TIMEOUT).until(() -> children.height(98) > before);
     }
 
     private static void mineOverV2(
@@ -83,23 +83,23 @@ class MergedPoolIT {
                 Kind.EXTENDED,
                 Kind.GROUP)) { // A job that the miner declares itself commits to no merged chain.
             int blocks = found;
-            await().atMost(SOON).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(parent.height()).as("before %s", kind).isEqualTo(blocks);
                 assertThat(Objects.requireNonNull(pool.snapshot().job()).previousBlock())
                         .isEqualTo(parent.tip().hash());
             });
-            int before = children.leastHeight();
+            int before = children.minHeight();
             try (V2StepMiner miner = new V2StepMiner(port, authority.publicKey(), new ScryptProofOfWork(), kind)) {
-                await().atMost(SOON).until(() -> {
+                await().atMost(TIMEOUT).until(() -> {
                     miner.mine(1);
-                    return children.leastHeight() > before;
+                    return children.minHeight() > before;
                 });
                 found += miner.found().size();
             }
         }
     }
 
-    private static ComponentHealth merged(Pool pool) {
+    private static ComponentHealth mergedHealth(Pool pool) {
         return pool.health().components().stream()
                 .filter(part -> part.component().equals("merged"))
                 .findFirst()

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class MineCommandIT {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
-    private static final Duration WAIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final AuthorityKeyPair authority = AuthorityKeyPair.generate(new SecureRandom());
 
@@ -49,7 +49,7 @@ class MineCommandIT {
     }
 
     @Test
-    void itMinesOverBothProtocolsAndIsToldWhyItMayNot() {
+    void minesOverBothProtocolsAndReportsRejectedLogin() {
         StratumServer stratum = open(0);
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 Pool pool = start(node, stratum)) {
@@ -63,9 +63,9 @@ class MineCommandIT {
                         .asString()
                         .matches("mine: accepted=([2-9]|\\d{2,}) refused=\\d+ hashes=\\d+");
 
-                CommandRun refused = CommandRun.of("mine", "--pool", url, "--address", "bob");
-                assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILURE);
-                assertThat(refused.err()).contains("rejected this miner: ");
+                CommandRun rejected = CommandRun.of("mine", "--pool", url, "--address", "bob");
+                assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILURE);
+                assertThat(rejected.err()).contains("rejected this miner: ");
             }
             assertThat(pool.snapshot().workers())
                     .singleElement()
@@ -74,22 +74,22 @@ class MineCommandIT {
     }
 
     @Test
-    void itComesBackToALostPoolAndEndsWhenItIsAsked() {
+    void reconnectsAfterAPoolRestartAndStopsOnRequest() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             int port = FreePort.find();
             CommandThread miner = CommandThread.start("mine", "--pool", "127.0.0.1:" + port, "--user", ADDRESS);
-            for (int life = 1; life <= 2; life++) {
+            for (int attempt = 1; attempt <= 2; attempt++) {
                 try (Pool pool = start(node, open(port))) {
-                    await().atMost(WAIT)
+                    await().atMost(TIMEOUT)
                             .until(() -> pool.snapshot().workers().stream().anyMatch(rig -> rig.acceptedShares() > 0));
                 }
             }
-            assertThat(miner.end()).singleElement().asString().startsWith("mine: accepted=");
+            assertThat(miner.stopAndGetOutput()).singleElement().asString().startsWith("mine: accepted=");
         }
     }
 
     @Test
-    void aCertificateThatJavaDoesNotTrustEndsItWithTheRemedy(@TempDir Path directory) throws Exception {
+    void untrustedCertificateFailsWithARemedy(@TempDir Path directory) throws Exception {
         StratumServer stratum = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .tls(TestCertificate.of("EC", "pool", Duration.ofDays(1)).write(directory))
@@ -107,7 +107,7 @@ class MineCommandIT {
     }
 
     @Test
-    void aWrongCommandLineIsExplained() {
+    void invalidOptionsAreExplained() {
         CommandRun wrong = CommandRun.of(
                 "mine",
                 "--pool",

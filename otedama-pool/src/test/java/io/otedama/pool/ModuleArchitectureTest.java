@@ -125,32 +125,33 @@ class ModuleArchitectureTest {
 
     private static final JavaClasses CLASSES = HouseRules.mainClasses();
     private static final JavaClasses OUTSIDE_CORE =
-            CLASSES.that(DescribedPredicate.describe("outside the core", type -> !isOf(CORE, type)));
+            CLASSES.that(DescribedPredicate.describe("outside the core", type -> !belongsTo(CORE, type)));
 
     @Test
-    void everyPackageIsNamedAndHasClasses() {
+    void packageListMatchesTheClasses() {
         Set<String> found = new TreeSet<>();
         OUTSIDE_CORE.forEach(type -> found.add(type.getPackageName()));
         assertThat(found).isEqualTo(new TreeSet<>(PACKAGES));
-        assertThat(CLASSES.stream().filter(type -> isOf(CORE, type)))
+        assertThat(CLASSES.stream().filter(type -> belongsTo(CORE, type)))
                 .as("classes of the core")
                 .isNotEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {CORE, "gateway", "monero", "node", "p2p", REGTEST, "storage", "stratum"})
-    void aModuleSeesItselfAndTheCore(String module) {
+    void moduleDependsOnlyOnItselfAndTheCore(String module) {
         noClasses()
-                .that(DescribedPredicate.describe("are of " + module, type -> isOf(module, type)))
+                .that(DescribedPredicate.describe("are of " + module, type -> belongsTo(module, type)))
                 .should()
                 .dependOnClassesThat(DescribedPredicate.describe(
-                        "are of another module", type -> isOurs(type) && !isOf(module, type) && !isOf(CORE, type)))
+                        "are of another module",
+                        type -> isOtedamaClass(type) && !belongsTo(module, type) && !belongsTo(CORE, type)))
                 .check(CLASSES);
     }
 
     /** Users copy from the samples. They are separate modules, so this test reads their sources. */
     @Test
-    void samplesSeeNoInternals() throws IOException {
+    void samplesUseNoInternalPackages() throws IOException {
         for (String sample : List.of("", "custom-family", "custom-payout", "plain-java", "wasm-algorithm")) {
             try (Stream<Path> files = Files.walk(Path.of("..", "examples", sample, "src", "main"))) {
                 assertThat(files.filter(file -> file.toString().endsWith(".java")))
@@ -161,9 +162,9 @@ class ModuleArchitectureTest {
     }
 
     @Test
-    void onlyTheCoreSeesItsAccounting() {
+    void onlyTheCoreDependsOnTheAccountingPackage() {
         noClasses()
-                .that(DescribedPredicate.describe("are outside the core", type -> !isOf(CORE, type)))
+                .that(DescribedPredicate.describe("are outside the core", type -> !belongsTo(CORE, type)))
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.otedama.accounting..")
@@ -193,12 +194,12 @@ class ModuleArchitectureTest {
     }
 
     @Test
-    void namesSayTheRole() {
+    void classNamesFollowTheNamingRules() {
         assertThat(HouseRules.badlyNamed(CLASSES)).isEmpty();
     }
 
     @Test
-    void queuesHaveALimit() {
+    void queuesAreBounded() {
         assertThat(HouseRules.offenders(OUTSIDE_CORE, HouseRules.makesUnboundedQueue()))
                 .as("classes with an unbounded queue; an entry that is no longer needed leaves the list")
                 .isEqualTo(new TreeSet<>(UNBOUNDED_ALLOWED.keySet()));
@@ -206,7 +207,7 @@ class ModuleArchitectureTest {
 
     /** The JDK timer's thread would pin an application's class loader forever. Use {@code Timeouts} instead. */
     @Test
-    void nothingUsesTheTimerOfTheJdk() {
+    void nothingUsesTheCompletableFutureTimer() {
         Set<String> calls = Set.of("completeOnTimeout", "orTimeout", "delayedExecutor");
         assertThat(HouseRules.offenders(
                         CLASSES,
@@ -215,13 +216,13 @@ class ModuleArchitectureTest {
     }
 
     @Test
-    void nothingButThePoolSleepsOrPrints() {
-        JavaClasses modules = CLASSES.that(DescribedPredicate.describe("of a module", type -> !isOf(POOL, type)));
+    void onlyThePoolModuleSleepsOrPrints() {
+        JavaClasses modules = CLASSES.that(DescribedPredicate.describe("of a module", type -> !belongsTo(POOL, type)));
         assertThat(HouseRules.offenders(modules, HouseRules.sleepsOrPrints())).isEmpty();
     }
 
-    private static boolean isOf(String module, JavaClass type) {
-        if (!isOurs(type)) {
+    private static boolean belongsTo(String module, JavaClass type) {
+        if (!isOtedamaClass(type)) {
             return false;
         }
         Set<String> named = new HashSet<>(ADAPTERS);
@@ -235,7 +236,7 @@ class ModuleArchitectureTest {
         return module.equals(CORE) ? !named.contains(first) : module.equals(first);
     }
 
-    private static boolean isOurs(JavaClass type) {
+    private static boolean isOtedamaClass(JavaClass type) {
         String name = packageName(type);
         return name.equals(ROOT) || name.startsWith(ROOT + ".");
     }
@@ -248,7 +249,7 @@ class ModuleArchitectureTest {
     private static final class ByPackage implements SliceAssignment {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return isOurs(type) ? SliceIdentifier.of(packageName(type)) : SliceIdentifier.ignore();
+            return isOtedamaClass(type) ? SliceIdentifier.of(packageName(type)) : SliceIdentifier.ignore();
         }
 
         @Override

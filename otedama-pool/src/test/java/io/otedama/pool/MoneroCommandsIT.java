@@ -113,7 +113,7 @@ class MoneroCommandsIT {
         monero:speed=1    | payout: prop                          | family.monero.speed | library, mode
         minero            | payout: prop                          | family             | monero
         """)
-    void whatMoneroCannotDoIsRejectedWithTheReason(String family, String line, String key, String reason)
+    void unsupportedMoneroSettingsAreRejectedWithAReason(String family, String line, String key, String reason)
             throws IOException {
         CommandRun check =
                 CommandRun.of("check", "--config", settings("127.0.0.1:1", "family: " + family + "\n" + line));
@@ -123,7 +123,7 @@ class MoneroCommandsIT {
     }
 
     @Test
-    void aFileInPlaceOfTheDataDirectoryIsNamed() throws IOException {
+    void reportsDataDirectoryPathThatIsAFile() throws IOException {
         Path file = Files.createFile(directory.resolve("data"));
         try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String config = settings("127.0.0.1:" + node.getLocalPort(), "family: monero");
@@ -136,7 +136,7 @@ class MoneroCommandsIT {
     }
 
     @Test
-    void aMoneroAddressWithoutTheFamilyNamesTheSetting() throws IOException {
+    void moneroAddressWithoutTheFamilySuggestsTheSetting() throws IOException {
         CommandRun check = CommandRun.of("check", "--config", settings("127.0.0.1:1", ""));
 
         assertThat(check.err()).contains("Set family to monero");

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class MoneroKillIT {
     private static final long AMOUNT = 2_000_000_000_000L;
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static Monerod daemon;
     private static MoneroWalletRpc wallet;
@@ -61,7 +61,7 @@ class MoneroKillIT {
         }
     }
 
-    private String settings(String name, String more) throws IOException {
+    private String settings(String name, String extraSettings) throws IOException {
         String text = """
                 family: monero
                 nodes: %s
@@ -74,7 +74,13 @@ class MoneroKillIT {
                 data: %s
                 %s
                 """.formatted(
-                daemon.url(), trap.url(), wallet.address(), 100 * AMOUNT, AMOUNT, directory.resolve(name), more);
+                        daemon.url(),
+                        trap.url(),
+                        wallet.address(),
+                        100 * AMOUNT,
+                        AMOUNT,
+                        directory.resolve(name),
+                        extraSettings);
         return Files.writeString(directory.resolve(name + ".yaml"), text).toString();
     }
 
@@ -119,7 +125,7 @@ class MoneroKillIT {
             }
         });
         trap.cut(false);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(trap.hasFired()).as(pool.err()).isTrue());
         trap.cut(false);
     }
@@ -162,9 +168,9 @@ class MoneroKillIT {
     void theNextLeaderCompletesThePaymentOfADeadOne(Step step) throws Exception {
         String payee = owe(newPool());
         String a = "a@127.0.0.1:" + FreePort.find();
-        String members = a + ", b@127.0.0.1:" + FreePort.find();
-        String first = settings("a", "replica: { name: a, members: [" + members + "] }");
-        String second = settings("b", "replica: { name: b, members: [" + members + "] }");
+        String clusterNodes = a + ", b@127.0.0.1:" + FreePort.find();
+        String first = settings("a", "replica: { name: a, members: [" + clusterNodes + "] }");
+        String second = settings("b", "replica: { name: b, members: [" + clusterNodes + "] }");
         String key =
                 command("replica", "found", "--data", directory + "/a").get(0).replaceFirst(".* ", "");
         command("replica", "join", "--data", directory + "/b", key);
@@ -182,7 +188,7 @@ class MoneroKillIT {
             killAt(step, leader);
 
             follower.awaitLine("replica: b leads");
-            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> {
+            await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> {
                 daemon.generate(5, MoneroSamples.ALICE);
                 assertThat(follower.err()).contains("payment 1 is CONFIRMED");
             });

@@ -35,25 +35,27 @@ class MonitoringIT {
     Path data;
 
     @Test
-    void everyNumberThatIsAskedForExists() throws Exception {
-        List<String> asked = new ArrayList<>();
-        asked.addAll(rules());
-        asked.addAll(panels());
-        assertThat(asked).hasSizeGreaterThan(30);
+    void everyQueriedMetricExists() throws Exception {
+        List<String> expressions = new ArrayList<>();
+        expressions.addAll(rules());
+        expressions.addAll(panels());
+        assertThat(expressions).hasSizeGreaterThan(30);
         try (CommandThread demo =
                 QuickDemo.start(data, "--http", "127.0.0.1:0", "--difficulty", "0.000001", "--merged")) {
             String base = demo.awaitLine(line -> line.startsWith("http: ")).replace("http: listening on ", "http://");
             // Some metrics appear only after the node's first responses, the first shares or the first garbage
             // collection.
-            Awaitility.await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> findAll(asked, scrape(base)));
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertMetricsExist(expressions, scrape(base)));
         }
     }
 
-    private static void findAll(List<String> asked, String scraped) {
-        for (String expression : asked) {
+    private static void assertMetricsExist(List<String> expressions, String scraped) {
+        for (String expression : expressions) {
             Matcher metric = NAME.matcher(expression);
             while (metric.find()) {
-                assertThat(series(scraped, metric.group(1), metric.group(2)))
+                assertThat(hasSeries(scraped, metric.group(1), metric.group(2)))
                         .as("%s in: %s", metric.group(), expression)
                         .isTrue();
             }
@@ -64,7 +66,7 @@ class MonitoringIT {
      * Returns whether a series with this name and these labels exists. Prometheus itself adds {@code instance} and
      * {@code job}.
      */
-    private static boolean series(String scraped, String name, @Nullable String labels) {
+    private static boolean hasSeries(String scraped, String name, @Nullable String labels) {
         List<String> wanted = new ArrayList<>();
         Matcher label = LABEL.matcher(labels == null ? "" : labels);
         while (label.find()) {

@@ -34,12 +34,12 @@ class MonitoringPagesIT {
     private static final Pattern METRIC = Pattern.compile("`((?:otedama|jvm|process|system)_\\w+)(?:\\{([\\w,]+)})?`");
     private static final Pattern TYPE = Pattern.compile("(?m)^# TYPE (\\w+) (\\w+)$");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
-    private static final Set<String> TIMES = Set.of("histogram", "summary");
+    private static final Set<String> TIMER_TYPES = Set.of("histogram", "summary");
 
     /**
      * These metrics appear only with certain features, after the first garbage collection, or with other collectors.
      */
-    private static final Set<String> NOT_ALWAYS = Set.of(
+    private static final Set<String> OPTIONAL_METRICS = Set.of(
             "otedama_merged_blocks_found_total",
             "otedama_merged_blocks_refused_total",
             "otedama_stratum_tls_handshakes_total",
@@ -54,7 +54,7 @@ class MonitoringPagesIT {
     private static String base;
 
     @BeforeAll
-    static void startAPool() throws InterruptedException {
+    static void startPool() throws InterruptedException {
         demo = CommandThread.start(
                 "demo",
                 "--listen",
@@ -71,7 +71,7 @@ class MonitoringPagesIT {
     }
 
     @AfterAll
-    static void stopIt() {
+    static void stopPool() {
         demo.close();
     }
 
@@ -83,25 +83,25 @@ class MonitoringPagesIT {
     }
 
     @Test
-    void everyMetricIsExplained() throws Exception {
-        Map<String, String> explained = new TreeMap<>();
+    void everyMetricIsDocumented() throws Exception {
+        Map<String, String> documented = new TreeMap<>();
         new ManualTables("metrics.md").rows().forEach(row -> {
             Matcher metric = METRIC.matcher(row.get(0));
             if (metric.matches()) {
                 String labels = metric.group(2) == null ? "" : metric.group(2);
                 String name = metric.group(1);
-                assertThat(explained.put(name, type(name) + " " + new TreeSet<>(List.of(labels.split(",")))))
+                assertThat(documented.put(name, type(name) + " " + new TreeSet<>(List.of(labels.split(",")))))
                         .as(name)
                         .isNull();
             }
         });
-        Map<String, String> always = new TreeMap<>(explained);
-        always.keySet().removeAll(NOT_ALWAYS);
+        Map<String, String> always = new TreeMap<>(documented);
+        always.keySet().removeAll(OPTIONAL_METRICS);
         always.keySet().removeIf(name -> name.startsWith("otedama_upstream_"));
         // Some metrics appear only after the node's first responses.
         Awaitility.await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
             Map<String, String> scraped = scraped();
-            assertThat(explained).containsAllEntriesOf(scraped);
+            assertThat(documented).containsAllEntriesOf(scraped);
             assertThat(scraped).containsAllEntriesOf(always);
         });
     }
@@ -127,10 +127,10 @@ class MonitoringPagesIT {
                 TYPE.matcher(text).results().collect(Collectors.toMap(type -> type.group(1), type -> type.group(2)));
         Map<String, String> found = new TreeMap<>();
         types.forEach((name, type) -> {
-            boolean greatest =
-                    name.endsWith("_max") && TIMES.contains(types.getOrDefault(name.replaceFirst("_max$", ""), ""));
-            if (!greatest) {
-                found.put(name, type + " " + labels(text, TIMES.contains(type) ? name + "_count" : name));
+            boolean isTimerMax = name.endsWith("_max")
+                    && TIMER_TYPES.contains(types.getOrDefault(name.replaceFirst("_max$", ""), ""));
+            if (!isTimerMax) {
+                found.put(name, type + " " + labels(text, TIMER_TYPES.contains(type) ? name + "_count" : name));
             }
         });
         return found;
@@ -157,35 +157,35 @@ class MonitoringPagesIT {
     }
 
     @Test
-    void everyPartOfTheHealthIsExplained() throws Exception {
-        Set<String> explained = new HashSet<>();
+    void everyHealthComponentIsDocumented() throws Exception {
+        Set<String> documented = new HashSet<>();
         new ManualTables("health.md")
                 .rowsBelow("Components")
-                .forEach(row -> row.forEach(cell -> explained.addAll(ManualTables.code(cell))));
+                .forEach(row -> row.forEach(cell -> documented.addAll(ManualTables.code(cell))));
         new ManualTables("health.md")
                 .rowsBelow("Outcome checks")
-                .forEach(row -> ManualTables.code(row.get(0)).forEach(check -> explained.add("outcomes/" + check)));
-        Set<String> told = new TreeSet<>();
+                .forEach(row -> ManualTables.code(row.get(0)).forEach(check -> documented.add("outcomes/" + check)));
+        Set<String> reported = new TreeSet<>();
         Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> {
             JsonNode health = new ObjectMapper().readTree(get("/health/ready"));
-            health.get("components").forEach(component -> tell(told, "", component));
-            return told.contains("tipAgeSeconds");
+            health.get("components").forEach(component -> collectNames(reported, "", component));
+            return reported.contains("tipAgeSeconds");
         });
 
-        assertThat(explained).containsAll(told);
-        explained.remove("node/HOST:PORT");
-        explained.remove("federation/pool KEY");
-        explained.remove("merged/CHAIN");
+        assertThat(documented).containsAll(reported);
+        documented.remove("node/HOST:PORT");
+        documented.remove("federation/pool KEY");
+        documented.remove("merged/CHAIN");
         String code =
                 SourceTree.ofRepository().main().stream().map(JavaSource::text).collect(Collectors.joining());
-        assertThat(explained)
+        assertThat(documented)
                 .allSatisfy(name -> assertThat(code).contains("\"" + name.replaceFirst("^\\w+/", "") + "\""));
     }
 
-    private static void tell(Set<String> told, String parent, JsonNode component) {
+    private static void collectNames(Set<String> reported, String parent, JsonNode component) {
         String name = component.get("component").asText().replaceFirst("^[\\d.]+:\\d+$", "HOST:PORT");
-        told.add(parent + name);
-        component.get("facts").fieldNames().forEachRemaining(told::add);
-        component.get("parts").forEach(part -> tell(told, parent + name + "/", part));
+        reported.add(parent + name);
+        component.get("facts").fieldNames().forEachRemaining(reported::add);
+        component.get("parts").forEach(part -> collectNames(reported, parent + name + "/", part));
     }
 }

@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NotifyIT {
-    private static final Duration WAIT = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final Pattern BLOCKS = Pattern.compile("\"kind\":\"block-found\",\"count\":(\\d+)");
 
     @TempDir
     Path directory;
 
     @Test
-    void aBlockIsToldWhateverBecomesOfPoolAndReceiver() throws Exception {
+    void blockNotificationSurvivesPoolAndReceiverFailures() throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(0x1f00ffff).build();
         try (HttpReceiver receiver = new HttpReceiver();
                 RegtestServer node = RegtestServer.start(chain)) {
@@ -55,7 +55,7 @@ class NotifyIT {
                 run.kill();
             }
             // Rejected messages are resent together with later blocks, so the last message counts them all.
-            int found = blocksTold(receiver).max().orElseThrow();
+            int found = notifiedBlockCounts(receiver).max().orElseThrow();
             receiver.posts().clear();
             receiver.respondWith(204);
             try (CommandThread run = CommandThread.start("run", "--config", config)) {
@@ -69,11 +69,12 @@ class NotifyIT {
 
     private static void awaitBlocks(HttpReceiver receiver, int atLeast) {
         Awaitility.await()
-                .atMost(WAIT)
-                .untilAsserted(() -> assertThat(blocksTold(receiver).sum()).isGreaterThanOrEqualTo(atLeast));
+                .atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(notifiedBlockCounts(receiver).sum()).isGreaterThanOrEqualTo(atLeast));
     }
 
-    private static IntStream blocksTold(HttpReceiver receiver) {
+    private static IntStream notifiedBlockCounts(HttpReceiver receiver) {
         return receiver.posts().stream()
                 .flatMap(post -> BLOCKS.matcher(post.body()).results())
                 .mapToInt(match -> Integer.parseInt(match.group(1)));

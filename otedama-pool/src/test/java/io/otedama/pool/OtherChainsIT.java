@@ -52,7 +52,7 @@ class OtherChainsIT {
 
     @ParameterizedTest
     @CsvSource({"bitcoin-cash-regtest, q, 20000000", "dogecoin-regtest, n, 00620004", "dash-regtest, y, 20000000"})
-    void aPoolOnAChainWithoutSegwit(String name, String beginning, String version) throws Exception {
+    void minesAndPaysOnAChainWithoutSegwit(String name, String beginning, String version) throws Exception {
         Network network = Network.named(name).orElseThrow();
         ProofOfWork algorithm = ProofOfWorks.byName(network.algorithm());
         byte[] script = Hex.decode("76a914" + KEY_HASH + "88ac");
@@ -71,8 +71,8 @@ class OtherChainsIT {
                 pool.start();
                 assertThat(pool.snapshot().network()).isEqualTo(name);
                 int port = stratum.localAddress().getPort();
-                try (StepMiner mining = new StepMiner(port, algorithm, miner + ".rig", "step/1.0")) {
-                    mining.mine(BLOCKS);
+                try (StepMiner stepMiner = new StepMiner(port, algorithm, miner + ".rig", "step/1.0")) {
+                    stepMiner.mine(BLOCKS);
                 }
                 verifyBlocks(chain, version);
                 chain.mineBlocks(MATURITY);
@@ -80,9 +80,9 @@ class OtherChainsIT {
                 assertThat(received(chain, script)).isEqualTo(planned);
             }
         }
-        OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
-        assertThat(books.network()).contains(network);
-        assertThat(books.balance(miner).orElseThrow().paid()).isPositive();
+        OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
+        assertThat(ledger.network()).contains(network);
+        assertThat(ledger.balance(miner).orElseThrow().paid()).isPositive();
     }
 
     private Pool pool(RegtestServer node, Network network, StratumServer stratum) {

@@ -39,7 +39,7 @@ class OversizedInputTest {
     @TempDir
     Path directory;
 
-    private Path huge(String name) throws IOException {
+    private Path hugeFile(String name) throws IOException {
         Path file = directory.resolve(name);
         try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
             sparse.setLength(2 << 20);
@@ -47,8 +47,8 @@ class OversizedInputTest {
         return file;
     }
 
-    private Path settings(String more) throws IOException {
-        return Files.writeString(directory.resolve("pool.yaml"), SETTINGS + more);
+    private Path settings(String extraSettings) throws IOException {
+        return Files.writeString(directory.resolve("pool.yaml"), SETTINGS + extraSettings);
     }
 
     private static void assertTooLarge(CommandRun run, Path file) {
@@ -59,29 +59,29 @@ class OversizedInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"chains", "firmware"})
-    void aFileThatTheSettingsName(String key) throws IOException {
-        Path file = huge("huge.txt");
+    void rejectsOversizedFileReferencedBySettings(String key) throws IOException {
+        Path file = hugeFile("huge.txt");
         assertTooLarge(
                 CommandRun.of("run", "--config", settings(key + ": " + file).toString()), file);
     }
 
     @Test
-    void anArgumentFile() throws IOException {
-        Path file = huge("arguments");
+    void rejectsOversizedArgumentFile() throws IOException {
+        Path file = hugeFile("arguments");
         assertTooLarge(CommandRun.of("check", "@" + file), file);
     }
 
     @Test
-    void anArgumentFileNamedInAnother() throws IOException {
-        Path file = huge("inner");
+    void rejectsOversizedNestedArgumentFile() throws IOException {
+        Path file = hugeFile("inner");
         Path outer = Files.writeString(directory.resolve("outer"), "check\n@" + file);
         assertTooLarge(CommandRun.of("@" + outer), file);
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void anArgumentFileThatIsAPipe() throws Exception {
-        Path content = huge("content");
+    void rejectsOversizedArgumentFileThatIsAPipe() throws Exception {
+        Path content = hugeFile("content");
         Path pipe = directory.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
@@ -95,7 +95,7 @@ class OversizedInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-    void anArgumentFileIsReadAsAnEditorSavesIt(String encoding) throws IOException {
+    void argumentFileMayHaveByteOrderMarkAndCrlf(String encoding) throws IOException {
         Path file = directory.resolve("arguments");
         String text = "\ufeffcheck # a comment\r\n@" + file + "\r\n\"--version\"\r\n";
         Files.writeString(file, text, Charset.forName(encoding));
@@ -104,15 +104,15 @@ class OversizedInputTest {
     }
 
     @Test
-    void aSecretFileAndAPropertiesFile() throws IOException {
-        Path file = huge("huge.properties");
+    void rejectsOversizedSecretAndPropertiesFiles() throws IOException {
+        Path file = hugeFile("huge.properties");
         assertThatThrownBy(() -> Otedama.builder(file)).hasMessageContainingAll(file.toString(), "larger than");
         OtedamaBuilder pool = Otedama.builder(settings("")).environment(Map.of("OTEDAMA_WALLET_FILE", file.toString()));
         assertThatThrownBy(pool::build).hasMessageContainingAll("OTEDAMA_WALLET_FILE", file.toString(), "larger than");
     }
 
     @Test
-    void aFileFullOfErrorsReportsOnlyTheFirst() throws IOException {
+    void fileFullOfErrorsReportsOnlyTheFirstFew() throws IOException {
         Path junk = Files.writeString(directory.resolve("junk.txt"), "junk\n".repeat(5_000));
         assertThat(FirmwareTable.problems(junk).size()).isBetween(1, 50);
         assertThatThrownBy(PoolOptions.ofFile(settings("chains: " + junk))::load)
@@ -124,7 +124,7 @@ class OversizedInputTest {
     /** A quadratic pattern needs many minutes for each of these, and so exceeds the time limit of every test. */
     @ParameterizedTest
     @ValueSource(strings = {"\n", " \n", "\r"})
-    void blankLinesChangeNothing(String blank) throws IOException {
+    void manyBlankLinesAreIgnored(String blank) throws IOException {
         Map<?, ?> clean = YamlFile.read(settings(""));
         assertThat(YamlFile.read(settings(blank.repeat(400_000)))).isEqualTo(clean);
     }
@@ -144,7 +144,7 @@ class OversizedInputTest {
     }
 
     @Test
-    void aLongListNamesItsLimit() throws IOException {
+    void oversizedListErrorStatesTheLimit() throws IOException {
         String networks = IntStream.rangeClosed(0, 1_000)
                 .mapToObj(i -> "10." + i / 256 + "." + i % 256 + ".0/24")
                 .collect(Collectors.joining(", "));

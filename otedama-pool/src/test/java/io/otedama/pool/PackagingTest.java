@@ -35,7 +35,7 @@ class PackagingTest {
     private static final Pattern VARIABLE = Pattern.compile("OTEDAMA_([A-Z0-9_]+?)(_FILE)?\\b");
 
     @Test
-    void theServiceStartsACommandThatExistsAndKnowsItsExitCodes() throws IOException {
+    void systemdUnitUsesAValidCommandAndExitCode() throws IOException {
         List<String> unit = Files.readAllLines(FILES.resolve("otedama.service"));
 
         String[] command =
@@ -92,7 +92,7 @@ class PackagingTest {
     }
 
     @Test
-    void composeAsksForASafeDaemonThatLetsEveryNetworkOfDockerIn() throws IOException {
+    void composeFileRequiresASafeDaemonVersionAndAllowsDockerNetworks() throws IOException {
         Path chain = FILES.resolve("../../otedama-core/src/main/resources/io/otedama/chain/litecoin.txt");
         String oldestSafe = Files.readString(chain).replaceFirst("(?s).*\ndaemon: LitecoinCore:([0-9.]+).*", "$1");
 
@@ -106,7 +106,7 @@ class PackagingTest {
 
     /** The pool exits with 0 on SIGTERM, so {@code on-failure} would leave it down after a reboot. */
     @Test
-    void everyComposeServiceComesBackAfterAReboot() throws IOException {
+    void everyComposeServiceRestartsAfterAReboot() throws IOException {
         Map<String, Map<String, Map<String, Object>>> compose =
                 new Yaml().load(Files.readString(FILES.resolve("compose.yaml")));
 
@@ -127,7 +127,7 @@ class PackagingTest {
     }
 
     @Test
-    void aContainerWithoutSettingsIsToldWhichVariablesToSet() throws Exception {
+    void containerWithoutSettingsReportsTheRequiredVariables() throws Exception {
         try (PoolProcess run = PoolProcess.start(PoolMain.class, Map.of("OTEDAMA_LISTEN", "127.0.0.1:0"), "run")) {
             assertThat(run.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(run.err()).contains("OTEDAMA_NODES", "OTEDAMA_ADDRESS");
@@ -143,7 +143,7 @@ class PackagingTest {
     }
 
     /** A stand-in for the pool: it records its PID, and the second instance terminates the first. */
-    private static final String POOL = """
+    private static final String FAKE_POOL_SCRIPT = """
             echo $$ >> pools; trap 'exit 7' TERM
             if [ $(wc -l < pools) = 2 ]; then kill $(head -1 pools); fi
             if [ $(wc -l < pools) = 3 ]; then exit 2; fi
@@ -151,17 +151,17 @@ class PackagingTest {
             """;
 
     @Test
-    void aReloadedServiceGoesOnWithTheNextPool(@TempDir Path directory) throws Exception {
+    void reloadHandsTheServiceOverToTheNewPoolProcess(@TempDir Path directory) throws Exception {
         Path pools = directory.resolve("pools");
         Process service = new ProcessBuilder(
                         "env", // Otherwise a build that ignores SIGHUP, as under nohup, would pass that on to the
-                               // script.
+                        // script.
                         "--default-signal=HUP",
                         "sh",
                         FILES.resolve("serve").toString(),
                         "sh",
                         "-c",
-                        POOL)
+                        FAKE_POOL_SCRIPT)
                 .directory(directory.toFile())
                 .inheritIO()
                 .start();
@@ -217,22 +217,22 @@ class PackagingTest {
                 "packaging/kubernetes-members.yaml",
                 "pom.xml"
             })
-    void containersNameSettingsThatExist(String file) throws IOException {
-        Set<String> known = SettingsProbe.keys().keySet().stream()
+    void containerFilesUseOnlyExistingSettings(String file) throws IOException {
+        Set<String> settingKeys = SettingsProbe.keys().keySet().stream()
                 .map(key ->
                         key.replaceFirst("\\[].*", "").toUpperCase(Locale.ROOT).replace('.', '_'))
                 .collect(Collectors.toSet());
-        Set<String> named = VARIABLE.matcher(Files.readString(FILES.resolveSibling(file)))
+        Set<String> referenced = VARIABLE.matcher(Files.readString(FILES.resolveSibling(file)))
                 .results()
                 .map(found -> found.group(1))
                 .collect(Collectors.toSet());
 
-        assertThat(named).isNotEmpty().isSubsetOf(known);
+        assertThat(referenced).isNotEmpty().isSubsetOf(settingKeys);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"kubernetes-group.yaml", "kubernetes-members.yaml"})
-    void containersStartCommandsThatExist(String file) throws IOException {
+    void containerFilesUseOnlyValidCommands(String file) throws IOException {
         List<String> commands = ARGUMENTS
                 .matcher(Files.readString(FILES.resolve(file)))
                 .results()
@@ -250,7 +250,7 @@ class PackagingTest {
 
     /** Such an arrow would break the Javadoc build of a release. */
     @Test
-    void noDrawingHasAnArrowThatJavadocTakesForATag() {
+    void packageDiagramsHaveNoArrowsThatJavadocParsesAsTags() {
         assertThat(SourceTree.ofRepository().main())
                 .filteredOn(file -> file.name().equals("package-info"))
                 .hasSizeGreaterThan(50)

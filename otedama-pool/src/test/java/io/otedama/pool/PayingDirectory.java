@@ -76,7 +76,7 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
     }
 
     /** Records that a block of the pool has matured. */
-    void mature(Hash256 block, int height) {
+    void recordMatureBlock(Hash256 block, int height) {
         ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             journal.append(new BlockRecord()
@@ -103,9 +103,9 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
         return JSON.readTree(summary.out().get(0)).required("wallet").longValue();
     }
 
-    CommandRun payout(String... words) {
+    CommandRun payout(String... args) {
         List<String> all = new ArrayList<>(List.of("payout"));
-        all.addAll(Arrays.asList(words));
+        all.addAll(Arrays.asList(args));
         all.addAll(List.of("--data", data.toString(), "--wallet", wallet.url()));
         return CommandRun.of(all.toArray(String[]::new));
     }

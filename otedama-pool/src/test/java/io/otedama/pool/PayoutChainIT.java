@@ -54,7 +54,7 @@ class PayoutChainIT {
     private final InMemoryJournal journal = new InMemoryJournal();
 
     @Test
-    void minersArePaidOnceAlthoughTheNodesAnswersAreLost() throws Exception {
+    void minersArePaidOnceWhenNodeResponsesAreLost() throws Exception {
         RegtestChain chain = RegtestChain.builder()
                 .network(Network.BITCOIN_REGTEST)
                 .coinbaseMaturity(2)
@@ -96,52 +96,52 @@ class PayoutChainIT {
      * rejoins.
      */
     @Test
-    void whatConfirmsOnAnotherBranchIsNotPaid() throws Exception {
-        RegtestChain ours = RegtestChain.builder().coinbaseMaturity(2).build();
-        RegtestChain theirs = RegtestChain.builder().coinbaseMaturity(2).build();
-        ours.submit(theirs.mineBlock()); // The wallet needs more than the miners are owed, to cover fees.
-        RegtestListener follow = (tip, height) -> theirs.submit(tip);
-        ours.addListener(follow);
+    void paymentConfirmedOnAnotherBranchDoesNotCountAsPaid() throws Exception {
+        RegtestChain poolChain = RegtestChain.builder().coinbaseMaturity(2).build();
+        RegtestChain walletChain = RegtestChain.builder().coinbaseMaturity(2).build();
+        poolChain.submit(walletChain.mineBlock()); // The wallet needs more than the miners are owed, to cover fees.
+        RegtestListener follow = (tip, height) -> walletChain.submit(tip);
+        poolChain.addListener(follow);
         StratumServer stratum = stratum();
-        try (RegtestServer node = RegtestServer.start(ours);
-                RegtestServer payer = RegtestServer.start(theirs);
+        try (RegtestServer node = RegtestServer.start(poolChain);
+                RegtestServer payer = RegtestServer.start(walletChain);
                 Pool pool = pool(node, payer, stratum)) {
             pool.start();
             PayoutRun payouts = pool.payouts().orElseThrow();
             mine(pool, stratum.localAddress().getPort(), MINERS.subList(0, 1), 1);
-            ours.mineBlocks(2);
+            poolChain.mineBlocks(2);
             awaitMature(pool, 2);
             assertThat(payouts.runNow().get(60, TimeUnit.SECONDS).openPayments())
                     .isEqualTo(1);
 
-            ours.removeListener(follow);
-            int fork = ours.height();
-            ours.mineBlocks(9);
-            theirs.mineBlocks(7);
+            poolChain.removeListener(follow);
+            int fork = poolChain.height();
+            poolChain.mineBlocks(9);
+            walletChain.mineBlocks(7);
             awaitMature(pool, BLOCKS_EACH);
             PayoutStatus held = payouts.runNow().get(60, TimeUnit.SECONDS);
             assertThat(held.state()).isEqualTo(PayoutStatus.State.HELD);
             assertThat(held.openPayments()).isEqualTo(1);
             assertThat(payouts.health().detail()).contains("another branch");
 
-            rejoin(theirs, ours, fork);
+            rejoin(walletChain, poolChain, fork);
             await().atMost(Duration.ofMinutes(5)).until(() -> {
-                theirs.mineBlock();
+                walletChain.mineBlock();
                 return OfflineLedger.replay(journal, sequence -> {}).confirmedPayments() == 2;
             });
             Balance balance = OfflineLedger.replay(journal, sequence -> {})
                     .balance(MINERS.get(0))
                     .orElseThrow();
             assertThat(balance.payable() + balance.paying()).isZero();
-            assertThat(received(ours, MINERS.get(0))).isEqualTo(balance.paid());
+            assertThat(received(poolChain, MINERS.get(0))).isEqualTo(balance.paid());
         }
     }
 
-    private static void rejoin(RegtestChain theirs, RegtestChain ours, int fork) {
-        for (int height = fork + 1; height <= ours.height(); height++) {
-            theirs.submit(ours.blockAt(height).orElseThrow());
+    private static void rejoin(RegtestChain walletChain, RegtestChain poolChain, int fork) {
+        for (int height = fork + 1; height <= poolChain.height(); height++) {
+            walletChain.submit(poolChain.blockAt(height).orElseThrow());
         }
-        theirs.addListener((tip, height) -> ours.submit(tip));
+        walletChain.addListener((tip, height) -> poolChain.submit(tip));
     }
 
     private static StratumServer stratum() {
@@ -191,17 +191,17 @@ class PayoutChainIT {
     }
 
     private void assertPaid(RegtestChain chain, long planned) {
-        OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
+        OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
         long paid = 0;
         for (String miner : MINERS) {
-            Balance balance = books.balance(miner).orElseThrow();
+            Balance balance = ledger.balance(miner).orElseThrow();
             assertThat(balance.payable() + balance.paying()).isZero();
             assertThat(received(chain, miner)).isEqualTo(balance.paid());
             paid += balance.paid();
         }
         assertThat(paid).isEqualTo(planned);
-        assertThat(books.confirmedPayments()).isEqualTo(1);
-        assertThat(books.payments()).isEmpty();
+        assertThat(ledger.confirmedPayments()).isEqualTo(1);
+        assertThat(ledger.payments()).isEmpty();
     }
 
     private static long received(RegtestChain chain, String miner) {

@@ -76,14 +76,18 @@ final class PayoutOracle {
         Map<String, Long> safe = received(safeDepth);
         Map<String, Long> confirmed = received(1);
         for (String address : addresses()) {
-            long known = earned(backup, address);
+            long earnedInBackup = earned(backup, address);
             long sent = confirmed.getOrDefault(address, 0L) + unconfirmed.getOrDefault(address, 0L);
             atLeast.put(
                     address,
-                    Math.max(backup.atLeast().getOrDefault(address, 0L), safe.getOrDefault(address, 0L) - known));
+                    Math.max(
+                            backup.atLeast().getOrDefault(address, 0L),
+                            safe.getOrDefault(address, 0L) - earnedInBackup));
             atMost.put(
                     address,
-                    Math.max(backup.atMost().getOrDefault(address, 0L), Math.min(sent, most(address)) - known));
+                    Math.max(
+                            backup.atMost().getOrDefault(address, 0L),
+                            Math.min(sent, maxEntitlement(address)) - earnedInBackup));
         }
         entitlements = new Entitlements(backup.earnings(), atLeast, atMost);
     }
@@ -93,7 +97,7 @@ final class PayoutOracle {
         for (String address : addresses()) {
             assertThat(received.getOrDefault(address, 0L))
                     .as("received by %s", address)
-                    .isLessThanOrEqualTo(most(address) + ROUNDING);
+                    .isLessThanOrEqualTo(maxEntitlement(address) + ROUNDING);
         }
     }
 
@@ -102,8 +106,9 @@ final class PayoutOracle {
         Map<String, Long> received = received(1);
         Map<String, Long> unpaid = new HashMap<>();
         for (String address : addresses()) {
-            long least = earned(entitlements, address) + entitlements.atLeast().getOrDefault(address, 0L);
-            unpaid.put(address, least - received.getOrDefault(address, 0L));
+            long minEntitlement =
+                    earned(entitlements, address) + entitlements.atLeast().getOrDefault(address, 0L);
+            unpaid.put(address, minEntitlement - received.getOrDefault(address, 0L));
         }
         unpaid.values().removeIf(units -> units <= ROUNDING);
         return unpaid;
@@ -115,12 +120,12 @@ final class PayoutOracle {
         return all;
     }
 
-    private long most(String address) {
+    private long maxEntitlement(String address) {
         return earned(entitlements, address) + entitlements.atMost().getOrDefault(address, 0L);
     }
 
-    private long earned(Entitlements by, String address) {
-        return by.earnings().stream()
+    private long earned(Entitlements source, String address) {
+        return source.earnings().stream()
                 .filter(earning -> earning.address().equals(address))
                 .filter(earning -> paysPerShare
                         || node.call("getblockheader", earning.block())

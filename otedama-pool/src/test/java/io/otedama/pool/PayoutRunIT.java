@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** An end-to-end payout test: a pool pays its miners from a wallet whose responses get lost, and pays nobody twice. */
 class PayoutRunIT {
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
     private static final int MATURITY = 2;
     private static final int CONFIRMATIONS = 2;
@@ -73,16 +73,16 @@ class PayoutRunIT {
 
     private void mine(Pool pool, String account, int blocks) throws Exception {
         int next = chain.height() + 1;
-        await().atMost(WAIT)
+        await().atMost(TIMEOUT)
                 .until(() -> Objects.requireNonNull(pool.snapshot().job()).height() == next);
         try (StepMiner miner = new StepMiner(
                 stratum.localAddress().getPort(), new Sha256dProofOfWork(), account + ".rig", "step/1.0")) {
             miner.mine(blocks);
         }
-        assertThat(chain.awaitHeight(next - 1 + blocks, WAIT)).isTrue();
+        assertThat(chain.awaitHeight(next - 1 + blocks, TIMEOUT)).isTrue();
     }
 
-    private OfflineLedger books() {
+    private OfflineLedger ledger() {
         try (JournalReader journal = JournalReader.open(data)) {
             return OfflineLedger.replay(journal, sequence -> {});
         }
@@ -102,12 +102,12 @@ class PayoutRunIT {
     }
 
     private long paid(String miner) {
-        return books().balance(miner).map(Balance::paid).orElse(0L);
+        return ledger().balance(miner).map(Balance::paid).orElse(0L);
     }
 
     @ParameterizedTest
     @EnumSource(FeePayer.class)
-    void rule26_everybodyIsPaidOnceWhateverTheNodeForgetsToAnswer(FeePayer feePayer) throws Exception {
+    void rule26_everyMinerIsPaidOnceDespiteLostNodeResponses(FeePayer feePayer) throws Exception {
         try (RegtestServer node = RegtestServer.start(chain)) {
             String address = new LitecoinRpc(node.endpoint(), node.user(), node.password())
                     .call("getnewaddress")
@@ -117,18 +117,18 @@ class PayoutRunIT {
                 pool.start();
                 mine(pool, MINERS.get(0), 4);
                 mine(pool, MINERS.get(1), 4);
-                await().atMost(WAIT).until(() -> !books().payments().isEmpty());
+                await().atMost(TIMEOUT).until(() -> !ledger().payments().isEmpty());
             }
             node.dropAnswers("sendrawtransaction", 2);
             try (Pool pool = pool(node, address, feePayer)) {
                 pool.start();
                 for (int round = 0; round < 20 && (paid(MINERS.get(0)) == 0 || paid(MINERS.get(1)) == 0); round++) {
-                    long confirmed = books().confirmedPayments();
+                    long confirmed = ledger().confirmedPayments();
                     mine(pool, MINERS.get(round % 2), CONFIRMATIONS);
-                    if (!books().payments().isEmpty()) {
-                        await().atMost(WAIT).until(() -> {
+                    if (!ledger().payments().isEmpty()) {
+                        await().atMost(TIMEOUT).until(() -> {
                             chain.mineBlock(); // A payment that was sent late is not in any of those blocks yet.
-                            return books().confirmedPayments() > confirmed;
+                            return ledger().confirmedPayments() > confirmed;
                         });
                     }
                 }
@@ -141,7 +141,7 @@ class PayoutRunIT {
     private void settle(RegtestServer node, String address, FeePayer feePayer) throws Exception {
         try (Pool pool = pool(node, address, feePayer)) {
             pool.start();
-            await().atMost(WAIT).until(() -> {
+            await().atMost(TIMEOUT).until(() -> {
                 chain.mineBlock();
                 return MINERS.stream().allMatch(this::isSettled);
             });
@@ -152,7 +152,7 @@ class PayoutRunIT {
     }
 
     private boolean isSettled(String miner) {
-        Balance balance = books().balance(miner).orElseThrow();
+        Balance balance = ledger().balance(miner).orElseThrow();
         try {
             return balance.payable() < 100_000
                     && balance.paying() == 0

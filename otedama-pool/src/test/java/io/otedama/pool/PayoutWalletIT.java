@@ -81,7 +81,7 @@ class PayoutWalletIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDaemonThatIsKilledBetweenBroadcastAndAnswerPaysOnce(boolean processed) throws Exception {
+    void daemonKilledBetweenBroadcastAndResponsePaysOnce(boolean processed) throws Exception {
         fixture.flush();
         PreparedTransaction payout;
         try (CuttingProxy proxy = new CuttingProxy(chain.node(0).rpcUrl());
@@ -128,7 +128,7 @@ class PayoutWalletIT {
             assertThat(received.get(Hex.encode(output.script()))).isEqualTo(output.amount());
         }
         long paid = payout.outputs().stream().mapToLong(PaymentOutput::amount).sum();
-        long before = LitecoinWallet.COINS * 150_000_000L;
+        long before = LitecoinWallet.UTXO_COUNT * 150_000_000L;
         assertThat(fixture.wallet().spendable()).isEqualTo(before - paid - payout.fee());
     }
 
@@ -141,15 +141,15 @@ class PayoutWalletIT {
         try (CoreWallet wallet =
                 fixture.builder().passphrase("correct horse"::toCharArray).build()) {
             PreparedTransaction payout = wallet.prepare(plan(FeePayer.WALLET));
-            JsonNode about = chain.node(0).callWallet(fixture.name(), "getwalletinfo");
-            assertThat(about.path("unlocked_until").asLong(-1)).isZero();
+            JsonNode walletInfo = chain.node(0).callWallet(fixture.name(), "getwalletinfo");
+            assertThat(walletInfo.path("unlocked_until").asLong(-1)).isZero();
             assertThat(wallet.broadcast(payout.raw(), payout.txid()).isSuccess())
                     .isTrue();
         }
     }
 
     @Test
-    void coinsOfTheExtensionBlockAreLeftAlone() {
+    void mwebCoinsAreNeverSpent() {
         fixture.mine(LitecoinRegtest.MWEB_HEIGHT - 1 - chain.node(0).height());
         LitecoinNode node = chain.node(0);
         String mweb =
@@ -166,7 +166,7 @@ class PayoutWalletIT {
         List<PaymentOutput> outputs = List.of(new PaymentOutput(fixture.stranger(), base));
         TransactionPlan everything = new TransactionPlan(outputs, FeeRate.fixed(5_000), FeePayer.OUTPUTS, 1_000_000);
         PreparedTransaction payout = fixture.wallet().prepare(everything);
-        assertThat(payout.inputs()).hasSize(LitecoinWallet.COINS);
+        assertThat(payout.inputs()).hasSize(LitecoinWallet.UTXO_COUNT);
         assertThat(fixture.wallet().broadcast(payout.raw(), payout.txid()).isSuccess())
                 .isTrue();
         fixture.mine(1);

@@ -13,7 +13,7 @@ class PluginFolderTest {
     private static final String CLASS_PATH = "java.class.path";
 
     @Test
-    void processesThatThePoolStartsHaveItsPluginsOnTheirClassPath(@TempDir Path plugins) throws Exception {
+    void childProcessesInheritPluginsOnTheClassPath(@TempDir Path plugins) throws Exception {
         Path jar = plugins.resolve("scheme.jar");
         PluginJar.write(jar);
         String before = System.getProperty(CLASS_PATH);

@@ -19,7 +19,7 @@ class PluginVersionsTest {
     Path directory;
 
     @Test
-    void theSamePluginInTwoJarsIsAMistakeThatNamesBoth() throws Exception {
+    void duplicatePluginErrorListsBothJars() throws Exception {
         URL old = plugin("scheme-1.jar");
         try (URLClassLoader one = new URLClassLoader(new URL[] {old, old}, null);
                 URLClassLoader two = new URLClassLoader(new URL[] {old, plugin("scheme-2.jar")}, null)) {
@@ -32,7 +32,7 @@ class PluginVersionsTest {
     }
 
     @Test
-    void ofJarsOnTheClassPathThoseOfTheFolderAreNamedThatCannotBeRead() throws Exception {
+    void reportsOnlyUnreadableJarsFromThePluginFolder() throws Exception {
         Path folder = Files.createDirectory(directory.resolve("plugins"));
         PluginJar.write(folder.resolve("whole.jar"));
         Files.writeString(folder.resolve("half.jar"), "no jar");

@@ -32,28 +32,28 @@ class PoolKillIT {
     Path data;
 
     @Test
-    void whatWasAcknowledgedSurvivesEveryKill() throws Exception {
+    void acknowledgedSharesSurviveEveryKill() throws Exception {
         long seed = SeededRandom.seedFor(PoolKillIT.class);
         System.out.println("PoolKillIT: kills " + KILLS);
         Random random = new Random(seed);
         KillRig rig = new KillRig(data);
-        rig.liveUntil(FIRST_SHARES);
+        rig.runUntil(FIRST_SHARES);
         List<String> points = points(random);
         for (String point : points) {
             int hit = 1 + random.nextInt(hits(point));
-            rig.live(point, hit, pool -> pool.out().contains("at " + point));
+            rig.runAndKill(point, hit, pool -> pool.out().contains("at " + point));
         }
         for (int kill = 0; kill < KILLS; kill++) {
             int shares = rig.acknowledged() + 1 + random.nextInt(MAX_SHARES);
             if (random.nextBoolean()) {
-                rig.liveUntil(shares);
+                rig.runUntil(shares);
             } else {
-                rig.liveUntilExplained(shares);
+                rig.runUntilReconciled(shares);
             }
-            rig.change(random);
+            rig.changeRandomly(random);
             System.out.println("PoolKillIT kill " + (kill + 1) + ", " + rig.acknowledged() + " shares acknowledged");
         }
-        System.out.println("PoolKillIT " + rig.restored() + " restored");
+        System.out.println("PoolKillIT " + rig.restoreCount() + " restored");
         assertThat(rig.settle().confirmedPayments()).isGreaterThan(points.size() / 5);
     }
 

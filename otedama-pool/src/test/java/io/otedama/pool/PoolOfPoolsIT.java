@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A hub and three member pools on the embedded chain, where shares are not blocks and every amount is known. */
 class PoolOfPoolsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** One hash in 8 is a share, and one in 256 a block. */
     private static final Difficulty SHARE = Difficulty.powerOfTwoFor(Target.ofCompact(0x200fffff), 1);
@@ -56,11 +56,12 @@ class PoolOfPoolsIT {
     @TempDir
     private Path directory;
 
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final RegtestChain chain =
-            closing(RegtestChain.builder().bits(BLOCK_BITS).build());
-    private final RegtestServer daemon = closing(RegtestServer.start(chain));
-    private final JsonRpcClient rpc = closing(new JsonRpcClient(NodeEndpoint.parse(daemon.url()), RpcLimits.DEFAULT));
+            closeAfterTest(RegtestChain.builder().bits(BLOCK_BITS).build());
+    private final RegtestServer daemon = closeAfterTest(RegtestServer.start(chain));
+    private final JsonRpcClient rpc =
+            closeAfterTest(new JsonRpcClient(NodeEndpoint.parse(daemon.url()), RpcLimits.DEFAULT));
     private int extranonce;
 
     /** A member pool with two miners, of whom the first does three times the work of the second. */
@@ -68,13 +69,13 @@ class PoolOfPoolsIT {
 
     @AfterEach
     void closeEverything() throws Exception {
-        for (AutoCloseable part : open) {
+        for (AutoCloseable part : resources) {
             part.close();
         }
     }
 
     @Test
-    void aBlockOfTheHubReachesTheMinersOfEveryPool() throws Exception {
+    void hubBlockPaysTheMinersOfEveryMemberPool() throws Exception {
         ApiPool hub = startHub();
         CommandRun check = CommandRun.of(
                 "check", "--config", directory.resolve("hub/pool.yaml").toString());
@@ -89,14 +90,14 @@ class PoolOfPoolsIT {
             mine(member, member.big(), i == 0 ? 2 : 3 * rounds, false); // The block will be the third share.
             mine(member, member.small(), rounds, false);
             int sent = i == 0 ? 3 : 4 * rounds;
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() ->
                             member.pool().get("upstreams").findValue("accepted").asInt() == sent);
         }
         var unused = chain.mineBlock(); // The hub's next coinbase pays all three member pools.
         Member finder = members.get(0);
         mine(finder, finder.big(), 1, true);
-        await().atMost(PATIENCE).until(() -> chain.height() == 2);
+        await().atMost(TIMEOUT).until(() -> chain.height() == 2);
         long reward = chain.template().coinbaseValue();
 
         assertThat(finder.pool().get("blocks").get("items")).isEmpty();
@@ -117,7 +118,7 @@ class PoolOfPoolsIT {
             assertThat(received(member.big()) + received(member.small())).isEqualTo(forMiners);
             assertThat(received(member.small())).isCloseTo(forMiners / 4, withinPercentage(0.01));
         }
-        await().atMost(PATIENCE).until(() -> hub.get("blocks").get("items").size() == 1);
+        await().atMost(TIMEOUT).until(() -> hub.get("blocks").get("items").size() == 1);
 
         mine(finder, finder.big(), 1, false);
         runCommandsAfterStopping(finder);
@@ -160,19 +161,19 @@ class PoolOfPoolsIT {
     }
 
     @Test
-    void payoutNeedsAnAddressOfItsOwnForEachUpstream() {
-        String own = FakeAddresses.of(1);
+    void payoutRequiresADistinctAddressForEachUpstream() {
+        String poolAddress = FakeAddresses.of(1);
         OtedamaBuilder builder = Otedama.builder()
                 .node(daemon.url())
-                .address(own)
+                .address(poolAddress)
                 .payout("pplns")
                 .upstream("a", u -> u.url("stratum+tcp://127.0.0.1:1").user("x"))
-                .upstream("b", u -> u.url("stratum+tcp://127.0.0.1:1").user("x").paysTo(own))
+                .upstream("b", u -> u.url("stratum+tcp://127.0.0.1:1").user("x").paysTo(poolAddress))
                 .upstream(
                         "c",
                         u -> u.url("stratum+tcp://127.0.0.1:1")
                                 .user("x")
-                                .paysTo(own)
+                                .paysTo(poolAddress)
                                 .pays("blocks"));
 
         assertThatThrownBy(builder::build)
@@ -228,7 +229,7 @@ class PoolOfPoolsIT {
     }
 
     private ApiPool start(String name, String settings) throws IOException, InterruptedException {
-        return closing(
+        return closeAfterTest(
                 ApiPool.start(directory.resolve(name), settings + """
                 nodes: %s
                 data: '%s'
@@ -245,11 +246,12 @@ class PoolOfPoolsIT {
                 .userAgent("cgminer/4")
                 .build()) {
             miner.start().join();
-            StratumJob job = await().atMost(PATIENCE)
+            StratumJob job = await().atMost(TIMEOUT)
                     .until(
                             miner::currentJob,
-                            now -> now != null
-                                    && now.previousBlock().equals(chain.tip().hash()));
+                            current -> current != null
+                                    && current.previousBlock()
+                                            .equals(chain.tip().hash()));
             for (int i = 0; i < shares; i++) {
                 byte[] extranonce2 = new byte[job.extranonceSize()];
                 extranonce2[0] = (byte) ++extranonce;
@@ -279,7 +281,7 @@ class PoolOfPoolsIT {
     }
 
     private static List<EarningsReport.Receipt> awaitReceipts(Member member, int count) {
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .until(
                         () -> {
                             var unused = member.pool().post("admin/payout/run");
@@ -289,7 +291,7 @@ class PoolOfPoolsIT {
     }
 
     private void awaitPayment(Member member) {
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             var unusedStatus = member.pool().post("admin/payout/run");
             var unusedBlock = chain.mineBlock();
             return received(member.small()) > 0;
@@ -306,8 +308,8 @@ class PoolOfPoolsIT {
                 .sum();
     }
 
-    private <T extends AutoCloseable> T closing(T part) {
-        open.push(part);
+    private <T extends AutoCloseable> T closeAfterTest(T part) {
+        resources.push(part);
         return part;
     }
 }

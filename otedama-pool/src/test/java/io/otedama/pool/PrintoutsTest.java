@@ -23,7 +23,7 @@ class PrintoutsTest extends ReleasedDirectories {
 
     /** A stable order makes two printouts of one journal comparable. */
     @Test
-    void partsOfRecordsHaveOneOrderInEveryProcess() throws IOException {
+    void recordFieldsArePrintedInAStableOrder() throws IOException {
         assertThat(tail(WALLET))
                 .containsPattern("inputs=\"\\[\\{txid=\\w+, index=\\d+}")
                 .containsPattern("outputs=\"\\[\\{account=\\w+, debited=\\d+, sent=\\d+}");

@@ -24,17 +24,17 @@ class ProfileIT {
     @TempDir
     Path directory;
 
-    private List<String> profile(int exitCode, String... more) throws Exception {
-        String[] args = new String[more.length + 1];
+    private List<String> profile(int exitCode, String... options) throws Exception {
+        String[] args = new String[options.length + 1];
         args[0] = "profile";
-        System.arraycopy(more, 0, args, 1, more.length);
+        System.arraycopy(options, 0, args, 1, options.length);
         CommandRun run = CommandRun.of(args);
         assertThat(run.exitCode()).as(run.err()).isEqualTo(exitCode);
         return exitCode == ExitCode.OK ? run.out() : List.of(run.err());
     }
 
     @Test
-    void aPoolsTimeAndStepsAreShown() throws Exception {
+    void profileShowsWhereARunningPoolSpendsItsTime() throws Exception {
         Path file = directory.resolve("pool.jfr");
         try (PoolProcess demo = PoolProcess.start(
                 PoolMain.class,
@@ -57,18 +57,18 @@ class ProfileIT {
                     .anyMatch(line -> line.startsWith("PipelineStage "));
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                     .isEqualTo("rw-------");
-            assertThatItIsForAnybody(RecordingFile.readAllEvents(file));
+            assertSafeToShare(RecordingFile.readAllEvents(file));
             assertThat(profile(ExitCode.CONFIGURATION, "--pid", pid, "--file", file.toString()))
                     .allMatch(text -> text.contains("exists"));
 
             Path interrupted = directory.resolve("interrupted.jfr");
             CommandThread.start("profile", "--seconds", "3600", "--pid", pid, "--file", interrupted.toString())
-                    .end();
+                    .stopAndGetOutput();
             assertThat(interrupted).isNotEmptyFile();
         }
     }
 
-    private static void assertThatItIsForAnybody(List<RecordedEvent> events) {
+    private static void assertSafeToShare(List<RecordedEvent> events) {
         assertThat(events)
                 .as("rule 32: the environment of the pool has a password; nor has it addresses, of the daemons for"
                         + " example")
@@ -82,7 +82,7 @@ class ProfileIT {
     }
 
     @Test
-    void whatCannotBeRecordedIsSaid() throws Exception {
+    void invalidProfileRequestsAreReported() throws Exception {
         assertThat(profile(ExitCode.CONFIGURATION, "--seconds", "0")).allMatch(text -> text.contains("1 to 3600"));
         Path file = directory.resolve("none.jfr");
         assertThat(profile(ExitCode.FAILURE, "--pid", "999999999", "--file", file.toString()))

@@ -59,7 +59,7 @@ class PromisedApiTest {
     private static final Pattern PROMISED_TYPE = Pattern.compile("CLSS .*?(io\\.otedama\\.[a-z.]*)[A-Z].*");
 
     /** SigTest's logger, which prints the arguments of each run. A strong reference keeps its level from being lost. */
-    private static final Logger CHATTER = Logger.getLogger(SignatureTest.class.getName());
+    private static final Logger SIGTEST_LOGGER = Logger.getLogger(SignatureTest.class.getName());
 
     private static final Path NEW_TYPES = PromisedList.file("new-types.txt");
 
@@ -119,11 +119,11 @@ class PromisedApiTest {
         POOL(Otedama.class, "io.otedama.pool.embed"),
         TESTKIT(TestPool.class, "io.otedama.test");
 
-        private final Class<?> member;
+        private final Class<?> sampleClass;
         private final List<String> used;
 
-        Module(Class<?> member, String... used) {
-            this.member = member;
+        Module(Class<?> sampleClass, String... used) {
+            this.sampleClass = sampleClass;
             this.used = List.of(used);
         }
 
@@ -132,7 +132,8 @@ class PromisedApiTest {
          * the node depends on it.
          */
         private Stream<Path> classes() {
-            return (this == NODE ? Stream.of(member, RegtestChain.class) : Stream.of(member)).map(Module::location);
+            return (this == NODE ? Stream.of(sampleClass, RegtestChain.class) : Stream.of(sampleClass))
+                    .map(Module::location);
         }
 
         private static Path location(Class<?> type) {
@@ -209,11 +210,11 @@ class PromisedApiTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatEmbeddersCallIsThere(Module module) throws IOException {
-        CHATTER.setLevel(Level.OFF);
+    void publicApiIsBackwardCompatible(Module module) throws IOException {
+        SIGTEST_LOGGER.setLevel(Level.OFF);
         boolean first = !Files.exists(module.signatures()) && PromisedList.isRenewed();
         if (!first) {
-            assertThat(broken(module))
+            assertThat(incompatibilities(module))
                     .as("Embedders compile against this. Keep the old member, deprecated, beside the new one, and"
                             + " give a new method of an interface a default; docs/compatibility.md says how"
                             + " something is retired")
@@ -225,7 +226,7 @@ class PromisedApiTest {
     }
 
     @Test
-    void packagesThatWereExportedStillAre() throws IOException {
+    void previouslyExportedPackagesAreStillExported() throws IOException {
         Set<String> promised = Files.readAllLines(Module.CORE.signatures()).stream()
                 .map(PROMISED_TYPE::matcher)
                 .filter(type -> type.matches())
@@ -234,7 +235,7 @@ class PromisedApiTest {
         assertThat(exports()).containsAll(promised);
     }
 
-    private static String broken(Module module) throws IOException {
+    private static String incompatibilities(Module module) throws IOException {
         StringWriter report = new StringWriter();
         SignatureTest test = new SignatureTest() {
             @Override
@@ -264,23 +265,23 @@ class PromisedApiTest {
         boolean complete = setup.isPassed()
                 || (module == Module.STRATUM && report.toString().contains("Written to sigfile"));
         assertThat(complete).as(report.toString()).isTrue();
-        List<String> today = Files.readAllLines(module.signatures()).stream()
+        List<String> currentLines = Files.readAllLines(module.signatures()).stream()
                 .filter(line -> !HIDDEN.matcher(line).matches())
                 .toList();
-        Files.write(module.signatures(), keepingAncestry(newTypes.withoutInternal(today), before));
+        Files.write(module.signatures(), withInheritedInterfaces(newTypes.withoutInternal(currentLines), before));
     }
 
     /**
      * SigTest omits the interfaces that a class inherits through a package-private superclass, so those of the earlier
      * list are carried over.
      */
-    private static List<String> keepingAncestry(List<String> today, List<String> before) {
+    private static List<String> withInheritedInterfaces(List<String> currentLines, List<String> before) {
         List<String> merged = new ArrayList<>();
-        for (int i = 0; i < today.size(); i++) {
-            merged.add(today.get(i));
-            if (today.get(i).startsWith("CLSS ")) {
-                List<String> current = entry(today, i);
-                entry(before, before.indexOf(today.get(i))).stream()
+        for (int i = 0; i < currentLines.size(); i++) {
+            merged.add(currentLines.get(i));
+            if (currentLines.get(i).startsWith("CLSS ")) {
+                List<String> current = entry(currentLines, i);
+                entry(before, before.indexOf(currentLines.get(i))).stream()
                         .filter(line -> line.startsWith("intf ") && !current.contains(line))
                         .forEach(merged::add);
             }
@@ -301,8 +302,8 @@ class PromisedApiTest {
         return loader;
     }
 
-    private static String[] arguments(Module module, String... more) throws IOException {
-        List<String> all = new ArrayList<>(List.of(more));
+    private static String[] arguments(Module module, String... options) throws IOException {
+        List<String> all = new ArrayList<>(List.of(options));
         String classes = Stream.concat(Stream.of(module), Stream.of(Module.values()))
                 .flatMap(Module::classes)
                 .distinct()
@@ -318,8 +319,8 @@ class PromisedApiTest {
     }
 
     private static List<String> exports() throws IOException {
-        for (URL page : Collections.list(Pool.class.getClassLoader().getResources("module-info.class"))) {
-            try (InputStream in = page.openStream()) {
+        for (URL moduleInfo : Collections.list(Pool.class.getClassLoader().getResources("module-info.class"))) {
+            try (InputStream in = moduleInfo.openStream()) {
                 ModuleDescriptor module = ModuleDescriptor.read(in);
                 if (module.name().equals("io.otedama.core")) {
                     return module.exports().stream()

@@ -41,17 +41,17 @@ final class PromisedList {
     }
 
     /** Returns whether every listed fact still holds. */
-    boolean holds(SortedSet<String> today) {
-        return today.containsAll(facts());
+    boolean holds(SortedSet<String> current) {
+        return current.containsAll(facts());
     }
 
     /** Fails with every listed fact that no longer holds. */
-    void check(SortedSet<String> today) {
-        SortedSet<String> gone = new TreeSet<>(facts());
-        gone.removeAll(today);
-        assertThat(gone).as(REMEDY).isEmpty();
+    void check(SortedSet<String> current) {
+        SortedSet<String> missing = new TreeSet<>(facts());
+        missing.removeAll(current);
+        assertThat(missing).as(REMEDY).isEmpty();
         if (isRenewed()) {
-            write(today);
+            write(current);
         }
     }
 
@@ -68,9 +68,9 @@ final class PromisedList {
         }
     }
 
-    private void write(SortedSet<String> today) {
+    private void write(SortedSet<String> current) {
         List<String> lines = new ArrayList<>(List.of(title));
-        lines.addAll(today);
+        lines.addAll(current);
         try {
             Files.createDirectories(DIRECTORY);
             Files.write(file, lines);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /** Existing scripts, settings files and HTTP clients keep working. */
 class PromisedListsTest {
     /** Keyword values that only some keys accept. */
-    private static final String WORDS =
+    private static final String KEYWORDS =
             "off true miners pool none required allowed batch interval:100ms os sha256d scrypt automatic held blocking"
                     + " sleeping yielding busy-spin solo prop pplns tides pps pplns:window=2,fee=100";
 
@@ -31,7 +31,7 @@ class PromisedListsTest {
     private static final Set<String> NO_DEFAULT = Set.of("null", "", "false", "[]");
 
     @Test
-    void everyOptionIsUnderstood() {
+    void everyPromisedOptionIsStillAccepted() {
         SortedSet<String> facts = new TreeSet<>();
         PoolMain main = new PoolMain(CommandOutput.ofProcess(), new StopSignal());
         describe("", main.commandLine(""), facts);
@@ -64,9 +64,9 @@ class PromisedListsTest {
             if (option.isMultiValue()) {
                 facts.add(fact + " may be repeated");
             }
-            String unset = option.defaultValueString();
-            if (!NO_DEFAULT.contains(unset) && !unset.startsWith("$")) {
-                facts.add(fact + " defaults to " + unset.toLowerCase(Locale.ROOT));
+            String defaultValue = option.defaultValueString();
+            if (!NO_DEFAULT.contains(defaultValue) && !defaultValue.startsWith("$")) {
+                facts.add(fact + " defaults to " + defaultValue.toLowerCase(Locale.ROOT));
             }
             if (option.completionCandidates() != null) {
                 option.completionCandidates()
@@ -76,15 +76,15 @@ class PromisedListsTest {
     }
 
     @Test
-    void everyKeyOfTheSettingsIsUnderstood() {
+    void everyPromisedSettingIsStillAccepted() {
         SortedSet<String> facts = new TreeSet<>();
         SettingsProbe.keys().forEach((key, leaf) -> {
             facts.add(key + " takes " + leaf.kind());
-            if (!leaf.unset().isEmpty() && !key.startsWith("pipeline.")) { // Those defaults depend on the host.
-                facts.add(key + " defaults to " + leaf.unset());
+            if (!leaf.defaultValue().isEmpty() && !key.startsWith("pipeline.")) { // Those defaults depend on the host.
+                facts.add(key + " defaults to " + leaf.defaultValue());
             }
             if (leaf.kind().equals("a text") && !SettingsProbe.accepts(key, "qqqq")) {
-                Stream.of(WORDS.split(" "))
+                Stream.of(KEYWORDS.split(" "))
                         .filter(word -> SettingsProbe.accepts(key, word))
                         .forEach(word -> facts.add(key + " accepts " + word));
             }
@@ -93,7 +93,7 @@ class PromisedListsTest {
     }
 
     @Test
-    void everyRouteIsServed() throws IOException {
+    void everyPromisedRouteIsStillServed() throws IOException {
         JsonNode api = new ObjectMapper().readTree(MetaRoutes.openApiDocument());
         SortedSet<String> facts = new TreeSet<>();
         for (Map.Entry<String, JsonNode> path : api.get("paths").properties()) {
@@ -114,38 +114,39 @@ class PromisedListsTest {
     }
 
     private static String parameter(String route, JsonNode parameter) {
-        String unset = parameter.at("/schema/default").asText();
+        String defaultValue = parameter.at("/schema/default").asText();
         return route + " takes " + parameter.get("name").textValue() + " in the "
                 + parameter.get("in").textValue() + (parameter.path("required").asBoolean() ? ", always" : "")
-                + (unset.isEmpty() ? "" : ", default " + unset);
+                + (defaultValue.isEmpty() ? "" : ", default " + defaultValue);
     }
 
     /**
-     * @param of the prefix of each fact: the route, whether it takes or returns the fields, and the field that holds
+     * @param prefix the prefix of each fact: the route, whether it takes or returns the fields, and the field that holds
      *     them
-     * @param open the enclosing schemas, which stop recursion because a schema may contain itself
+     * @param enclosing the enclosing schemas, which stop recursion because a schema may contain itself
      */
-    private static void fields(JsonNode api, JsonNode schema, String of, List<String> open, SortedSet<String> facts) {
+    private static void fields(
+            JsonNode api, JsonNode schema, String prefix, List<String> enclosing, SortedSet<String> facts) {
         String name = schema.path("$ref").asText();
         if (!name.isEmpty()) {
-            if (!open.contains(name)) {
+            if (!enclosing.contains(name)) {
                 List<String> deeper =
-                        Stream.concat(open.stream(), Stream.of(name)).toList();
-                fields(api, api.at(name.substring(1)), of, deeper, facts);
+                        Stream.concat(enclosing.stream(), Stream.of(name)).toList();
+                fields(api, api.at(name.substring(1)), prefix, deeper, facts);
             }
             return;
         }
         for (String choice : List.of("anyOf", "oneOf", "allOf")) {
-            schema.path(choice).forEach(one -> fields(api, one, of, open, facts));
+            schema.path(choice).forEach(one -> fields(api, one, prefix, enclosing, facts));
         }
         if (schema.has("items")) {
-            fields(api, schema.get("items"), of + "[]", open, facts);
+            fields(api, schema.get("items"), prefix + "[]", enclosing, facts);
         }
         for (Map.Entry<String, JsonNode> field : schema.path("properties").properties()) {
-            String fact = of + (of.endsWith(" ") ? "" : ".") + field.getKey();
+            String fact = prefix + (prefix.endsWith(" ") ? "" : ".") + field.getKey();
             JsonNode type = field.getValue().path("type");
             facts.add(fact + (type.isMissingNode() ? "" : ": " + type.toString().replace("\"", "")));
-            fields(api, field.getValue(), fact, open, facts);
+            fields(api, field.getValue(), fact, enclosing, facts);
         }
     }
 }

@@ -48,13 +48,13 @@ class PromisedRunTest {
     static void runAll(@TempDir Path data) throws Exception {
         String options = "--http 127.0.0.1:0 --miners 1 --maturity 2 --payout pplns:fee=100";
         try (CommandThread demo = CommandThread.start(
-                QuickDemo.words(data, options.split(" ", -1)).toArray(String[]::new))) {
+                QuickDemo.arguments(data, options.split(" ", -1)).toArray(String[]::new))) {
             String http = demo.awaitLine("http: listening on ");
             String[] sv2 = demo.awaitLine("sv2: listening on ").split(" authority=", -1);
             try (CommandThread proxy =
                     CommandThread.start("proxy", "--listen", "127.0.0.1:0", "--upstream", sv2[0] + "/" + sv2[1])) {
                 proxy.awaitLine("proxy: listening on ");
-                proxy.end().forEach(PromisedRunTest::line);
+                proxy.stopAndGetOutput().forEach(PromisedRunTest::recordLine);
             }
             // Some metrics need the node's first responses, and balances need a mature block. The test reports any that
             // never appear.
@@ -64,16 +64,16 @@ class PromisedRunTest {
                         && !blocks(data, "IN_CHAIN").isEmpty()
                         && !blocks(data, "MATURE").isEmpty();
             });
-            demo.end().forEach(PromisedRunTest::line);
+            demo.stopAndGetOutput().forEach(PromisedRunTest::recordLine);
         }
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            run("check", "--node", node.url(), "--address", ADDRESS).out().forEach(PromisedRunTest::line);
-            run("check", "--node", node.url()).out().forEach(PromisedRunTest::line);
+            run("check", "--node", node.url(), "--address", ADDRESS).out().forEach(PromisedRunTest::recordLine);
+            run("check", "--node", node.url()).out().forEach(PromisedRunTest::recordLine);
         }
-        runOn(data);
+        runDataCommands(data);
     }
 
-    private static void runOn(Path data) {
+    private static void runDataCommands(Path data) {
         try (FileGuardStore store = FileGuardStore.open(data.resolve("guard"))) {
             long now = System.currentTimeMillis();
             store.replace(List.of(new GuardRecord(
@@ -97,12 +97,12 @@ class PromisedRunTest {
             args.addAll(List.of("--data", data.toString()));
             String name = command.replaceFirst("( --.*| \\d+)$", "");
             if (name.matches("ledger verify|store rebuild|payout run")) {
-                run(args.toArray(String[]::new)).out().forEach(PromisedRunTest::line);
+                run(args.toArray(String[]::new)).out().forEach(PromisedRunTest::recordLine);
             }
             args.add("--json");
-            run(args.toArray(String[]::new)).out().forEach(json -> json(name, json));
+            run(args.toArray(String[]::new)).out().forEach(json -> recordJson(name, json));
         }
-        run("guard", "unban", NETWORK, "--data", data.toString()).out().forEach(PromisedRunTest::line);
+        run("guard", "unban", NETWORK, "--data", data.toString()).out().forEach(PromisedRunTest::recordLine);
     }
 
     /** Creates a debt, because the demo may have paid everything it owed. */
@@ -130,7 +130,7 @@ class PromisedRunTest {
     }
 
     /** Records a line's fixed text and the name of each value. */
-    private static void line(String line) {
+    private static void recordLine(String line) {
         String words = SOCKET.matcher(line).replaceAll("HOST:PORT").replace(NETWORK, "NETWORK");
         int values = words.indexOf('=') < 0 ? words.length() : words.lastIndexOf(' ', words.indexOf('='));
         LINES.add(words.substring(0, values));
@@ -141,23 +141,24 @@ class PromisedRunTest {
         }
     }
 
-    private static void json(String command, String line) {
+    private static void recordJson(String command, String line) {
         try {
-            JsonNode answer = new ObjectMapper().readTree(line);
-            String record = command.equals("journal tail") ? answer.get("type").textValue() + "." : "";
-            fields(command.replace(ADDRESS, "ADDRESS").replace(NETWORK, "NETWORK") + " --json: " + record, answer);
+            JsonNode output = new ObjectMapper().readTree(line);
+            String record = command.equals("journal tail") ? output.get("type").textValue() + "." : "";
+            recordFields(
+                    command.replace(ADDRESS, "ADDRESS").replace(NETWORK, "NETWORK") + " --json: " + record, output);
         } catch (IOException e) {
             throw new AssertionError(command + " says " + line, e);
         }
     }
 
-    private static void fields(String of, JsonNode value) {
+    private static void recordFields(String prefix, JsonNode value) {
         value.properties().forEach(field -> {
-            LINES.add(of + field.getKey());
-            fields(of + field.getKey() + ".", field.getValue());
+            LINES.add(prefix + field.getKey());
+            recordFields(prefix + field.getKey() + ".", field.getValue());
         });
         if (value.isArray()) {
-            value.forEach(element -> fields(of.substring(0, of.length() - 1) + "[].", element));
+            value.forEach(element -> recordFields(prefix.substring(0, prefix.length() - 1) + "[].", element));
         }
     }
 
@@ -183,12 +184,12 @@ class PromisedRunTest {
     }
 
     @Test
-    void everyMetricIsTold() {
+    void everyPromisedMetricIsExported() {
         METRICS.check(metrics);
     }
 
     @Test
-    void everyLineForScriptsIsPrinted() {
+    void everyPromisedOutputLineIsPrinted() {
         new PromisedList("output.txt", "Lines on standard output, the values they name, and the fields of --json")
                 .check(LINES);
     }

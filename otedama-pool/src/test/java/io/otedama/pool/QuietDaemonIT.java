@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class QuietDaemonIT {
     private static final int RESTARTS = 50;
-    private static final Duration QUIET = Duration.ofHours(6);
+    private static final Duration IDLE_TIME = Duration.ofHours(6);
 
     /** How often a pool refreshes its template while the chain is idle. */
     private static final Duration REFRESH = Duration.ofSeconds(30);
@@ -42,22 +42,22 @@ class QuietDaemonIT {
     @TempDir
     private Path directory;
 
-    private final AtomicLong passed = new AtomicLong(); // Simulated elapsed time in nanoseconds.
+    private final AtomicLong skippedNanos = new AtomicLong(); // Simulated elapsed time in nanoseconds.
 
     private final PoolClock clock = new PoolClock() {
         @Override
         public long nanoTime() {
-            return System.nanoTime() + passed.get();
+            return System.nanoTime() + skippedNanos.get();
         }
 
         @Override
         public long epochMillis() {
-            return System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(passed.get());
+            return System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(skippedNanos.get());
         }
     };
 
     @Test
-    void afterFiftyRestartsAndAQuietWhileAFoundBlockIsTaken() throws Exception {
+    void blockIsAcceptedAfterFiftyRestartsAndALongIdlePeriod() throws Exception {
         try (LitecoinRegtest chain = LitecoinRegtest.start(directory.resolve("nodes"), 2)) {
             LitecoinNode daemon = chain.node(0);
             daemon.call("createwallet", "w");
@@ -71,7 +71,7 @@ class QuietDaemonIT {
                             .as("work after start %s", i)
                             .isTrue();
                 }
-                assertThat(busy(daemon)).isLessThanOrEqualTo(MAX_BUSY);
+                assertThat(busyThreads(daemon)).isLessThanOrEqualTo(MAX_BUSY);
             }
             StratumServer stratum = new StratumServer(StratumConfig.builder()
                     .listen(new InetSocketAddress("127.0.0.1", 0))
@@ -84,7 +84,7 @@ class QuietDaemonIT {
                     .frontEnd(stratum)
                     .build()) {
                 pool.start();
-                passQuietHours(daemon, nodes);
+                simulateIdleHours(daemon, nodes);
                 try (StepMiner miner = new StepMiner(stratum.localAddress().getPort(), new ScryptProofOfWork())) {
                     miner.mine(1);
                     await().atMost(Duration.ofMinutes(5)).until(() -> daemon.height() == 1);
@@ -95,15 +95,15 @@ class QuietDaemonIT {
     }
 
     /** Makes the pool request as many templates as it would in six hours. */
-    private void passQuietHours(LitecoinNode daemon, CoreNode node) throws InterruptedException {
+    private void simulateIdleHours(LitecoinNode daemon, CoreNode node) throws InterruptedException {
         Semaphore templates = new Semaphore(0);
         node.templates().subscribe(update -> templates.release());
-        for (long seconds = 0; seconds < QUIET.toSeconds(); seconds += REFRESH.toSeconds()) {
-            passed.addAndGet(REFRESH.toNanos());
+        for (long seconds = 0; seconds < IDLE_TIME.toSeconds(); seconds += REFRESH.toSeconds()) {
+            skippedNanos.addAndGet(REFRESH.toNanos());
             templates.drainPermits();
             node.templates().refresh();
             assertThat(templates.tryAcquire(60, TimeUnit.SECONDS)).isTrue();
-            assertThat(busy(daemon)).isLessThanOrEqualTo(MAX_BUSY);
+            assertThat(busyThreads(daemon)).isLessThanOrEqualTo(MAX_BUSY);
         }
     }
 
@@ -115,7 +115,7 @@ class QuietDaemonIT {
                 .build();
     }
 
-    private static int busy(LitecoinNode daemon) {
+    private static int busyThreads(LitecoinNode daemon) {
         return daemon.call("getrpcinfo").path("active_commands").size();
     }
 }

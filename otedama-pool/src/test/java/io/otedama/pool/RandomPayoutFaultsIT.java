@@ -157,7 +157,7 @@ class RandomPayoutFaultsIT {
                 new Step("share", 4, this::share),
                 new Step("earn and pay", 6, this::earnAndPay),
                 new Step("blocks", 3, () -> mine(1 + random.nextInt(3))),
-                new Step("payout run", 2, () -> order("run", PayoutRun::runNow)),
+                new Step("payout run", 2, () -> runAction("run", PayoutRun::runNow)),
                 new Step("bump", 2, this::bump),
                 new Step("bumpfee in the wallet", 1, this::bumpInWallet),
                 new Step("evicted payment", 4, this::evictPayment),
@@ -232,7 +232,7 @@ class RandomPayoutFaultsIT {
             }
             mine(RestorablePool.MATURITY);
             for (int round = 0; round < MAX_RECOVERY_ROUNDS && !isSettled(); round++) {
-                if (order("run", PayoutRun::runNow).state() == PayoutStatus.State.HELD) {
+                if (runAction("run", PayoutRun::runNow).state() == PayoutStatus.State.HELD) {
                     abandon(true);
                     followAdvice();
                 }
@@ -292,7 +292,7 @@ class RandomPayoutFaultsIT {
         private void earnAndPay() throws Exception {
             share();
             mine(RestorablePool.MATURITY);
-            order("run", PayoutRun::runNow);
+            runAction("run", PayoutRun::runNow);
         }
 
         private void evictPayment() throws Exception {
@@ -349,7 +349,7 @@ class RandomPayoutFaultsIT {
         }
 
         private void bump() {
-            paymentNumbers().forEach(id -> order("raise " + id, run -> run.raise(id)));
+            paymentNumbers().forEach(id -> runAction("raise " + id, run -> run.raise(id)));
         }
 
         private void bumpInWallet() {
@@ -371,13 +371,13 @@ class RandomPayoutFaultsIT {
 
         /** Tries every decision; the pool must reject those that are not safe. */
         private void followAdvice() {
-            String reason = order("refresh", PayoutRun::refresh).reason();
+            String reason = runAction("refresh", PayoutRun::refresh).reason();
             if (!reason.isEmpty()) {
-                withdrawals.forEach(txid -> order(
+                withdrawals.forEach(txid -> runAction(
                         "ignore " + txid, run -> run.ignoreSends(List.of(Hash256.ofDisplay(txid)), "withdrawal")));
             }
-            order("book", run -> run.bookSends(List.of()));
-            paymentNumbers().forEach(id -> order("cancel " + id, run -> run.cancel(id)));
+            runAction("book", run -> run.bookSends(List.of()));
+            paymentNumbers().forEach(id -> runAction("cancel " + id, run -> run.cancel(id)));
         }
 
         private void relayOldTransactions() {
@@ -436,7 +436,7 @@ class RandomPayoutFaultsIT {
             followAdvice();
             share(miner);
             mine(RestorablePool.MATURITY);
-            order("run", PayoutRun::runNow);
+            runAction("run", PayoutRun::runNow);
             mine(MAX_REORG + 1);
             restoreData();
             share(miner);
@@ -455,10 +455,10 @@ class RandomPayoutFaultsIT {
         }
 
         /** Runs an operator action that the pool may reject, and returns the pool's status afterwards. */
-        private PayoutStatus order(String name, Function<PayoutRun, CompletableFuture<PayoutStatus>> order) {
+        private PayoutStatus runAction(String name, Function<PayoutRun, CompletableFuture<PayoutStatus>> action) {
             runs += name.equals("run") ? 1 : 0;
             try {
-                history.add("  " + name + ": " + order.apply(pool.payouts()).join());
+                history.add("  " + name + ": " + action.apply(pool.payouts()).join());
                 node.call("getrawmempool")
                         .forEach(txid -> seenByOthers.computeIfAbsent(
                                 txid.asText(),

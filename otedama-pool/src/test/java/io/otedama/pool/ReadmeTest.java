@@ -14,7 +14,7 @@ class ReadmeTest {
             Path.of("../examples/plain-java/src/main/java/io/otedama/examples/EmbeddedPool.java");
 
     @Test
-    void thePageOnEmbeddingShowsTheCodeThatIsTested() throws IOException {
+    void embeddingPageMatchesTheTestedExample() throws IOException {
         List<String> page = Files.readAllLines(Path.of("../docs/embedding.md"));
 
         assertThat(between(page, "```java", "```"))
@@ -28,7 +28,7 @@ class ReadmeTest {
     }
 
     @Test
-    void theEmbeddedPoolIsAboutTwentyLines() throws IOException {
+    void embeddingExampleHasAtMostTwentyLines() throws IOException {
         List<String> main =
                 between(Files.readAllLines(SOURCE), "    public static void main(String[] args) {", "    }");
 

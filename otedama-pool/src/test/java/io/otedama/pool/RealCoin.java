@@ -54,7 +54,7 @@ enum RealCoin {
      * Returns whether its regtest is too slow to mine: a block takes a million scrypt hashes, and a reward matures only
      * after dozens of blocks.
      */
-    boolean isHard() {
+    boolean isSlowToMine() {
         return this == LUCKYCOIN || this == JUNKCOIN;
     }
 

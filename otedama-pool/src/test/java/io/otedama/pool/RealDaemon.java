@@ -21,7 +21,7 @@ final class RealDaemon implements AutoCloseable {
     private static final String SETTINGS = "upnp=0\nnatpmp=0\nfixedseeds=0\n";
 
     private final List<LitecoinNode> nodes = new ArrayList<>();
-    private final Thread lastResort = new Thread(() -> nodes.forEach(LitecoinNode::kill), "daemon-last-resort");
+    private final Thread shutdownHook = new Thread(() -> nodes.forEach(LitecoinNode::kill), "daemon-last-resort");
 
     /** Prepares the daemons without starting them. */
     RealDaemon(Path executable, Path directory, RealCoin coin, String... moreOptions) throws IOException {
@@ -32,7 +32,7 @@ final class RealDaemon implements AutoCloseable {
         for (int i = 0; i < (coin.needsPeer() ? 2 : 1); i++) {
             nodes.add(new LitecoinNode(executable, directory.resolve("node" + i), options));
         }
-        Runtime.getRuntime().addShutdownHook(lastResort);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
     /** Starts the daemons that are not running. */
@@ -88,6 +88,6 @@ final class RealDaemon implements AutoCloseable {
     @Override
     public void close() {
         nodes.forEach(LitecoinNode::kill);
-        Runtime.getRuntime().removeShutdownHook(lastResort);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
     }
 }

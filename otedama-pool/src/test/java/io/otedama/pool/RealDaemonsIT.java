@@ -58,25 +58,26 @@ class RealDaemonsIT {
     }
 
     @AfterEach
-    void endDaemons() {
+    void stopDaemons() {
         daemons.forEach(RealDaemon::close);
     }
 
     @ParameterizedTest
     @MethodSource("coins")
-    void isMinedPaidAndMerged(RealCoin coin) throws Exception {
+    void coinIsMinedPaidAndMergeMinedOnItsRealDaemon(RealCoin coin) throws Exception {
         RealDaemon daemon = start(coin).orElseGet(() -> RealNode.skipWithout(coin.toString()));
         Path settings = settings("own", coin, daemon, "wallet: " + daemon.url() + "\npayments: " + PAYMENTS);
-        String own = "not run | not run";
-        if (coin.isHard()) {
+        String directResult = "not run | not run";
+        if (coin.isSlowToMine()) {
             check(settings, coin == RealCoin.JUNKCOIN ? "work=no" : "block=taken");
         } else {
             mineAndPay(coin, daemon, settings);
-            own = "yes | yes";
+            directResult = "yes | yes";
         }
         Optional<String> merged = coin.regtest().rules().chainId().isEmpty() ? Optional.of("") : merge(coin, daemon);
         if (merged.isPresent()) {
-            tell("| " + coin + " | `" + daemon.version() + "` |", " " + own + " | " + merged.get() + " |");
+            checkManualRow(
+                    "| " + coin + " | `" + daemon.version() + "` |", " " + directResult + " | " + merged.get() + " |");
         }
     }
 
@@ -88,13 +89,13 @@ class RealDaemonsIT {
         RealDaemon daemon = new RealDaemon(executable.get(), directory.resolve(coin.toString()), coin);
         daemons.add(daemon);
         daemon.start();
-        if (!coin.isHard()) {
+        if (!coin.isSlowToMine()) {
             generate(daemon, coin.regtest(), FIRST_BLOCKS);
         }
         return Optional.of(daemon);
     }
 
-    private Path settings(String name, RealCoin coin, RealDaemon daemon, String more) throws IOException {
+    private Path settings(String name, RealCoin coin, RealDaemon daemon, String extraSettings) throws IOException {
         Path folder = Files.createDirectories(directory.resolve(name));
         return Files.writeString(folder.resolve("pool.yaml"), """
             nodes: %s
@@ -106,37 +107,37 @@ class RealDaemonsIT {
             data: %s
             %s
             """.formatted(
-                        daemon.url(), daemon.newAddress(), coin.regtest().algorithm(), folder.resolve("data"), more));
+                daemon.url(), daemon.newAddress(), coin.regtest().algorithm(), folder.resolve("data"), extraSettings));
     }
 
-    private static void check(Path settings, String said) {
+    private static void check(Path settings, String expectedText) {
         CommandRun check = CommandRun.of("check", "--config", settings.toString());
-        assertThat(check.out().get(0)).as(check.err()).contains("-regtest ", said);
+        assertThat(check.out().get(0)).as(check.err()).contains("-regtest ", expectedText);
         assertThat(check.out()).as(check.err()).contains("check: ok");
     }
 
     private void mineAndPay(RealCoin coin, RealDaemon daemon, Path settings) throws Exception {
         Network chain = coin.regtest();
-        List<String> demanded = demanded(coin, daemon);
+        List<String> requiredParts = requiredCoinbaseParts(coin, daemon);
         check(settings, "block=taken");
         try (CommandThread pool = CommandThread.start("run", "--config", settings.toString());
                 StepMiner miner = miner(pool, chain, address(MINER, chain))) {
             miner.mine(1);
-            patiently(pool).until(() -> daemon.node().height() == FIRST_BLOCKS + 1);
-            assertThat(demanded)
+            awaitUnlessRejected(pool).until(() -> daemon.node().height() == FIRST_BLOCKS + 1);
+            assertThat(requiredParts)
                     .allSatisfy(part -> assertThat(daemon.bestBlock()).contains(part));
 
             daemon.node().stop();
             daemon.start();
             miner.mine(1);
-            patiently(pool).until(() -> daemon.node().height() == FIRST_BLOCKS + 2);
+            awaitUnlessRejected(pool).until(() -> daemon.node().height() == FIRST_BLOCKS + 2);
 
             awaitPayment(pool, daemon, chain, MINER, settings);
         }
     }
 
     /** Returns what the daemon requires in the next coinbase besides the miner's output, in hex. */
-    private static List<String> demanded(RealCoin coin, RealDaemon daemon) {
+    private static List<String> requiredCoinbaseParts(RealCoin coin, RealDaemon daemon) {
         if (coin == RealCoin.ECASH) {
             daemon.call("setstakingreward", daemon.node().tip(), STAKER);
             String fund =
@@ -178,7 +179,7 @@ class RealDaemonsIT {
                 .formatted(chain.name(), child.url(), child.newAddress(), PAYMENTS);
         Path settings = settings("merged", parent, daemon.get(), merged);
         check(settings, "block=taken");
-        if (coin.isHard()) {
+        if (coin.isSlowToMine()) {
             return Optional.of("not run");
         }
         String ticker = chain.rules().ticker();
@@ -186,7 +187,7 @@ class RealDaemonsIT {
         int before = child.node().height();
         try (CommandThread pool = CommandThread.start("run", "--config", settings.toString());
                 StepMiner miner = miner(pool, parent.regtest(), user)) {
-            patiently(pool).until(() -> {
+            awaitUnlessRejected(pool).until(() -> {
                 if (child.node().height() > before) {
                     return true; // Another proof would race with the blocks that are generated next.
                 }
@@ -202,16 +203,16 @@ class RealDaemonsIT {
     private static void awaitPayment(
             CommandThread pool, RealDaemon daemon, Network chain, String script, Path settings, String... coin) {
         generate(daemon, chain, chain.rules().coinbaseMaturity() + 1);
-        patiently(pool).until(() -> !daemon.call("getrawmempool").isEmpty());
+        awaitUnlessRejected(pool).until(() -> !daemon.call("getrawmempool").isEmpty());
         generate(daemon, chain, 1);
         assertThat(daemon.bestBlock()).contains(script);
         generate(daemon, chain, 1);
-        DataCommands books = new DataCommands(settings.resolveSibling("data"));
-        patiently(pool).until(() -> {
+        DataCommands commands = new DataCommands(settings.resolveSibling("data"));
+        awaitUnlessRejected(pool).until(() -> {
             if (!daemon.call("getrawmempool").isEmpty()) {
                 generate(daemon, chain, 3); // Confirms the payment for a further block of the miner.
             }
-            return books.payout("status", coin).required("open").isEmpty();
+            return commands.payout("status", coin).required("open").isEmpty();
         });
     }
 
@@ -227,7 +228,7 @@ class RealDaemonsIT {
         return Address.ofScript(Hex.decode(script), chain).orElseThrow().toString();
     }
 
-    private static ConditionFactory patiently(CommandThread pool) {
+    private static ConditionFactory awaitUnlessRejected(CommandThread pool) {
         return await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(200))
                 .failFast(() -> assertThat(pool.err()).doesNotContain("REJECTED"));
@@ -237,10 +238,10 @@ class RealDaemonsIT {
      * Writes the coin's row when all coins are tested. Otherwise compares it with the manual, if the manual lists this
      * daemon version.
      */
-    private static void tell(String daemon, String seen) throws IOException {
+    private static void checkManualRow(String daemon, String result) throws IOException {
         Path page = SourceTree.ofRepository().root().resolve("docs/chains.md");
         List<String> lines = new ArrayList<>(Files.readAllLines(page));
-        String row = daemon + seen.replace("|  |", "| |");
+        String row = daemon + result.replace("|  |", "| |");
         if (COINS.equals("all")) {
             String coin = daemon.substring(0, daemon.indexOf('`') + 1);
             lines.removeIf(line -> line.startsWith(coin));

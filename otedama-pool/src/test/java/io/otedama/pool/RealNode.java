@@ -28,7 +28,7 @@ final class RealNode {
     private static final Logger LOG = LoggerFactory.getLogger(RealNode.class);
     private static final Pattern VERSION = Pattern.compile("version v?\\d");
 
-    private static final String ABSENT =
+    private static final String NOT_FOUND_MESSAGE =
             "no litecoind found: install litecoind (Debian: apt-get install litecoind) or set " + VARIABLE
                     + " to its path";
 
@@ -45,9 +45,9 @@ final class RealNode {
     static Path requireOrSkip(Map<String, String> environment) {
         Optional<Path> found = locate(environment);
         if (found.isEmpty() && "true".equals(environment.get("CI"))) {
-            Assertions.fail(ABSENT);
+            Assertions.fail(NOT_FOUND_MESSAGE);
         }
-        Assumptions.assumeTrue(found.isPresent(), ABSENT);
+        Assumptions.assumeTrue(found.isPresent(), NOT_FOUND_MESSAGE);
         return found.orElseThrow();
     }
 
@@ -105,27 +105,27 @@ final class RealNode {
      * printing their version, as does one that needs a newer glibc.
      */
     private static boolean runs(Path daemon, Path home) {
-        ProcessBuilder ask =
+        ProcessBuilder versionCommand =
                 new ProcessBuilder(daemon.toString(), "-version", "-datadir=" + home).redirectErrorStream(true);
-        ask.environment().put("HOME", home.toString());
-        String said;
+        versionCommand.environment().put("HOME", home.toString());
+        String output;
         try {
-            said = new String(ask.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            output = new String(versionCommand.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            said = e.toString();
+            output = e.toString();
         }
-        boolean runs = VERSION.matcher(said).find();
+        boolean runs = VERSION.matcher(output).find();
         if (!runs) {
-            LOG.warn("{} does not run: {}", daemon, said.strip());
+            LOG.warn("{} does not run: {}", daemon, output.strip());
         }
         return runs;
     }
 
     /** Finds litecoind. A configured path that is not executable is a configuration error, not a reason to skip. */
     private static Optional<Path> locate(Map<String, String> environment) {
-        String named = environment.get(VARIABLE);
-        if (named != null && !named.isBlank()) {
-            Path path = Path.of(named);
+        String configuredPath = environment.get(VARIABLE);
+        if (configuredPath != null && !configuredPath.isBlank()) {
+            Path path = Path.of(configuredPath);
             Assertions.assertTrue(Files.isExecutable(path), () -> VARIABLE + " names no executable: " + path);
             return Optional.of(path);
         }

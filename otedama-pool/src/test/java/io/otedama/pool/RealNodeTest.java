@@ -17,21 +17,21 @@ class RealNodeTest {
     private Path directory;
 
     @Test
-    void withoutADaemonTheTestIsSkippedAndToldHowToEnableIt() {
+    void missingDaemonSkipsTheTestWithInstallInstructions() {
         assertThatThrownBy(() -> RealNode.requireOrSkip(Map.of("PATH", directory.toString())))
                 .isInstanceOf(TestAbortedException.class)
                 .hasMessageContaining("install litecoind (Debian: apt-get install litecoind) or set OTEDAMA_LITECOIND");
     }
 
     @Test
-    void withoutADaemonACheckedBuildFails() {
+    void missingDaemonFailsInCi() {
         assertThatThrownBy(() -> RealNode.requireOrSkip(Map.of("PATH", directory.toString(), "CI", "true")))
                 .isInstanceOf(AssertionFailedError.class)
                 .hasMessageContaining("apt-get install litecoind");
     }
 
     @Test
-    void aNamedDaemonThatCannotRunFails() {
+    void invalidConfiguredDaemonPathFails() {
         Map<String, String> environment =
                 Map.of(RealNode.VARIABLE, directory.resolve("absent").toString());
         assertThatThrownBy(() -> RealNode.requireOrSkip(environment))
@@ -40,7 +40,7 @@ class RealNodeTest {
     }
 
     @Test
-    void aDaemonOfTheFolderThatIsMissingOrCannotRunFailsNoBuild() throws Exception {
+    void missingOrBrokenOptionalDaemonDoesNotFailTheBuild() throws Exception {
         Map<String, String> environment = Map.of(RealNode.FOLDER, directory.toString(), "CI", "true");
         assertThat(RealNode.find("dash", environment, directory)).isEmpty();
         assertThat(RealNode.find("litecoin", environment, directory)).isEmpty();

@@ -30,24 +30,24 @@ import picocli.CommandLine;
 /** The manual's reference tables list everything in the code exactly once, and nothing else. */
 class ReferenceTablesTest {
     @Test
-    void everyCommandIsThere() {
-        List<String> known = new ArrayList<>();
-        collect("", new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine(""), known);
+    void everyCommandIsDocumented() {
+        List<String> actual = new ArrayList<>();
+        collect("", new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine(""), actual);
 
         assertThat(names("commands.md", "command").stream().map(name -> name.replaceAll(" [A-Z\\[].*", "")))
-                .containsExactlyInAnyOrderElementsOf(known);
+                .containsExactlyInAnyOrderElementsOf(actual);
     }
 
-    private static void collect(String path, CommandLine command, List<String> known) {
+    private static void collect(String path, CommandLine command, List<String> actual) {
         if (command.getSubcommands().isEmpty()) {
-            known.add(path.strip());
+            actual.add(path.strip());
         }
-        command.getSubcommands().forEach((name, sub) -> collect(path + " " + name, sub, known));
+        command.getSubcommands().forEach((name, sub) -> collect(path + " " + name, sub, actual));
     }
 
     /** Covers the lines meant for scripts, with all their fields. */
     @Test
-    void everyLineOfTheOutputIsThere() throws IOException {
+    void everyOutputLineIsDocumented() throws IOException {
         List<String> listed = names("commands.md", "line");
 
         assertThat(Files.readAllLines(PromisedList.file("output.txt")).stream()
@@ -58,41 +58,41 @@ class ReferenceTablesTest {
     }
 
     @Test
-    void everyVerdictIsThere() {
+    void everyShareVerdictIsDocumented() {
         assertThat(names("metrics.md", "verdict"))
                 .containsExactlyInAnyOrderElementsOf(lowerCase(ShareVerdict.values()));
     }
 
     @Test
-    void everyAlarmIsThere() {
+    void everyAlarmKindIsDocumented() {
         assertThat(names("guard.md", "kind"))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(AlarmKind.values()).map(Enum::name).toList());
     }
 
     @Test
-    void everyClassOfFirmwareIsThereWithItsSize() {
+    void everyFirmwareClassIsDocumentedWithItsCoinbaseSize() {
         Map<String, String> listed = new TreeMap<>();
         rows("plug-ins.md", "class")
                 .forEach(row -> ManualTables.code(row.get(0))
                         .forEach(name ->
                                 assertThat(listed.put(name, digits(row.get(1)))).isNull()));
-        Map<String, String> known = new TreeMap<>();
-        ClientClass.all().forEach(one -> known.put(one.name(), String.valueOf(one.maxCoinbaseBytes())));
+        Map<String, String> actual = new TreeMap<>();
+        ClientClass.all().forEach(one -> actual.put(one.name(), String.valueOf(one.maxCoinbaseBytes())));
 
-        assertThat(listed).isEqualTo(known);
+        assertThat(listed).isEqualTo(actual);
     }
 
     /** The parser's error message lists the keys that it knows. */
     @Test
-    void everyKeyOfAChainIsThere() {
+    void everyChainFileKeyIsDocumented() {
         String listed = String.join(", ", names("chains.md", "key"));
 
         assertThatThrownBy(() -> Chains.add("mycoin.txt", "nothing: 1")).hasMessageContaining("Write one of " + listed);
     }
 
     @Test
-    void everySettingOfTheBuildersIsThere() {
+    void everyBuilderSettingIsDocumented() {
         assertThat(names("embedding.md", "setting"))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(setters(PoolBuilder.class), setters(StratumConfig.Builder.class))
@@ -107,10 +107,11 @@ class ReferenceTablesTest {
     }
 
     @Test
-    void numbersOfTheStratumServerAreThoseOfTheCode() throws ReflectiveOperationException {
-        defaultsAreTold("embedding.md", "setting", StratumConfig.builder().build());
-        defaultsAreTold("stratum.md", "setting (`Sv2Settings`)", Sv2Settings.defaults());
-        defaultsAreTold(
+    void documentedStratumDefaultsMatchTheCode() throws ReflectiveOperationException {
+        assertDefaultsDocumented(
+                "embedding.md", "setting", StratumConfig.builder().build());
+        assertDefaultsDocumented("stratum.md", "setting (`Sv2Settings`)", Sv2Settings.defaults());
+        assertDefaultsDocumented(
                 "stratum.md", "setting (`TemplateProviderConfig`)", TemplateProviderConfig.parse("127.0.0.1:8442"));
     }
 
@@ -118,21 +119,21 @@ class ReferenceTablesTest {
      * Checks the documented default of every numeric setting. A row with several names lists their defaults in the same
      * order.
      */
-    private static void defaultsAreTold(String page, String title, Record defaults)
+    private static void assertDefaultsDocumented(String page, String title, Record defaults)
             throws ReflectiveOperationException {
-        int told = 0;
+        int checked = 0;
         for (RecordComponent part : defaults.getClass().getRecordComponents()) {
             for (List<String> row : rows(page, title).toList()) {
-                int place = ManualTables.code(row.get(0)).indexOf(part.getName());
-                if (place >= 0 && part.getType() == int.class && !row.get(1).startsWith("one per")) {
-                    assertThat(digits(row.get(1).split("; ")[place]))
+                int index = ManualTables.code(row.get(0)).indexOf(part.getName());
+                if (index >= 0 && part.getType() == int.class && !row.get(1).startsWith("one per")) {
+                    assertThat(digits(row.get(1).split("; ")[index]))
                             .as(part.getName())
                             .isEqualTo(String.valueOf(part.getAccessor().invoke(defaults)));
-                    told++;
+                    checked++;
                 }
             }
         }
-        assertThat(told).as(title).isPositive();
+        assertThat(checked).as(title).isPositive();
     }
 
     private static List<String> lowerCase(Enum<?>[] values) {
@@ -156,7 +157,7 @@ class ReferenceTablesTest {
     private static Stream<List<String>> rows(String page, String title) {
         return new ManualTables(page)
                 .tables().stream()
-                        .filter(table -> table.head().get(0).equals(title))
+                        .filter(table -> table.header().get(0).equals(title))
                         .flatMap(table -> table.rows().stream());
     }
 }

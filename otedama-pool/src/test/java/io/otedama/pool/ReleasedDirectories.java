@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Data directories written by released versions, with the output that those versions printed for them. */
 abstract class ReleasedDirectories {
     static final ObjectMapper JSON = new ObjectMapper();
-    static final Duration WAIT = Duration.ofSeconds(120);
+    static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     /** See first-data/README.md for their contents and the versions that wrote them. */
     static final String WALLET = "wallet";
@@ -39,7 +39,7 @@ abstract class ReleasedDirectories {
     static final String FEDERATION = "federation";
     static final String ARCHIVE = "archive";
     static final String BACKUPS = "backups";
-    static final String GROUP = "group";
+    static final String CLUSTER = "group";
     static final String KILLED = "killed";
     static final String UPSTREAM = "upstream";
     static final String MONERO = "monero";
@@ -105,7 +105,8 @@ abstract class ReleasedDirectories {
         return balances(ledger("show", data, all).out().get(0));
     }
 
-    static HttpResponse<String> ask(int port, String key, String method, String path, String body) throws Exception {
+    static HttpResponse<String> adminRequest(int port, String key, String method, String path, String body)
+            throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/admin/" + path))
                 .header("Authorization", "Bearer " + key)
                 .header("Content-Type", "application/json")
@@ -118,17 +119,17 @@ abstract class ReleasedDirectories {
      * Checks that the ledger verifies with old and new records, that the store is rebuilt or still valid, and that no
      * miner's balance has decreased.
      */
-    static void assertThatTheBooksGoOn(String name, Path data) throws IOException {
+    static void assertLedgerResumes(String name, Path data) throws IOException {
         CommandRun verify = ledger("verify", data);
         assertThat(verify.exitCode()).as(verify.err()).isZero();
         assertThat(verify.out().get(0)).startsWith("ledger: equal sequence=").contains(" store=");
         Map<String, List<Long>> before = balances(expected(name).get(1));
         Map<String, List<Long>> after = balances(data);
         assertThat(after).isNotEqualTo(before);
-        assertThatNobodyLost(before, after);
+        assertNoBalanceDecreased(before, after);
     }
 
-    static void assertThatNobodyLost(Map<String, List<Long>> before, Map<String, List<Long>> after) {
+    static void assertNoBalanceDecreased(Map<String, List<Long>> before, Map<String, List<Long>> after) {
         assertThat(after).containsKeys(before.keySet().toArray(String[]::new));
         before.keySet().stream()
                 .filter(account -> !account.startsWith("pool:") && !account.equals("chain"))

@@ -35,7 +35,7 @@ class ReleasedEarningsAndMoneroIT extends ReleasedDirectories {
     }
 
     @Test
-    void anUnassignedReceiptCanStillBeShared() throws IOException {
+    void unassignedReceiptCanStillBeDistributed() throws IOException {
         Path data = unpack(UPSTREAM);
 
         succeed(ledger(
@@ -46,11 +46,11 @@ class ReleasedEarningsAndMoneroIT extends ReleasedDirectories {
                 .mapToLong(account -> account.getValue().get(1))
                 .sum();
         assertThat(owedToMiners).isEqualTo(700_000_000L * 99 / 100);
-        assertThatTheBooksGoOn(UPSTREAM, data);
+        assertLedgerResumes(UPSTREAM, data);
     }
 
     @Test
-    void openMoneroPaymentsAreKeptBesideNewRecords() throws IOException {
+    void openMoneroPaymentsSurviveNewRecords() throws IOException {
         Path data = unpack(MONERO);
         JsonNode released = JSON.readTree(expected(MONERO).get(2));
 
@@ -61,7 +61,7 @@ class ReleasedEarningsAndMoneroIT extends ReleasedDirectories {
                 JSON.readTree(succeed(CommandRun.of("payout", "status", "--json", "--data", data.toString())));
         assertContains(status.path("open"), released.path("open"));
         assertThat(status.path("confirmed")).isEqualTo(released.path("confirmed"));
-        assertThatTheBooksGoOn(MONERO, data);
+        assertLedgerResumes(MONERO, data);
     }
 
     /** Later releases may add fields, but neither drop nor change one. */

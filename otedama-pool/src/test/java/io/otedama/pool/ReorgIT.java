@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 class ReorgIT {
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int MATURITY = 21;
     private static final List<Integer> DEPTHS = List.of(1, 2, 3, 5, 8, 13, 20);
     private static final String POOL = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
@@ -59,7 +59,7 @@ class ReorgIT {
     private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
     /** One hash in about 65,000. */
-    private static final int RARE_BLOCKS = 0x1f00ffff;
+    private static final int RARE_BLOCK_BITS = 0x1f00ffff;
 
     @TempDir
     Path data;
@@ -87,7 +87,7 @@ class ReorgIT {
     }
 
     @Test
-    void balancesAreThoseOfARunWithoutTheOrphanedBlocks() throws Exception {
+    void balancesMatchARunWithoutTheOrphanedBlocks() throws Exception {
         RegtestChain fresh = RegtestChain.builder()
                 .coinbaseMaturity(MATURITY)
                 .transactionsPerBlock(3)
@@ -99,13 +99,13 @@ class ReorgIT {
                 mine(pool, ALICE, depth / 2 + 1);
                 mine(pool, BOB, depth / 2 + 1);
                 Hash256 branch = chain.tip().hash();
-                lose(depth);
+                orphanBlocks(depth);
                 check(pool, "branch of " + depth + " lost");
                 while (!chain.tip().hash().equals(branch)) {
                     branch = chain.mineOn(branch).hash();
                 }
                 check(pool, "branch of " + depth + " back");
-                lose(depth);
+                orphanBlocks(depth);
                 check(pool, "branch of " + depth + " lost again");
             }
             chain.mineBlocks(MATURITY + 1);
@@ -118,26 +118,26 @@ class ReorgIT {
      * Orphans blocks for good. Until the new branch is two blocks ahead, a block that the pool has seen in the chain
      * may return.
      */
-    private void lose(int depth) {
+    private void orphanBlocks(int depth) {
         chain.reorg(depth);
         chain.mineBlock();
     }
 
     private void mine(Pool pool, String account, int blocks) throws Exception {
         int next = chain.height() + 1;
-        await().atMost(WAIT)
+        await().atMost(TIMEOUT)
                 .until(() -> Objects.requireNonNull(pool.snapshot().job()).height() == next);
         try (StepMiner miner = new StepMiner(
                 stratum.localAddress().getPort(), new Sha256dProofOfWork(), account + ".rig", "step/1.0")) {
             miner.mine(blocks);
             miner.found().forEach(hash -> finders.put(hash, account));
         }
-        assertThat(chain.awaitHeight(next - 1 + blocks, WAIT)).isTrue();
+        assertThat(chain.awaitHeight(next - 1 + blocks, TIMEOUT)).isTrue();
     }
 
     /** Waits until the ledger matches the current chain exactly, whatever the chain was before. */
     private void check(Pool pool, String when) {
-        await().atMost(WAIT).untilAsserted(() -> compare(pool, when));
+        await().atMost(TIMEOUT).untilAsserted(() -> compare(pool, when));
     }
 
     private void compare(Pool pool, String when) {
@@ -151,9 +151,9 @@ class ReorgIT {
                 earned.merge(Objects.requireNonNull(finders.get(block.hash())), value - value / 100, Long::sum);
             }
         }
-        OfflineLedger books = books();
+        OfflineLedger ledger = ledger();
         for (String account : List.of(ALICE, BOB)) {
-            Balance balance = books.balance(account).orElse(new Balance(account, true, 0, 0, 0, 0));
+            Balance balance = ledger.balance(account).orElse(new Balance(account, true, 0, 0, 0, 0));
             assertThat(balance.immature() + balance.payable())
                     .as("%s, %s", when, account)
                     .isEqualTo(earned.getOrDefault(account, 0L));
@@ -172,15 +172,15 @@ class ReorgIT {
         return Set.of(chain.height() - height + 1 > MATURITY ? Status.MATURE : Status.IN_CHAIN);
     }
 
-    private OfflineLedger books() {
+    private OfflineLedger ledger() {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             return OfflineLedger.replay(journal, sequence -> {});
         }
     }
 
     @Test
-    void aTipThatComesBackCreditsNoShareAgain() throws Exception {
-        RegtestChain rare = RegtestChain.builder().bits(RARE_BLOCKS).build();
+    void returningTipDoesNotCreditAShareTwice() throws Exception {
+        RegtestChain rare = RegtestChain.builder().bits(RARE_BLOCK_BITS).build();
         PoolBuilder builder =
                 builder(rare).payout(PayoutTerms.parse("pplns")).fixedDifficulty(Difficulty.of("0.0000001"));
         BlockingQueue<StratumJob> jobs = new LinkedBlockingQueue<>();
@@ -188,7 +188,7 @@ class ReorgIT {
         try (Pool pool = builder.build()) {
             pool.start();
             try (StratumClient client = client(jobs)) {
-                client.start().get(WAIT.toSeconds(), TimeUnit.SECONDS);
+                client.start().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                 Hash256 a = chain.tip().hash();
                 StratumJob job = awaitJobOn(jobs, a);
                 int nonce = solve(job);
@@ -206,7 +206,7 @@ class ReorgIT {
                 assertThat(submit(client, again, solve(again)).accepted()).isTrue();
             }
         }
-        assertThat(KillChecks.journal(data, Set.of()).creditedShares()).isEqualTo(2);
+        assertThat(KillChecks.verifyJournal(data, Set.of()).creditedShares()).isEqualTo(2);
     }
 
     private StratumClient client(BlockingQueue<StratumJob> jobs) {
@@ -225,7 +225,7 @@ class ReorgIT {
 
     private static StratumJob awaitJobOn(BlockingQueue<StratumJob> jobs, Hash256 tip) throws InterruptedException {
         while (true) {
-            StratumJob job = jobs.poll(WAIT.toSeconds(), TimeUnit.SECONDS);
+            StratumJob job = jobs.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             assertThat(job).as("a job on %s", tip).isNotNull();
             if (job.previousBlock().equals(tip)) {
                 return job;
@@ -251,6 +251,6 @@ class ReorgIT {
     private static SubmitReply submit(StratumClient client, StratumJob job, int nonce) throws Exception {
         WorkUnit unit = new WorkUnit(job);
         unit.extranonce2(1);
-        return client.submit(job, unit.extranonce2(), unit.time(), nonce, 0).get(WAIT.toSeconds(), TimeUnit.SECONDS);
+        return client.submit(job, unit.extranonce2(), unit.time(), nonce, 0).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 }

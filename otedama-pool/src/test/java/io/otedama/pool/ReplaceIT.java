@@ -40,15 +40,25 @@ class ReplaceIT {
 
             try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 String busy = "127.0.0.1:" + taken.getLocalPort();
-                refuse(oldPort, "--http: " + busy, run(node.url(), "--address", ADDRESS, "--http", busy));
+                assertReplacementRejected(
+                        oldPort, "--http: " + busy, run(node.url(), "--address", ADDRESS, "--http", busy));
             }
             String dead = "http://u:p@127.0.0.1:" + FreePort.find();
-            refuse(oldPort, "--node: ", run(dead, "--address", ADDRESS));
-            refuse(oldPort, "--address: ", run(node.url(), "--address", "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9"));
-            refuse(oldPort, "--wallet: ", run(node.url(), "--address", ADDRESS, "--payout", "pplns", "--wallet", dead));
+            assertReplacementRejected(oldPort, "--node: ", run(dead, "--address", ADDRESS));
+            assertReplacementRejected(
+                    oldPort,
+                    "--address: ",
+                    run(node.url(), "--address", "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9"));
+            assertReplacementRejected(
+                    oldPort,
+                    "--wallet: ",
+                    run(node.url(), "--address", ADDRESS, "--payout", "pplns", "--wallet", dead));
             Path member = Files.writeString(
                     data.resolve("member.yaml"), "replica: {name: a, members: [a@127.0.0.1:1, b@127.0.0.1:2]}");
-            refuse(oldPort, "has no cluster key", run(node.url(), "--address", ADDRESS, "--config", member.toString()));
+            assertReplacementRejected(
+                    oldPort,
+                    "has no cluster key",
+                    run(node.url(), "--address", ADDRESS, "--config", member.toString()));
 
             String[] withDeadSpare = {
                 "--address", ADDRESS, "--node", dead, "--http", "127.0.0.1:" + oldPort, "--replace"
@@ -64,7 +74,7 @@ class ReplaceIT {
         }
     }
 
-    private static void refuse(int oldPort, String problem, String[] command) {
+    private static void assertReplacementRejected(int oldPort, String problem, String[] command) {
         CommandRun wrong = CommandRun.of(
                 Stream.concat(Stream.of(command), Stream.of("--replace")).toArray(String[]::new));
         assertThat(wrong.exitCode()).as(wrong.err()).isEqualTo(ExitCode.CONFIGURATION);
@@ -74,15 +84,15 @@ class ReplaceIT {
                 .doesNotThrowAnyException();
     }
 
-    private String[] run(String node, String... more) {
+    private String[] run(String node, String... options) {
         return Stream.concat(
                         Stream.of("run", "--node", node, "--listen", "127.0.0.1:0", "--data", data.toString()),
-                        Stream.of(more))
+                        Stream.of(options))
                 .toArray(String[]::new);
     }
 
     @Test
-    void withoutDataThereIsNothingToTakeOver() {
+    void replaceRequiresADataDirectory() {
         CommandRun run = CommandRun.of("run", "--node", "http://u:p@127.0.0.1:8332", "--address", ADDRESS, "--replace");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);

@@ -43,7 +43,7 @@ class ReplicaPoolIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"restore", "settings", "block"})
-    void splitsCreditsAndPaymentsAreThoseOfAPlainSum(String fault) {
+    void splitsCreditsAndPaymentsMatchAnIndependentSum(String fault) {
         CommandRun drill = CommandRun.of("drill", "--rounds", "2", "--faults", fault);
         assertThat(drill.exitCode()).as(drill.out() + drill.err()).isZero();
         assertThat(drill.out()).anyMatch(line -> line.matches("sum: blocks=[1-9][0-9]* differences=0"));
@@ -51,8 +51,8 @@ class ReplicaPoolIT {
 
     /** The block was found in a leader's last moment and never reached its journal. */
     @Test
-    void aBlockThatAMachineHasLeftIsInTheBooksOfTheOneThatLeads() throws Exception {
-        String members = "a@127.0.0.1:" + FreePort.find() + ", b@127.0.0.1:" + FreePort.find();
+    void blockLeftOnAFormerLeaderReachesTheNewLeadersLedger() throws Exception {
+        String clusterNodes = "a@127.0.0.1:" + FreePort.find() + ", b@127.0.0.1:" + FreePort.find();
         Path a = directory.resolve("a");
         Path b = directory.resolve("b");
         Hash256 hash = Hash256.ofDisplay("ab".repeat(32));
@@ -70,7 +70,7 @@ class ReplicaPoolIT {
                         http: off
                         replica: { name: %s, members: [%s] }
                         """.formatted(
-                                node.url(), ADDRESS, data, data.getFileName(), members));
+                                node.url(), ADDRESS, data, data.getFileName(), clusterNodes));
             }
             CommandRun found = CommandRun.of("replica", "found", "--data", a.toString());
             String key = found.out().get(0).replaceFirst(".* ", "");

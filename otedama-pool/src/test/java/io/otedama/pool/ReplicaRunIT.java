@@ -33,7 +33,7 @@ class ReplicaRunIT {
     Path directory;
 
     @Test
-    void theFirstMachineRunsThePoolAndNobodyElseWritesItsJournal() throws Exception {
+    void firstNodeRunsThePoolAndOwnsItsJournalExclusively() throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(0x1f00ffff).build();
         String data = directory.resolve("data").toString();
         int http = FreePort.find();
@@ -46,10 +46,10 @@ class ReplicaRunIT {
                     http: 127.0.0.1:%d
                     """.formatted(node.url(), ADDRESS, data, http);
             Path own = Files.writeString(directory.resolve("alone.yaml"), alone);
-            String member = "a@127.0.0.1:" + FreePort.find();
+            String clusterNode = "a@127.0.0.1:" + FreePort.find();
             Path shared = Files.writeString(
                     directory.resolve("shared.yaml"),
-                    alone + "replica: { name: a, members: [" + member + "], votes: false }\n");
+                    alone + "replica: { name: a, members: [" + clusterNode + "], votes: false }\n");
             CommandRun early = CommandRun.of("run", "--config", shared.toString());
             assertThat(early.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(early.err()).contains("has no cluster key in " + data);
@@ -65,11 +65,11 @@ class ReplicaRunIT {
                 assertTheJournalIsNotFsyncedPerBatch(run, http);
                 miner.start();
                 assertThat(chain.awaitHeight(1, Duration.ofMinutes(5))).isTrue();
-                followWithAWrongAddress(node, member, join.get(0).replaceFirst(".* ", ""));
+                followWithAWrongAddress(node, clusterNode, join.get(0).replaceFirst(".* ", ""));
                 run.terminate();
                 assertThat(run.awaitExit()).as(run.err()).isZero();
             }
-            requireAlone(own, data);
+            assertStandaloneAccessIsRejected(own, data);
         }
     }
 
@@ -89,8 +89,8 @@ class ReplicaRunIT {
         URLConnection request =
                 URI.create("http://127.0.0.1:" + http + "/health/live").toURL().openConnection();
         request.setRequestProperty("Authorization", "Bearer " + key);
-        try (InputStream answer = request.getInputStream()) {
-            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+        try (InputStream response = request.getInputStream()) {
+            return new String(response.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
@@ -112,8 +112,8 @@ class ReplicaRunIT {
             follower.awaitLine(line -> line.startsWith("http: listening on "));
             URL health = URI.create("http://127.0.0.1:" + http + "/health/live").toURL();
             await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
-                try (InputStream answer = health.openStream()) {
-                    assertThat(answer)
+                try (InputStream response = health.openStream()) {
+                    assertThat(response)
                             .asString(StandardCharsets.UTF_8)
                             .contains("a cluster node could not run the pool");
                 }
@@ -121,10 +121,10 @@ class ReplicaRunIT {
         }
     }
 
-    private static void requireAlone(Path settings, String data) {
-        CommandRun alongside = CommandRun.of("run", "--config", settings.toString());
-        assertThat(alongside.exitCode()).isEqualTo(ExitCode.FAILURE);
-        assertThat(alongside.err()).contains("is replicated by a cluster");
+    private static void assertStandaloneAccessIsRejected(Path settings, String data) {
+        CommandRun standalone = CommandRun.of("run", "--config", settings.toString());
+        assertThat(standalone.exitCode()).isEqualTo(ExitCode.FAILURE);
+        assertThat(standalone.err()).contains("is replicated by a cluster");
         assertThat(CommandRun.of(
                                 "ledger",
                                 "correct",

@@ -25,7 +25,7 @@ class ReplicaWitnessIT {
         return CommandThread.start("replica", "witness", self, "--data", directory + "/w", "--ask", leader);
     }
 
-    private void giveKey() {
+    private void installClusterKey() {
         String line = CommandRun.of("replica", "found", "--data", directory + "/a")
                 .out()
                 .get(0);
@@ -35,8 +35,8 @@ class ReplicaWitnessIT {
     }
 
     @Test
-    void itVotesUntilItIsRemovedAndThenStaysOut() throws Exception {
-        giveKey();
+    void witnessVotesUntilRemovedAndCannotRestartAfterwards() throws Exception {
+        installClusterKey();
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             String settings = Files.writeString(
                             directory.resolve("a.yaml"), """
@@ -75,12 +75,12 @@ class ReplicaWitnessIT {
     }
 
     @Test
-    void itNeedsTheKeyAndEndsInOrderWhileNobodyAnswers() throws Exception {
+    void witnessRequiresTheKeyAndStopsCleanlyWithoutPeers() throws Exception {
         try (CommandThread early = witness()) {
             assertThat(early.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(early.err()).contains("has no cluster key");
         }
-        giveKey();
+        installClusterKey();
         try (CommandThread alone = witness()) {
             alone.awaitLine("replica: w joins");
             alone.terminate();

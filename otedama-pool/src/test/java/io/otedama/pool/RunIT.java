@@ -37,7 +37,7 @@ class RunIT {
     Path directory;
 
     @Test
-    void minesWithOptionsOnlyAndDrainsAtTheEnd() throws Exception {
+    void minesWithCommandLineOptionsOnlyAndDrainsOnShutdown() throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(BITS).build();
         try (RegtestServer node = RegtestServer.start(chain);
                 CommandThread run = CommandThread.start(
@@ -75,7 +75,7 @@ class RunIT {
     }
 
     @Test
-    void minesScryptFromAFileWithThePasswordOfTheEnvironmentUntilSigterm() throws Exception {
+    void minesScryptWithConfigFileAndEnvironmentPasswordUntilSigterm() throws Exception {
         RegtestChain chain = RegtestChain.builder()
                 .network(Network.LITECOIN_REGTEST)
                 .proofOfWork(new ScryptProofOfWork())
@@ -110,7 +110,7 @@ class RunIT {
     }
 
     @Test
-    void theDifficultyIsFixedHoweverSmall() throws Exception {
+    void tinyFixedDifficultyIsSentUnchanged() throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(BITS).build();
         try (RegtestServer node = RegtestServer.start(chain);
                 CommandThread run = CommandThread.start(
@@ -143,11 +143,11 @@ class RunIT {
 
     @Test
     void aNodeThatIsDownIsARuntimeFailure() throws Exception {
-        int nobody = FreePort.find();
+        int unusedPort = FreePort.find();
         try (CommandThread run = CommandThread.start(
                 "run",
                 "--node",
-                "http://user:geheim@127.0.0.1:" + nobody,
+                "http://user:geheim@127.0.0.1:" + unusedPort,
                 "--address",
                 ADDRESS,
                 "--listen",
@@ -156,17 +156,17 @@ class RunIT {
                 "1")) {
             assertThat(run.awaitExit()).as(run.err()).isEqualTo(ExitCode.FAILURE);
             assertThat(run.out()).isEmpty();
-            assertThat(run.err()).contains("127.0.0.1:" + nobody).doesNotContain("geheim", "\tat ");
+            assertThat(run.err()).contains("127.0.0.1:" + unusedPort).doesNotContain("geheim", "\tat ");
         }
     }
 
     @Test
-    void stoppedWhileItWaitsForTheNodeItEndsWell() throws Exception {
-        int nobody = FreePort.find();
+    void exitsCleanlyWhenStoppedWhileWaitingForTheNode() throws Exception {
+        int unusedPort = FreePort.find();
         try (CommandThread run = CommandThread.start(
                 "run",
                 "--node",
-                "http://user:geheim@127.0.0.1:" + nobody,
+                "http://user:geheim@127.0.0.1:" + unusedPort,
                 "--address",
                 ADDRESS,
                 "--listen",
@@ -180,7 +180,7 @@ class RunIT {
     }
 
     @Test
-    void anAddressOfAnotherNetworkAndAWrongPasswordAreMistakes() throws Exception {
+    void wrongNetworkAddressAndWrongPasswordAreConfigurationErrors() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             CommandRun foreign = CommandRun.of(
                     "run", "--node", node.url(), "--address", LITECOIN_ADDRESS, "--listen", "127.0.0.1:0");
@@ -188,9 +188,10 @@ class RunIT {
             assertThat(foreign.err()).contains("--address: ", "litecoin-regtest");
 
             String wrong = "http://regtest:geheim@127.0.0.1:" + node.port();
-            CommandRun refused = CommandRun.of("run", "--node", wrong, "--address", ADDRESS, "--listen", "127.0.0.1:0");
-            assertThat(refused.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-            assertThat(refused.err()).contains("401").doesNotContain("geheim");
+            CommandRun rejected =
+                    CommandRun.of("run", "--node", wrong, "--address", ADDRESS, "--listen", "127.0.0.1:0");
+            assertThat(rejected.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(rejected.err()).contains("401").doesNotContain("geheim");
         }
     }
 }

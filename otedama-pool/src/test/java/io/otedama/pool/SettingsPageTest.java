@@ -31,14 +31,14 @@ class SettingsPageTest {
     private static final SortedMap<String, Row> OPTIONS = new TreeMap<>();
 
     /** The options in the code, by command and longest option name. */
-    private static final SortedMap<String, OptionSpec> KNOWN_OPTIONS = new TreeMap<>();
+    private static final SortedMap<String, OptionSpec> ACTUAL_OPTIONS = new TreeMap<>();
 
     /**
      * The documentation of a key or an option.
      *
      * @param example the example, or the default if the table has no examples, because it also shows the format
      */
-    private record Row(String unset, String example) {}
+    private record Row(String defaultValue, String example) {}
 
     @BeforeAll
     static void readTables() {
@@ -46,19 +46,20 @@ class SettingsPageTest {
         Stream.of("settings.md", "commands.md")
                 .map(ManualTables::new)
                 .forEach(page ->
-                        page.tables().forEach(table -> table.rows().forEach(cells -> read(table.head(), cells))));
+                        page.tables().forEach(table -> table.rows().forEach(cells -> read(table.header(), cells))));
     }
 
-    private static void read(List<String> head, List<String> cells) {
-        if (!head.contains("default")) {
+    private static void read(List<String> header, List<String> cells) {
+        if (!header.contains("default")) {
             return;
         }
-        String unset = cells.get(head.indexOf("default")).replace("`", "");
-        int example = head.indexOf("example");
-        Row row = new Row(unset, example < 0 ? unset : cells.get(example).replace("`", ""));
+        String defaultValue = cells.get(header.indexOf("default")).replace("`", "");
+        int example = header.indexOf("example");
+        Row row = new Row(
+                defaultValue, example < 0 ? defaultValue : cells.get(example).replace("`", ""));
         for (String name : ManualTables.code(cells.get(0))) {
             if (name.startsWith("--")) {
-                commands(head.get(0)).forEach(command -> putOnce(OPTIONS, command + " " + name, row));
+                commands(header.get(0)).forEach(command -> putOnce(OPTIONS, command + " " + name, row));
             } else {
                 putOnce(KEYS, name, row);
             }
@@ -70,7 +71,7 @@ class SettingsPageTest {
         return title.endsWith(EVERYWHERE)
                 ? List.of(EVERYWHERE)
                 : ManualTables.code(title).stream()
-                        .flatMap(named -> KNOWN_OPTIONS.keySet().stream()
+                        .flatMap(named -> ACTUAL_OPTIONS.keySet().stream()
                                 .map(option -> option.substring(0, option.indexOf(" --")))
                                 .filter(command -> (command + " ").startsWith(named + " "))
                                 .distinct())
@@ -82,12 +83,12 @@ class SettingsPageTest {
     }
 
     @Test
-    void everyKeyIsThereWithItsDefault() {
-        SortedMap<String, Leaf> known = SettingsProbe.keys();
-        assertThat(KEYS.keySet()).containsExactlyInAnyOrderElementsOf(known.keySet());
-        known.forEach((key, leaf) -> {
-            if (!leaf.unset().isEmpty() && !key.startsWith("pipeline.")) { // Those defaults depend on the host.
-                assertThat(KEYS.get(key).unset()).as(key).isEqualTo(leaf.unset());
+    void everySettingIsDocumentedWithItsDefault() {
+        SortedMap<String, Leaf> actualKeys = SettingsProbe.keys();
+        assertThat(KEYS.keySet()).containsExactlyInAnyOrderElementsOf(actualKeys.keySet());
+        actualKeys.forEach((key, leaf) -> {
+            if (!leaf.defaultValue().isEmpty() && !key.startsWith("pipeline.")) { // Those defaults depend on the host.
+                assertThat(KEYS.get(key).defaultValue()).as(key).isEqualTo(leaf.defaultValue());
             }
         });
     }
@@ -100,20 +101,20 @@ class SettingsPageTest {
     }
 
     @Test
-    void everyOptionIsThereWithItsDefault() {
-        assertThat(OPTIONS.keySet()).containsExactlyInAnyOrderElementsOf(KNOWN_OPTIONS.keySet());
-        KNOWN_OPTIONS.forEach((name, option) -> {
-            String unset = String.valueOf(option.defaultValue());
-            if (!unset.equals("null") && !unset.startsWith("$")) {
-                assertThat(OPTIONS.get(name).unset()).as(name).isEqualTo(unset.toLowerCase(Locale.ROOT));
+    void everyOptionIsDocumentedWithItsDefault() {
+        assertThat(OPTIONS.keySet()).containsExactlyInAnyOrderElementsOf(ACTUAL_OPTIONS.keySet());
+        ACTUAL_OPTIONS.forEach((name, option) -> {
+            String defaultValue = String.valueOf(option.defaultValue());
+            if (!defaultValue.equals("null") && !defaultValue.startsWith("$")) {
+                assertThat(OPTIONS.get(name).defaultValue()).as(name).isEqualTo(defaultValue.toLowerCase(Locale.ROOT));
             }
         });
     }
 
     @Test
-    void everyShortFormIsThere() {
+    void everyShortOptionIsDocumented() {
         String pages = SourceTree.read(MANUAL.resolve("settings.md")) + SourceTree.read(MANUAL.resolve("commands.md"));
-        assertThat(KNOWN_OPTIONS.values())
+        assertThat(ACTUAL_OPTIONS.values())
                 .allSatisfy(option -> assertThat(option.names())
                         .allSatisfy(form -> assertThat(pages).contains("`" + form + "`")));
     }
@@ -122,7 +123,7 @@ class SettingsPageTest {
         for (OptionSpec option : command.getCommandSpec().options()) {
             boolean everywhere = option.inherited() || option.usageHelp() || option.versionHelp();
             if (!option.hidden() && (path.isEmpty() || !everywhere)) {
-                KNOWN_OPTIONS.put((path.isEmpty() ? EVERYWHERE : path) + " " + option.longestName(), option);
+                ACTUAL_OPTIONS.put((path.isEmpty() ? EVERYWHERE : path) + " " + option.longestName(), option);
             }
         }
         command.getSubcommands().forEach((name, sub) -> collect(path.isEmpty() ? name : path + " " + name, sub));

@@ -42,9 +42,9 @@ class ShareAllocationIT {
     /** A busy host makes threads wait, and waiting allocates, so the best round counts. */
     private static final int ROUNDS = 4;
 
-    private static final int ROUND = 250_000;
+    private static final int SHARES_PER_ROUND = 250_000;
     private static final int PIPELINED = 64;
-    private static final int TOTAL = WARM_UP + ROUNDS * ROUND;
+    private static final int TOTAL = WARM_UP + ROUNDS * SHARES_PER_ROUND;
 
     /** These see no share. They allocate some kilobytes per second, which a slow host would add to the result. */
     private static final List<String> TIMER_THREADS =
@@ -63,7 +63,7 @@ class ShareAllocationIT {
     /** The upstream's difficulty is 1,024, which none of these shares meets. */
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
-    void theSameHoldsForAnUpstreamsSharesThatAreNotForwarded() throws Exception {
+    void unforwardedUpstreamSharesAllocateLessThanOneByteEach() throws Exception {
         WorkSource upstream = WorkSource.of("hub", new ScriptedUpstream(PoolClock.system(), 1));
         extranonce2 = "00000001";
         measure(pool -> pool.upstreams(WorkSources.of(upstream)));
@@ -95,14 +95,14 @@ class ShareAllocationIT {
 
     /** Returns a guard with no exemptions, so that every share is counted, and with limits that no miner can reach. */
     private static GuardConfig countingGuard() {
-        RateLimit most = new RateLimit(RateLimit.MAX_TOKENS, RateLimit.MAX_TOKENS);
-        GuardRates rates = new GuardRates(most, most, most, most, most, most);
+        RateLimit maxRate = new RateLimit(RateLimit.MAX_TOKENS, RateLimit.MAX_TOKENS);
+        GuardRates rates = new GuardRates(maxRate, maxRate, maxRate, maxRate, maxRate, maxRate);
         return GuardConfig.builder()
                 .exempt(List.of())
                 .address(rates)
                 .subnet(rates)
                 .global(rates)
-                .workerShares(most)
+                .workerShares(maxRate)
                 .build();
     }
 
@@ -118,14 +118,14 @@ class ShareAllocationIT {
         submit(out, in, job, ntime, 0, WARM_UP);
         long allocated = Long.MAX_VALUE;
         int sent = WARM_UP;
-        while (allocated >= ROUND && sent < TOTAL) {
+        while (allocated >= SHARES_PER_ROUND && sent < TOTAL) {
             long before = allocatedByThePool();
-            submit(out, in, job, ntime, sent, ROUND);
+            submit(out, in, job, ntime, sent, SHARES_PER_ROUND);
             allocated = Math.min(allocated, allocatedByThePool() - before);
-            sent += ROUND;
+            sent += SHARES_PER_ROUND;
         }
-        System.err.printf("allocated %d bytes for %d shares%n", allocated, ROUND);
-        assertThat(allocated).isLessThan(ROUND);
+        System.err.printf("allocated %d bytes for %d shares%n", allocated, SHARES_PER_ROUND);
+        assertThat(allocated).isLessThan(SHARES_PER_ROUND);
         return sent;
     }
 
@@ -171,10 +171,10 @@ class ShareAllocationIT {
 
     /** Reads the given number of responses. Notifications (id null) in between do not count. */
     private static void awaitAccepted(InputStream in, byte[] replies, int expected) throws Exception {
-        int answered = 0;
+        int responses = 0;
         int column = 0;
         boolean notification = false;
-        while (answered < expected || column != 0) {
+        while (responses < expected || column != 0) {
             int n = in.read(replies);
             assertThat(n).isPositive();
             for (int i = 0; i < n; i++) {
@@ -183,7 +183,7 @@ class ShareAllocationIT {
                 }
                 column++;
                 if (replies[i] == '\n') {
-                    answered += notification ? 0 : 1;
+                    responses += notification ? 0 : 1;
                     column = 0;
                 }
             }

@@ -39,7 +39,7 @@ class SnippetsTest {
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package ");
     private static final Pattern NOT_EXPORTED = Pattern.compile(
             "io\\.otedama\\.(internal|accounting|pool(?!\\.embed)|examples|spring|bench).*|com\\.example\\..*");
-    private static final List<String> OF_THE_JDK =
+    private static final List<String> JDK_PACKAGES =
             List.of("java.math", "java.net", "java.nio.file", "java.security", "java.time", "java.util");
 
     /** Its snippets need Spring, so {@code StarterTest} compares them with the sample instead. */
@@ -65,7 +65,7 @@ class SnippetsTest {
     }
 
     private static String imports() {
-        return Stream.concat(exported(), OF_THE_JDK.stream())
+        return Stream.concat(exported(), JDK_PACKAGES.stream())
                 .map(name -> "import " + name + ".*; ")
                 .collect(Collectors.joining());
     }
@@ -128,21 +128,21 @@ class SnippetsTest {
 
         static Snippet of(ManualPage page, Block block, String imports) {
             String name = page.path().toString();
-            String own = "manual." + name.replaceAll("\\W", "_") + "_" + block.line();
+            String packageName = "manual." + name.replaceAll("\\W", "_") + "_" + block.line();
             String text = block.text().replace("…", "");
             Matcher type = TYPE.matcher(text);
             if (type.find()) {
-                String home = PACKAGE.matcher(text).find() ? "" : "package " + own + "; ";
-                return new Snippet(name, block.line(), own, type.group(1), home + text);
+                String packageDeclaration = PACKAGE.matcher(text).find() ? "" : "package " + packageName + "; ";
+                return new Snippet(name, block.line(), packageName, type.group(1), packageDeclaration + text);
             }
-            String itsOwn = IMPORT.matcher(text)
+            String snippetImports = IMPORT.matcher(text)
                     .results()
                     .map(found -> found.group() + " ")
                     .collect(Collectors.joining());
-            String source = "package " + own + "; " + imports + itsOwn + "class Snippet extends "
+            String source = "package " + packageName + "; " + imports + snippetImports + "class Snippet extends "
                     + Given.class.getName() + " { void show() throws Exception { "
                     + IMPORT.matcher(text).replaceAll("") + "\n; } }";
-            return new Snippet(name, block.line(), own, "Snippet", source);
+            return new Snippet(name, block.line(), packageName, "Snippet", source);
         }
 
         @Override

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** The repository's checked-out files, without build output or version control data. */
 final class SourceTree {
-    private static final Pattern WRITTEN = Pattern.compile(".*(\\.(java|md|xml|ya?ml|properties)|/\\.ci/run)");
+    private static final Pattern TEXT_FILE = Pattern.compile(".*(\\.(java|md|xml|ya?ml|properties)|/\\.ci/run)");
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
 
     private final Path root;
@@ -48,8 +48,8 @@ final class SourceTree {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                 String name = directory.getFileName().toString();
-                boolean ours = directory.equals(root) || name.equals(".ci") || !name.startsWith(".");
-                return ours && !name.equals("target") ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
+                boolean isIncluded = directory.equals(root) || name.equals(".ci") || !name.startsWith(".");
+                return isIncluded && !name.equals("target") ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
             }
 
             @Override
@@ -81,9 +81,9 @@ final class SourceTree {
         return java(path -> path.contains("/src/test/java/"));
     }
 
-    private List<JavaSource> java(Predicate<String> where) {
+    private List<JavaSource> java(Predicate<String> filter) {
         return files.stream()
-                .filter(file -> file.toString().endsWith(".java") && where.test(relative(file)))
+                .filter(file -> file.toString().endsWith(".java") && filter.test(relative(file)))
                 .map(file -> JavaSource.read(root, file))
                 .toList();
     }
@@ -99,7 +99,7 @@ final class SourceTree {
     /** Returns the matches in hand-written text files, each as {@code file: match}. */
     List<String> occurrences(Pattern pattern) {
         return files.stream()
-                .filter(file -> WRITTEN.matcher(file.toString()).matches())
+                .filter(file -> TEXT_FILE.matcher(file.toString()).matches())
                 .flatMap(file -> pattern.matcher(read(file))
                         .results()
                         .map(MatchResult::group)

@@ -25,14 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class SplitDaemonsIT {
-    private static final int BEFORE = 20;
+    private static final int BLOCKS_BEFORE_SPLIT = 20;
     private static final String WALLET = "w";
 
     @TempDir
     private Path directory;
 
     @Test
-    void minersStayOnTheBranchWithTheMostWorkAndTheOtherDaemonIsNamed() throws Exception {
+    void minersStayOnTheMostWorkBranchAndTheForkedDaemonIsReported() throws Exception {
         try (LitecoinRegtest chain = LitecoinRegtest.start(directory.resolve("nodes"), 3)) {
             LitecoinNode better = chain.node(0);
             LitecoinNode other = chain.node(1);
@@ -49,28 +49,29 @@ class SplitDaemonsIT {
                             .untilAsserted(() ->
                                     assertThat(part(pool, other).detail()).contains("branch with more work invalid"));
                     assertThat(part(pool, better).status()).isEqualTo(Status.UP);
-                    loseTheBetter(chain, pool);
+                    restartBetterDaemon(chain, pool);
                     miner.mine(2);
-                    await().atMost(Duration.ofMinutes(5)).until(() -> better.height() == BEFORE + 4);
+                    await().atMost(Duration.ofMinutes(5)).until(() -> better.height() == BLOCKS_BEFORE_SPLIT + 4);
                     assertThat(better.tip())
-                            .isEqualTo(miner.found().get(BEFORE + 3).toString());
+                            .isEqualTo(
+                                    miner.found().get(BLOCKS_BEFORE_SPLIT + 3).toString());
                 }
             }
         }
     }
 
     private static void split(LitecoinRegtest chain, StepMiner miner) throws Exception {
-        miner.mine(BEFORE);
-        await().atMost(Duration.ofMinutes(5)).until(() -> chain.node(0).height() == BEFORE);
+        miner.mine(BLOCKS_BEFORE_SPLIT);
+        await().atMost(Duration.ofMinutes(5)).until(() -> chain.node(0).height() == BLOCKS_BEFORE_SPLIT);
         chain.awaitSameTip();
         LitecoinNode other = chain.node(1);
-        other.call("invalidateblock", miner.found().get(BEFORE - 3).toString());
+        other.call("invalidateblock", miner.found().get(BLOCKS_BEFORE_SPLIT - 3).toString());
         chain.mine(1, WALLET, 1);
-        assertThat(other.height()).isEqualTo(BEFORE - 2);
+        assertThat(other.height()).isEqualTo(BLOCKS_BEFORE_SPLIT - 2);
     }
 
     /** Stops the daemon with the better chain for a while. Miners keep its job, whatever the other daemon builds. */
-    private static void loseTheBetter(LitecoinRegtest chain, Pool pool) throws Exception {
+    private static void restartBetterDaemon(LitecoinRegtest chain, Pool pool) throws Exception {
         LitecoinNode better = chain.node(0);
         better.stop();
         await().atMost(Duration.ofMinutes(5))
@@ -81,7 +82,7 @@ class SplitDaemonsIT {
         chain.mine(1, WALLET, 1);
         await().during(Duration.ofSeconds(5))
                 .atMost(Duration.ofMinutes(5))
-                .until(() -> pool.snapshot().job().height() == BEFORE + 3);
+                .until(() -> pool.snapshot().job().height() == BLOCKS_BEFORE_SPLIT + 3);
         better.launch();
         better.awaitReady();
         // Connect to the third daemon, because the forked one rejects this peer.

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StartReportTest {
     @Test
     void aPoolThatSharesOnlyUpstreamEarningsIsNotDescribedAsASoloPool(@TempDir Path directory) throws IOException {
-        try (Socket deaf = new Socket()) {
-            deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        try (Socket nonListening = new Socket()) {
+            nonListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             Path file = Files.writeString(
                     directory.resolve("pool.yaml"), """
                     nodes: http://u:p@HOST
@@ -31,7 +31,7 @@ class StartReportTest {
                     payout: pplns
                     upstreams:
                       - {name: big, url: 'HOST', user: farm, paysTo: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080}
-                    """.replace("HOST", "127.0.0.1:" + deaf.getLocalPort()));
+                    """.replace("HOST", "127.0.0.1:" + nonListening.getLocalPort()));
 
             StartReport report = new StartReport(PoolOptions.ofFile(file).load(), key -> key);
 
@@ -44,10 +44,11 @@ class StartReportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"wallet", "--wallet", "OTEDAMA_WALLET"})
-    void aWalletThatIsAwayIsNamedHoweverItWasGiven(String written, @TempDir Path directory) throws IOException {
-        try (Socket deaf = new Socket()) {
-            deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            String node = "http://u:p@127.0.0.1:" + deaf.getLocalPort();
+    void unreachableWalletIsReportedUnderTheNameThatConfiguredIt(String written, @TempDir Path directory)
+            throws IOException {
+        try (Socket nonListening = new Socket()) {
+            nonListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            String node = "http://u:p@127.0.0.1:" + nonListening.getLocalPort();
             Path file = Files.writeString(
                     directory.resolve("pool.yaml"),
                     "nodes: " + node + "\nwallet: " + node + "/wallet/pool\npayout: pplns\n"

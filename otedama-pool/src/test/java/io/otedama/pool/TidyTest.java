@@ -31,7 +31,7 @@ class TidyTest {
     }
 
     @Test
-    void theTreeIsSeen() {
+    void sourceTreeScanFindsAllModules() {
         assertThat(MAIN).hasSizeGreaterThan(100);
         assertThat(names(TESTS.stream())).contains("TidyTest");
         assertThat(TREE.modules())
@@ -51,7 +51,7 @@ class TidyTest {
     }
 
     @Test
-    void everyMainPackageIsExplainedOnce() {
+    void everyMainPackageHasExactlyOnePackageInfo() {
         Map<Boolean, List<Path>> pages = MAIN.stream()
                 .filter(file -> !file.name().equals("module-info"))
                 .collect(Collectors.partitioningBy(
@@ -68,7 +68,7 @@ class TidyTest {
     }
 
     @Test
-    void namesSayTheRole() {
+    void fileNamesHaveNoBannedSuffix() {
         assertThat(names(all().filter(file ->
                         HouseRules.BANNED_SUFFIX.matcher(file.name()).matches())))
                 .isEmpty();
@@ -80,19 +80,19 @@ class TidyTest {
     }
 
     @Test
-    void nothingIsLeftForLater() {
+    void noUnfinishedWorkMarkers() {
         assertThat(TREE.occurrences(Pattern.compile("\\b(TO" + "DO|FIX" + "ME|X" + "XX)\\b")))
                 .isEmpty();
     }
 
     @Test
-    void nothingKnowsADevelopersMachine() {
+    void noAbsolutePathsOfDeveloperHosts() {
         assertThat(TREE.occurrences(Pattern.compile("(?<![\\w.}-])/(work|t" + "mp|ho" + "me|root|Users)/\\S*")))
                 .isEmpty();
     }
 
     @Test
-    void nothingNeedsATrackerToBeUnderstood() {
+    void noIssueTrackerReferences() {
         assertThat(TREE.occurrences(Pattern.compile("(?i)\\bissues?[ /]*#?\\d+|\\bissue\\s*#")))
                 .isEmpty();
     }
@@ -104,7 +104,7 @@ class TidyTest {
     }
 
     @Test
-    void noTestIsSwitchedOff() {
+    void noTestIsDisabled() {
         assertThat(names(TESTS.stream().filter(code("@[\\w.]*Disabled\\w*|\\bassum(e|ing)\\w*\\(|\\bAssumptions\\."))))
                 .as("only the search for a real node, browser or compiler may skip a test, and not where CI=true")
                 .containsExactly("MissingTool", "RealBrowser", "RealNode");
@@ -125,7 +125,7 @@ class TidyTest {
     }
 
     @Test
-    void pagesRunWhatExists() {
+    void documentedCommandsReferToExistingFiles() {
         List<String> broken = new ArrayList<>();
         for (ManualPage page : TREE.pages()) {
             page.commands().stream()

@@ -19,7 +19,7 @@ import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.QuickDemo;
 import io.otedama.pool.testkit.TimeAndWorkerScheme;
 import io.otedama.pool.testkit.TimeAndWorkerScheme.Book;
-import io.otedama.pool.testkit.TimeAndWorkerScheme.Seen;
+import io.otedama.pool.testkit.TimeAndWorkerScheme.ReceivedShare;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
@@ -56,11 +56,11 @@ class TimeAndWorkerIT extends ReleasedDirectories {
     private static final long YEAR_MILLIS = Duration.ofDays(365).toMillis();
 
     private final ByteBuffer bytes = LittleEndian.bytes(1_024);
-    private final List<Seen> written = new ArrayList<>();
+    private final List<ReceivedShare> written = new ArrayList<>();
 
     @ParameterizedTest
     @ValueSource(strings = {WALLET, COINBASE, MERGED, ARCHIVE})
-    void fromTheFirstRecordFromEverySnapshotAndFromArchives(String name) throws IOException {
+    void replayFromStartSnapshotsAndArchivesAgrees(String name) throws IOException {
         Path data = unpack(name);
         Path files = DataDirectory.JOURNAL.in(data);
         LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
@@ -73,17 +73,19 @@ class TimeAndWorkerIT extends ReleasedDirectories {
 
         try (FileJournal journal =
                 FileJournal.open(files, JournalConfig.defaults().withSegmentBytes(JournalConfig.MIN_SEGMENT_BYTES))) {
-            Accounting before = books(journal, new byte[0], journal.durableSequence());
-            long begin = journal.durableSequence() + 1;
+            Accounting before = replay(journal, new byte[0], journal.durableSequence());
+            long startSequence = journal.durableSequence() + 1;
             write(journal, before, old);
             journal.archiveBefore(journal.durableSequence() - SHARES / 3);
-            await().atMost(WAIT).until(() -> Files.notExists(files.resolve("%020d.seg".formatted(begin))));
+            await().atMost(TIMEOUT).until(() -> Files.notExists(files.resolve("%020d.seg".formatted(startSequence))));
 
-            assertThat(assertEveryWayAgrees(journal, old.state(), begin))
+            assertThat(assertAllReplayPathsAgree(journal, old.state(), startSequence))
                     .isEqualTo(written.subList(SHARES - 9, SHARES));
             old.coins()
-                    .forEach(coin -> assertThat(assertEveryWayAgrees(
-                                    new MergedJournal(journal, coin.chain(), coin.ticker()), coin.state(), begin))
+                    .forEach(coin -> assertThat(assertAllReplayPathsAgree(
+                                    new MergedJournal(journal, coin.chain(), coin.ticker()),
+                                    coin.state(),
+                                    startSequence))
                             .extracting(seen -> seen.worker() + seen.millis())
                             .containsExactlyElementsOf(written.subList(SHARES - 9, SHARES).stream()
                                     .map(seen -> (seen.worker().contains(coin.ticker() + "=") ? seen.worker() : "")
@@ -125,27 +127,28 @@ class TimeAndWorkerIT extends ReleasedDirectories {
             ShareTarget target = ShareTarget.of(Difficulty.of("0.000001"), 1);
             long sequence = journal.append(
                     new ShareRecord().encode(bytes, millis, 1, id, 0, new byte[Hash256.BYTES], target, 0x207fffff));
-            written.add(new Seen(sequence, account, worker.getValue(), millis));
+            written.add(new ReceivedShare(sequence, account, worker.getValue(), millis));
             journal.flush();
         }
     }
 
     /** Checks that all replay paths agree, and returns the last shares as the current scheme saw them. */
-    private List<Seen> assertEveryWayAgrees(JournalSource journal, byte[] oldState, long begin) {
-        Accounting whole = books(journal, new byte[0], Long.MAX_VALUE);
-        assertThat(books(journal, oldState, Long.MAX_VALUE).state()).isEqualTo(whole.state());
-        for (long moment = begin; moment < whole.lastSequence(); moment += 23) {
-            Accounting then = books(journal, oldState, moment);
-            assertThat(books(journal, then.state(), Long.MAX_VALUE).state()).isEqualTo(whole.state());
-            assertThat(late(books(journal, then.state(), moment + 7)))
-                    .isEqualTo(late(books(journal, oldState, moment + 7)));
+    private List<ReceivedShare> assertAllReplayPathsAgree(JournalSource journal, byte[] oldState, long startSequence) {
+        Accounting fullReplay = replay(journal, new byte[0], Long.MAX_VALUE);
+        assertThat(replay(journal, oldState, Long.MAX_VALUE).state()).isEqualTo(fullReplay.state());
+        for (long sequence = startSequence; sequence < fullReplay.lastSequence(); sequence += 23) {
+            Accounting partialReplay = replay(journal, oldState, sequence);
+            assertThat(replay(journal, partialReplay.state(), Long.MAX_VALUE).state())
+                    .isEqualTo(fullReplay.state());
+            assertThat(lateBlockWeights(replay(journal, partialReplay.state(), sequence + 7)))
+                    .isEqualTo(lateBlockWeights(replay(journal, oldState, sequence + 7)));
         }
-        return ((Book) Objects.requireNonNull(whole.book())).last();
+        return ((Book) Objects.requireNonNull(fullReplay.book())).recentShares();
     }
 
     /** Returns the weight records for a block of that moment that is reported late. */
-    private static List<ByteBuffer> late(Accounting then) {
-        return then.weighLate(Hash256.ZERO, 0).records(1).stream()
+    private static List<ByteBuffer> lateBlockWeights(Accounting partialReplay) {
+        return partialReplay.weighLate(Hash256.ZERO, 0).records(1).stream()
                 .map(record -> {
                     ByteBuffer copy = LittleEndian.bytes(record.length());
                     record.copyTo(copy, 0, 1);
@@ -154,17 +157,17 @@ class TimeAndWorkerIT extends ReleasedDirectories {
                 .toList();
     }
 
-    private static Accounting books(JournalSource journal, byte[] state, long until) {
-        try (Accounting books = new Accounting(journal)) {
+    private static Accounting replay(JournalSource journal, byte[] state, long until) {
+        try (Accounting accounting = new Accounting(journal)) {
             if (state.length > 0) {
-                books.restore(state);
+                accounting.restore(state);
             }
-            try (JournalCursor records = journal.readFrom(books.lastSequence() + 1)) {
-                while (books.lastSequence() < until && records.next()) {
-                    books.apply(records.record());
+            try (JournalCursor records = journal.readFrom(accounting.lastSequence() + 1)) {
+                while (accounting.lastSequence() < until && records.next()) {
+                    accounting.apply(records.record());
                 }
             }
-            return books;
+            return accounting;
         }
     }
 
@@ -179,10 +182,10 @@ class TimeAndWorkerIT extends ReleasedDirectories {
 
     /** On close, the pool writes a digest of its ledger, which {@code ledger verify} must reproduce. */
     @Test
-    void aRunningPoolAgreesWithItsReplayAndWithAFeedBesideIt() throws Exception {
+    void runningPoolAgreesWithItsReplayAndAConcurrentFeed() throws Exception {
         Path data = directory.resolve("demo");
         LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
-        List<Share> fed = new ArrayList<>();
+        List<Share> feedShares = new ArrayList<>();
         Position position = Position.behind(0);
         for (String terms : List.of(":shares=7", ":shares=3")) {
             try (CommandThread demo =
@@ -192,11 +195,11 @@ class TimeAndWorkerIT extends ReleasedDirectories {
                         ShareFeed.open(JournalReader.open(DataDirectory.JOURNAL.in(data)), snapshots, position)) {
                     long started =
                             JournalReader.open(DataDirectory.JOURNAL.in(data)).lastSequence();
-                    await().atMost(WAIT).pollInSameThread().until(() -> {
+                    await().atMost(TIMEOUT).pollInSameThread().until(() -> {
                         Stream.generate(feed::poll)
                                 .takeWhile(Optional::isPresent)
-                                .forEach(share -> fed.add(share.orElseThrow()));
-                        return fed.stream()
+                                .forEach(share -> feedShares.add(share.orElseThrow()));
+                        return feedShares.stream()
                                         .filter(share -> share.sequence() > started)
                                         .count()
                                 > 10;
@@ -205,21 +208,22 @@ class TimeAndWorkerIT extends ReleasedDirectories {
                 }
             }
         }
-        assertReplaysAgree(data, snapshots, fed, position);
+        assertReplaysAgree(data, snapshots, feedShares, position);
     }
 
-    private static void assertReplaysAgree(Path data, LedgerStore snapshots, List<Share> fed, Position position) {
+    private static void assertReplaysAgree(
+            Path data, LedgerStore snapshots, List<Share> feedShares, Position position) {
         for (CommandRun verify : List.of(ledger("verify", data), ledger("verify", data, "--coin", "NMC"))) {
             assertThat(verify.exitCode()).as(verify.err()).isZero();
         }
         JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
-        fed.addAll(drain(ShareFeed.open(journal, snapshots, position)));
-        assertThat(fed).isEqualTo(drain(ShareFeed.open(journal, null, Position.behind(0))));
+        feedShares.addAll(drain(ShareFeed.open(journal, snapshots, position)));
+        assertThat(feedShares).isEqualTo(drain(ShareFeed.open(journal, null, Position.behind(0))));
         Accounting live =
-                books(journal, snapshots.load(snapshots.sequences().get(0)).state(), Long.MAX_VALUE);
-        assertThat(((Book) Objects.requireNonNull(live.book())).last())
-                .isEqualTo(fed.subList(fed.size() - 3, fed.size()).stream()
-                        .map(share -> new Seen(
+                replay(journal, snapshots.load(snapshots.sequences().get(0)).state(), Long.MAX_VALUE);
+        assertThat(((Book) Objects.requireNonNull(live.book())).recentShares())
+                .isEqualTo(feedShares.subList(feedShares.size() - 3, feedShares.size()).stream()
+                        .map(share -> new ReceivedShare(
                                 share.sequence(),
                                 live.accounts().find(share.account()),
                                 share.worker(),

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class UpstreamCrashIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** One hash in 16 is a share, and one in 256 a block. */
     private static final Difficulty SHARE = Difficulty.powerOfTwoFor(Target.ofCompact(0x200fffff), 1);
@@ -71,19 +71,20 @@ class UpstreamCrashIT {
     @TempDir
     private Path directory;
 
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
-    private final RegtestChain chain = closing(RegtestChain.builder()
+    private final RegtestChain chain = closeAfterTest(RegtestChain.builder()
             .bits(BLOCK_BITS)
             .transactionsPerBlock(0)
             .clock(new VirtualClock(Instant.now().getEpochSecond()))
             .build());
 
-    private final RegtestServer daemon = closing(RegtestServer.start(chain));
-    private final JsonRpcClient rpc = closing(new JsonRpcClient(NodeEndpoint.parse(daemon.url()), RpcLimits.DEFAULT));
-    private final CuttingProxy wallet = closing(new CuttingProxy(daemon.endpoint()));
+    private final RegtestServer daemon = closeAfterTest(RegtestServer.start(chain));
+    private final JsonRpcClient rpc =
+            closeAfterTest(new JsonRpcClient(NodeEndpoint.parse(daemon.url()), RpcLimits.DEFAULT));
+    private final CuttingProxy wallet = closeAfterTest(new CuttingProxy(daemon.endpoint()));
     private final String paysTo = rpc.call("getnewaddress").asText();
-    private final Otedama upstream = closing(Otedama.builder()
+    private final Otedama upstream = closeAfterTest(Otedama.builder()
             .node(daemon.url())
             .address(FakeAddresses.of(3))
             .listen("127.0.0.1:0")
@@ -117,7 +118,7 @@ class UpstreamCrashIT {
         }
 
         void start() {
-            process = closing(PoolProcess.start(
+            process = closeAfterTest(PoolProcess.start(
                     PoolMain.class, "run", "--config", settings().toString()));
             everStarted.add(process);
         }
@@ -140,31 +141,31 @@ class UpstreamCrashIT {
     void closeEverything() throws Exception {
         // Prints the output of all processes for the test report.
         everStarted.forEach(process -> System.out.println(process.out() + "\n" + process.err()));
-        for (AutoCloseable part : open) {
+        for (AutoCloseable part : resources) {
             part.close();
         }
     }
 
     @Test
-    void eachReceiptIsSharedOnceAcrossCrashes() throws Exception {
+    void eachReceiptIsDistributedOnceAcrossCrashes() throws Exception {
         hosts.add(new Host("a"));
         writeSettings(hosts.get(0), "");
         hosts.get(0).start();
 
-        shareReceiptsThroughCrashes();
+        distributeReceiptsThroughCrashes();
 
-        checkWhatIsLeftAfterAKill();
+        killAllAndVerifyData();
     }
 
     @Test
-    void eachReceiptIsSharedOnceAcrossLeaderChangesAndOnlyTheLeaderConnects() throws Exception {
+    void eachReceiptIsDistributedOnceAcrossLeaderChangesAndOnlyTheLeaderConnects() throws Exception {
         startCluster();
 
-        shareReceiptsThroughCrashes();
+        distributeReceiptsThroughCrashes();
 
         Host leader = awaitLeader();
         for (Host host : hosts) {
-            await().atMost(PATIENCE).until(() -> receiptsIn(host) == RECEIPTS);
+            await().atMost(TIMEOUT).until(() -> receiptsIn(host) == RECEIPTS);
         }
         for (Host host : hosts) {
             if (host != leader) {
@@ -172,19 +173,19 @@ class UpstreamCrashIT {
             }
         }
         await("a leader without a quorum disconnects")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> upstream.snapshot().connections() == 0);
-        checkWhatIsLeftAfterAKill();
+        killAllAndVerifyData();
     }
 
     private void startCluster() throws Exception {
         Stream.of("a", "b", "c").map(Host::new).forEach(hosts::add);
-        String members = hosts.stream()
+        String clusterNodes = hosts.stream()
                 .map(host -> host.name + "@127.0.0.1:" + host.raftPort)
                 .collect(Collectors.joining(", "));
         String key = run(hosts.get(0), "replica", "found").replaceFirst("(?s).* ", "");
         for (Host host : hosts) {
-            writeSettings(host, "replica: { name: " + host.name + ", members: [" + members + "] }\n");
+            writeSettings(host, "replica: { name: " + host.name + ", members: [" + clusterNodes + "] }\n");
             if (host != hosts.get(0)) {
                 run(host, "replica", "join", key);
             }
@@ -192,7 +193,7 @@ class UpstreamCrashIT {
         }
     }
 
-    private void writeSettings(Host host, String more) throws IOException {
+    private void writeSettings(Host host, String extraSettings) throws IOException {
         String walletUrl = daemon.url().replace(":" + daemon.port(), ":" + wallet.port());
         int upstreamPort = upstream.stratumAddress().getPort();
         Files.writeString(
@@ -214,10 +215,10 @@ class UpstreamCrashIT {
                     paysTo: %s
                     pays: blocks
                 """.formatted(daemon.url(), walletUrl, host.data(), SHARE, upstreamPort, host.name, PASSWORD, paysTo)
-                        + more);
+                        + extraSettings);
     }
 
-    private void shareReceiptsThroughCrashes() throws Exception {
+    private void distributeReceiptsThroughCrashes() throws Exception {
         Host leader = awaitLeader();
         mine(leader, ALICE, 3);
         mine(leader, BOB, 1);
@@ -230,21 +231,21 @@ class UpstreamCrashIT {
 
         // Kill after the wallet has listed the second receipt.
         matureNextReceipt();
-        killAt("listtransactions", leader).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        killAt("listtransactions", leader).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         leader = recover(leader, 2);
 
         // Kill after the third receipt is in the journal.
         matureNextReceipt();
-        PoolProcess booking = leader.process;
-        await().atMost(PATIENCE) // On a busy host, another node may have taken over.
-                .until(() -> booking.err().contains(receipts.get(2).toString()) || received(BOB) > 2 * BOBS_PART);
+        PoolProcess leaderProcess = leader.process;
+        await().atMost(TIMEOUT) // On a busy host, another node may have taken over.
+                .until(() -> leaderProcess.err().contains(receipts.get(2).toString()) || received(BOB) > 2 * BOBS_PART);
         leader.process.kill();
         leader = recover(leader, 3);
 
         // Kill after the fourth receipt's payout is broadcast, before the pool gets the response.
         CompletableFuture<Void> killed = killAt("sendrawtransaction", leader);
         matureNextReceipt();
-        killed.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        killed.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         leader = recover(leader, 4);
 
         mine(leader, ALICE, 1);
@@ -284,10 +285,10 @@ class UpstreamCrashIT {
     /** Restarts a killed node, waits until this many receipts have been paid out, and returns the new leader. */
     private Host recover(Host killed, int paid) throws Exception {
         if (hosts.size() > 1) {
-            await().atMost(PATIENCE).until(() -> hosts.stream().anyMatch(host -> host != killed && host.port() > 0));
+            await().atMost(TIMEOUT).until(() -> hosts.stream().anyMatch(host -> host != killed && host.port() > 0));
         }
         killed.start();
-        await().atMost(PATIENCE).until(() -> received(BOB) >= paid * BOBS_PART);
+        await().atMost(TIMEOUT).until(() -> received(BOB) >= paid * BOBS_PART);
         assertThat(received(BOB)).isEqualTo(paid * BOBS_PART);
         assertThat(received(ALICE)).isEqualTo(3L * paid * BOBS_PART);
         return awaitLeader();
@@ -295,12 +296,12 @@ class UpstreamCrashIT {
 
     /** Waits until one node runs the pool with all others following, and checks that no follower has ever connected. */
     private Host awaitLeader() {
-        Host leader = await().atMost(PATIENCE)
+        Host leader = await().atMost(TIMEOUT)
                 .until(
                         () -> hosts.stream().filter(host -> host.port() > 0).toList(),
                         running -> running.size() == 1 && allVote())
                 .get(0);
-        await().atMost(PATIENCE).until(() -> upstream.snapshot().connections() == 1);
+        await().atMost(TIMEOUT).until(() -> upstream.snapshot().connections() == 1);
         Set<String> loggedIn =
                 upstream.snapshot().workers().stream().map(WorkerSnapshot::name).collect(Collectors.toSet());
         for (PoolProcess process : everStarted) {
@@ -333,11 +334,12 @@ class UpstreamCrashIT {
                 .userAgent("cgminer/4")
                 .build()) {
             miner.start().join();
-            StratumJob job = await().atMost(PATIENCE)
+            StratumJob job = await().atMost(TIMEOUT)
                     .until(
                             miner::currentJob,
-                            now -> now != null
-                                    && now.previousBlock().equals(chain.tip().hash()));
+                            current -> current != null
+                                    && current.previousBlock()
+                                            .equals(chain.tip().hash()));
             for (int i = 0; i < shares; i++) {
                 byte[] extranonce2 = new byte[job.extranonceSize()];
                 extranonce2[0] = (byte) ++extranonce;
@@ -347,7 +349,7 @@ class UpstreamCrashIT {
                         .isTrue();
             }
         }
-        await().atMost(PATIENCE).until(() -> upstream.snapshot().creditedShares() == before + shares);
+        await().atMost(TIMEOUT).until(() -> upstream.snapshot().creditedShares() == before + shares);
     }
 
     private static int solve(StratumJob job, byte[] extranonce2) {
@@ -373,7 +375,7 @@ class UpstreamCrashIT {
         return Integer.parseInt(run(host, "ledger", "earnings").replaceFirst("(?s).* receipts=(\\d+) .*", "$1"));
     }
 
-    private void checkWhatIsLeftAfterAKill() throws Exception {
+    private void killAllAndVerifyData() throws Exception {
         for (Host host : hosts) {
             host.process.kill();
             assertThat(new DataCommands(host.data()).earned())
@@ -395,14 +397,14 @@ class UpstreamCrashIT {
     }
 
     /** Runs a command on a node's data directory, which must succeed, and returns its output. */
-    private static String run(Host host, String... words) {
-        CommandRun run = new DataCommands(host.data()).run(words);
+    private static String run(Host host, String... args) {
+        CommandRun run = new DataCommands(host.data()).run(args);
         assertThat(run.exitCode()).as(run.err()).isZero();
         return String.join("\n", run.out());
     }
 
-    private <T extends AutoCloseable> T closing(T part) {
-        open.push(part);
+    private <T extends AutoCloseable> T closeAfterTest(T part) {
+        resources.push(part);
         return part;
     }
 }

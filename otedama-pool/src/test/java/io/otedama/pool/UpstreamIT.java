@@ -67,7 +67,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests real pools chained as upstreams, over real sockets, on simulated chains. */
 class UpstreamIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** One hash in 16 is a share, and one in 65,536 a block. */
     private static final Difficulty SHARE = Difficulty.powerOfTwoFor(Target.ofCompact(0x200fffff), 1);
@@ -75,66 +75,66 @@ class UpstreamIT {
     private static final int BLOCK_BITS = 0x1f00ffff;
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final RegtestChain chain =
-            closing(RegtestChain.builder().bits(BLOCK_BITS).build());
-    private final RegtestServer daemon = closing(RegtestServer.start(chain));
+            closeAfterTest(RegtestChain.builder().bits(BLOCK_BITS).build());
+    private final RegtestServer daemon = closeAfterTest(RegtestServer.start(chain));
     private final List<PoolEvent> events = new CopyOnWriteArrayList<>();
     private final AtomicInteger disconnects = new AtomicInteger();
     private int extranonce;
 
     @AfterEach
     void closeEverything() throws Exception {
-        for (AutoCloseable part : open) {
+        for (AutoCloseable part : resources) {
             part.close();
         }
     }
 
     @Test
     void minersFailOverFromV1ToV2ToTheOwnNodeWithoutReconnecting() {
-        Otedama first = closing(hub().start());
-        Otedama second = closing(hub().sv2("127.0.0.1:0").start());
-        Otedama farm = closing(hub().listener(events::add)
+        Otedama first = closeAfterTest(hub().start());
+        Otedama second = closeAfterTest(hub().sv2("127.0.0.1:0").start());
+        Otedama farm = closeAfterTest(hub().listener(events::add)
                 .upstream("first", u -> u.url(v1(first)).user("farm"))
                 .upstream("second", u -> u.url(v2(second)).user("farm").priority(2))
                 .upstream("own", u -> u.priority(3))
                 .start());
         StratumClient miner = miner(farm, "cgminer/4");
 
-        StratumJob onFirst = awaitTurn(farm, miner, 0);
+        StratumJob onFirst = awaitJobFrom(farm, miner, 0);
         mineAndExpectAt(farm, 0, first, miner, onFirst);
 
         first.close();
-        StratumJob onSecond = awaitTurn(farm, miner, 1);
+        StratumJob onSecond = awaitJobFrom(farm, miner, 1);
         assertThat(onSecond.clean()).isTrue();
         assertThat(solve(onFirst, false).submit(miner).code()).isEqualTo(SubmitReply.JOB_NOT_FOUND);
         mineAndExpectAt(farm, 1, second, miner, onSecond);
 
         second.close();
-        StratumJob onOwn = awaitTurn(farm, miner, 2);
+        StratumJob onOwn = awaitJobFrom(farm, miner, 2);
         assertThat(solve(onSecond, false).submit(miner).code()).isEqualTo(SubmitReply.JOB_NOT_FOUND);
         assertThat(solve(onOwn, true).submit(miner).accepted()).isTrue();
-        await().atMost(PATIENCE).until(() -> farm.snapshot().blocks().size() == 1);
+        await().atMost(TIMEOUT).until(() -> farm.snapshot().blocks().size() == 1);
 
         assertThat(disconnects).hasValue(0);
         assertThat(farm.health().ready()).isTrue();
         assertThat(farm.snapshot().creditedShares()).isEqualTo(7);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> events.stream()
                         .anyMatch(e -> e instanceof PoolEvent.SourceChanged c
                                 && c.source().equals("own")));
     }
 
     @Test
-    void aPoolWithoutANodeForwardsOnlyValidSharesAndBooksNoBlock() {
-        Otedama hub = closing(hub().start());
-        Otedama farm = closing(local().listener(events::add)
+    void poolWithoutANodeForwardsOnlyValidSharesAndRecordsNoBlock() {
+        Otedama hub = closeAfterTest(hub().start());
+        Otedama farm = closeAfterTest(local().listener(events::add)
                 .set("guard.exempt", List.of("192.0.2.0/24"))
                 .upstreamChain("bitcoin-regtest")
                 .upstream("hub", u -> u.url(v1(hub)).user("farm"))
                 .start());
         StratumClient miner = miner(farm, "cgminer/4");
-        StratumJob job = awaitTurn(farm, miner, 0);
+        StratumJob job = awaitJobFrom(farm, miner, 0);
 
         SolvedShare good = solve(job, false);
         assertThat(good.submit(miner).accepted()).isTrue();
@@ -148,19 +148,19 @@ class UpstreamIT {
         SolvedShare block = solve(job, true);
         assertThat(block.submit(miner).accepted()).isTrue();
 
-        await().atMost(PATIENCE).until(() -> hub.snapshot().blocks().size() == 1);
-        await().atMost(PATIENCE).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 2);
+        await().atMost(TIMEOUT).until(() -> hub.snapshot().blocks().size() == 1);
+        await().atMost(TIMEOUT).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 2);
         assertThat(status(farm, 0).verdicts()).containsOnlyKeys(UpstreamVerdict.ACCEPTED);
-        await().atMost(PATIENCE).until(() -> events.stream().anyMatch(PoolEvent.UpstreamBlock.class::isInstance));
+        await().atMost(TIMEOUT).until(() -> events.stream().anyMatch(PoolEvent.UpstreamBlock.class::isInstance));
         assertThat(farm.snapshot().blocks()).isEmpty();
         assertThat(farm.snapshot().earned()).isZero();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         miner.currentJob().previousBlock().equals(chain.tip().hash()));
 
-        StratumJob last = awaitTurn(farm, miner, 0);
+        StratumJob last = awaitJobFrom(farm, miner, 0);
         hub.close();
-        await().atMost(PATIENCE).until(() -> !farm.health().ready());
+        await().atMost(TIMEOUT).until(() -> !farm.health().ready());
         for (int i = 0; i < 150; i++) {
             assertThat(solve(last, false).submit(miner).code())
                     .as("share %d on the last job, which the miner is not to blame for", i)
@@ -170,9 +170,9 @@ class UpstreamIT {
     }
 
     @Test
-    void behindATidesPoolWithAHundredPayeesA750ByteMinerKeepsMining(@TempDir Path data) {
-        Otedama hub =
-                closing(hub().payout("tides").sv2("127.0.0.1:0").data(data).start());
+    void minerWith750ByteCoinbaseLimitMinesBehindATidesPoolWithAHundredPayees(@TempDir Path data) {
+        Otedama hub = closeAfterTest(
+                hub().payout("tides").sv2("127.0.0.1:0").data(data).start());
         for (int payee = 0; payee < 100; payee++) {
             byte[] script =
                     ByteBuffer.allocate(22).putShort((short) 0x14).putInt(payee).array();
@@ -186,15 +186,15 @@ class UpstreamIT {
         Hash256 before = hub.snapshot().job().previousBlock();
         StratumClient large = miner(hub, "otedama/0.1", ADDRESS);
         solve(awaitJob(large), true).submit(large);
-        await().atMost(PATIENCE).until(() -> !large.currentJob().previousBlock().equals(before));
+        await().atMost(TIMEOUT).until(() -> !large.currentJob().previousBlock().equals(before));
         assertThat(large.currentJob().coinbaseFrame()).hasSizeGreaterThan(3_000);
         assertThat(trial(StratumUpstream.of(v2(hub), ADDRESS)).coinbaseBytes()).isBetween(501, 750);
 
-        Otedama farm = closing(local().dashboard(0)
+        Otedama farm = closeAfterTest(local().dashboard(0)
                 .upstreamChain("bitcoin-regtest")
                 .upstream("hub", u -> u.url(v1(hub)).user(ADDRESS).password("hunter2"))
                 .start());
-        StratumClient small = closing(StratumClient.builder()
+        StratumClient small = closeAfterTest(StratumClient.builder()
                 .server(farm.stratumAddress())
                 .user("nerd")
                 .userAgent("NerdMinerV2/1.6")
@@ -202,10 +202,10 @@ class UpstreamIT {
                 .build());
         assertThatThrownBy(() -> small.start().join()).isInstanceOf(CompletionException.class);
         StratumClient antminer = miner(farm, "Antminer S19/1");
-        StratumJob job = awaitTurn(farm, antminer, 0);
+        StratumJob job = awaitJobFrom(farm, antminer, 0);
         assertThat(job.coinbaseFrame()).hasSizeBetween(501, 750);
         assertThat(solve(job, false).submit(antminer).accepted()).isTrue();
-        await().atMost(PATIENCE).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 1);
+        await().atMost(TIMEOUT).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 1);
 
         assertThat(status(farm, 0).problem()).isEmpty();
         assertThat(get(farm, "api/v1/upstreams")).contains("\"name\":\"hub\"", "\"ACTIVE\"", "\"accepted\":1");
@@ -218,7 +218,7 @@ class UpstreamIT {
     void anUpstreamCanBeReachedOverTlsIfItsCertificateIsTrusted(@TempDir Path files) throws Exception {
         TestCertificate certificate = TestCertificate.of("EC", "localhost", Duration.ofDays(1));
         TlsFiles pem = certificate.write(files);
-        Otedama hub = closing(hub().tls(pem.certificates(), pem.key())
+        Otedama hub = closeAfterTest(hub().tls(pem.certificates(), pem.key())
                 .port("127.0.0.1:0", port -> port.tls(TlsUse.REQUIRED))
                 .start());
         StratumUpstream login = StratumUpstream.of(
@@ -234,30 +234,30 @@ class UpstreamIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aHubOpensAtTheStartingDifficultyAndRisesToAMinersMinimum(boolean overV2) {
+    void hubDifficultyStartsAtTheDefaultAndRisesToAMinersMinimum(boolean overV2) {
         Difficulty start = Difficulty.powerOfTwoFor(Target.ofCompact(0x2003ffff), 1);
         Difficulty minimum = Difficulty.powerOfTwoFor(Target.ofCompact(0x1f3fffff), 1);
-        Otedama hub = closing(withVardiff(SHARE)
+        Otedama hub = closeAfterTest(withVardiff(SHARE)
                 .sv2("127.0.0.1:0")
                 .node(daemon.url())
                 .address(ADDRESS)
                 .start());
-        Otedama farm = closing(withVardiff(start)
+        Otedama farm = closeAfterTest(withVardiff(start)
                 .upstreamChain("bitcoin-regtest")
                 .upstream("hub", u -> u.url(overV2 ? v2(hub) : v1(hub)).user("farm"))
                 .start());
         assertThat(((Job) farm.snapshot().job()).difficultyCap()).isEqualTo(start);
-        StratumClient miner = closing(StratumClient.builder()
+        StratumClient miner = closeAfterTest(StratumClient.builder()
                 .server(farm.stratumAddress())
                 .user("rental")
                 .password("md=" + minimum)
                 .build());
         miner.start().join();
 
-        assertThat(solve(awaitTurn(farm, miner, 0), false).submit(miner).accepted())
+        assertThat(solve(awaitJobFrom(farm, miner, 0), false).submit(miner).accepted())
                 .isTrue();
 
-        await().atMost(PATIENCE).until(() -> ((Job) farm.snapshot().job()).difficultyCap(), minimum::equals);
+        await().atMost(TIMEOUT).until(() -> ((Job) farm.snapshot().job()).difficultyCap(), minimum::equals);
         assertThat(farm.health().components())
                 .filteredOn(part -> part.component().equals("upstreams"))
                 .extracting(ComponentHealth::status)
@@ -266,7 +266,7 @@ class UpstreamIT {
 
     @Test
     void aWrongAuthorityKeyHasItsOwnRemedy() {
-        Otedama hub = closing(hub().sv2("127.0.0.1:0").start());
+        Otedama hub = closeAfterTest(hub().sv2("127.0.0.1:0").start());
         String url = v2(hub).replaceFirst(
                         "/.*",
                         "/" + AuthorityKeyPair.generate(new SecureRandom()).publicKey());
@@ -276,25 +276,25 @@ class UpstreamIT {
 
     private UpstreamTrial trial(StratumUpstream login) {
         UpstreamPool.Request request = new UpstreamPool.Request(7, StratumClientBuilder.BIP320_MASK, 1);
-        return UpstreamTrial.of("upstreams[0]", WorkSource.of("hub", login.open()), chain.network(), request, PATIENCE);
+        return UpstreamTrial.of("upstreams[0]", WorkSource.of("hub", login.open()), chain.network(), request, TIMEOUT);
     }
 
     @Test
-    void aV2MinersShareCrossesExtranoncesOfFourAndSixBytes() {
-        Otedama hub = closing(hub().start());
-        Otedama farm = closing(behind(hub).upstreamExtranonce(6).start());
-        Otedama leaf =
-                closing(behind(farm).upstreamExtranonce(4).sv2("127.0.0.1:0").start());
+    void v2ShareIsForwardedThroughFourAndSixByteExtranonces() {
+        Otedama hub = closeAfterTest(hub().start());
+        Otedama farm = closeAfterTest(behind(hub).upstreamExtranonce(6).start());
+        Otedama leaf = closeAfterTest(
+                behind(farm).upstreamExtranonce(4).sv2("127.0.0.1:0").start());
         Sv2ClientBuilder miners = v2Miners(leaf);
-        Sv2Client wide = closing(miners.extended(8).build());
+        Sv2Client wide = closeAfterTest(miners.extended(8).build());
         assertThatThrownBy(() -> wide.start().join()).isInstanceOf(CompletionException.class);
-        Sv2Client miner = closing(miners.extended(2).build());
+        Sv2Client miner = closeAfterTest(miners.extended(2).build());
         miner.start().join();
-        Sv2Job job = await().atMost(PATIENCE).until(miner::currentJob, Objects::nonNull);
+        Sv2Job job = await().atMost(TIMEOUT).until(miner::currentJob, Objects::nonNull);
 
         assertThat(mine(miner, job).accepted()).isTrue();
 
-        await().atMost(PATIENCE).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 1);
+        await().atMost(TIMEOUT).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 1);
         assertThat(hub.snapshot().creditedShares()).isOne();
     }
 
@@ -302,30 +302,30 @@ class UpstreamIT {
     @Test
     void aV2MinerSurvivesAFailoverFromAnUpstreamWhoseClockIsAhead() {
         VirtualClock later = new VirtualClock(System.currentTimeMillis() / 1000 + 3_600);
-        RegtestChain sameTip =
-                closing(RegtestChain.builder().bits(BLOCK_BITS).clock(later).build());
-        Otedama ahead =
-                closing(local().node(closing(RegtestServer.start(sameTip)).url())
+        RegtestChain sameTip = closeAfterTest(
+                RegtestChain.builder().bits(BLOCK_BITS).clock(later).build());
+        Otedama ahead = closeAfterTest(
+                local().node(closeAfterTest(RegtestServer.start(sameTip)).url())
                         .address(ADDRESS)
                         .start());
-        Otedama backup = closing(hub().start());
-        Otedama farm = closing(behind(ahead)
+        Otedama backup = closeAfterTest(hub().start());
+        Otedama farm = closeAfterTest(behind(ahead)
                 .upstream("backup", u -> u.url(v1(backup)).user("farm").priority(2))
                 .sv2("127.0.0.1:0")
                 .start());
-        await().atMost(PATIENCE).until(() -> farm.snapshot().job().curTime() >= later.epochMillis() / 1000);
-        Sv2Client miner = closing(v2Miners(farm).extended(4).build());
+        await().atMost(TIMEOUT).until(() -> farm.snapshot().job().curTime() >= later.epochMillis() / 1000);
+        Sv2Client miner = closeAfterTest(v2Miners(farm).extended(4).build());
         miner.start().join();
-        Sv2Job before = await().atMost(PATIENCE).until(miner::currentJob, Objects::nonNull);
+        Sv2Job before = await().atMost(TIMEOUT).until(miner::currentJob, Objects::nonNull);
 
         ahead.close();
-        await().atMost(PATIENCE).until(() -> farm.snapshot().job().curTime() < before.time());
+        await().atMost(TIMEOUT).until(() -> farm.snapshot().job().curTime() < before.time());
         long first = farm.snapshot().job().number();
-        Sv2Job job = await().atMost(PATIENCE).until(miner::currentJob, now -> now.id() >= first);
+        Sv2Job job = await().atMost(TIMEOUT).until(miner::currentJob, now -> now.id() >= first);
 
         assertThat(job.previousBlock()).isEqualTo(before.previousBlock());
         assertThat(mine(miner, job).accepted()).isTrue();
-        await().atMost(PATIENCE).until(() -> status(farm, 1).count(UpstreamVerdict.ACCEPTED) == 1);
+        await().atMost(TIMEOUT).until(() -> status(farm, 1).count(UpstreamVerdict.ACCEPTED) == 1);
     }
 
     private static Sv2ClientBuilder v2Miners(Otedama pool) {
@@ -350,34 +350,34 @@ class UpstreamIT {
 
     @Test
     void aPoolStartsOnItsBackupWhileItsNodeIsDownAndMovesToTheNodeLater() {
-        Otedama hub = closing(hub().start());
-        RegtestServer node = closing(RegtestServer.start(chain));
+        Otedama hub = closeAfterTest(hub().start());
+        RegtestServer node = closeAfterTest(RegtestServer.start(chain));
         node.dropCalls("getblockhash", 10_000);
-        Otedama farm = closing(withOwnNode(node, hub, 2).start());
+        Otedama farm = closeAfterTest(withOwnNode(node, hub, 2).start());
         StratumClient miner = miner(farm, "cgminer/4");
-        awaitTurn(farm, miner, 0);
+        awaitJobFrom(farm, miner, 0);
         assertThat(status(farm, 1).state()).isEqualTo(SourceStatus.State.DOWN);
 
         node.clearFaults();
-        assertThat(awaitTurn(farm, miner, 1).clean()).isFalse();
+        assertThat(awaitJobFrom(farm, miner, 1).clean()).isFalse();
     }
 
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
-    void theOwnNodeTakesTurnsWithAnUpstreamUntilItDies() {
-        Otedama hub = closing(hub().start());
-        RegtestServer node = closing(RegtestServer.start(chain));
-        Otedama farm = closing(withOwnNode(node, hub, 1).start());
+    void ownNodeAlternatesWithAnUpstreamUntilTheNodeFails() {
+        Otedama hub = closeAfterTest(hub().start());
+        RegtestServer node = closeAfterTest(RegtestServer.start(chain));
+        Otedama farm = closeAfterTest(withOwnNode(node, hub, 1).start());
         StratumClient miner = miner(farm, "cgminer/4");
-        StratumJob onHub = awaitTurn(farm, miner, 0);
-        StratumJob onOwn = awaitTurn(farm, miner, 1);
+        StratumJob onHub = awaitJobFrom(farm, miner, 0);
+        StratumJob onOwn = awaitJobFrom(farm, miner, 1);
         assertThat(onOwn.clean()).isFalse();
         assertThat(solve(onOwn, false).submit(miner).accepted()).isTrue();
         mineAndExpectAt(farm, 0, hub, miner, onHub);
 
         node.close();
         await().atMost(Duration.ofMinutes(3)).until(() -> status(farm, 1).state() == SourceStatus.State.DOWN);
-        assertThat(solve(awaitTurn(farm, miner, 0), false).submit(miner).accepted())
+        assertThat(solve(awaitJobFrom(farm, miner, 0), false).submit(miner).accepted())
                 .isTrue();
         assertThat(farm.health().ready()).isTrue();
         assertThat(disconnects).hasValue(0);
@@ -397,7 +397,7 @@ class UpstreamIT {
     }
 
     @Test
-    void everyMistakeIsReportedUnderItsKeyWithoutThePassword() {
+    void everyInvalidSettingIsReportedByKeyWithoutThePassword() {
         OtedamaBuilder builder = local().upstreamExtranonce(3)
                 .upstream(
                         "a",
@@ -423,7 +423,7 @@ class UpstreamIT {
     }
 
     private static StratumJob awaitJob(StratumClient miner) {
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2))
                 .until(miner::currentJob, Objects::nonNull);
@@ -464,7 +464,7 @@ class UpstreamIT {
     }
 
     private StratumClient miner(Otedama pool, String userAgent, String user) {
-        StratumClient client = closing(StratumClient.builder()
+        StratumClient client = closeAfterTest(StratumClient.builder()
                 .server(pool.stratumAddress())
                 .user(user)
                 .userAgent(userAgent)
@@ -485,8 +485,8 @@ class UpstreamIT {
     }
 
     /** Returns the miner's job once it comes from this source. */
-    private static StratumJob awaitTurn(Otedama farm, StratumClient miner, int source) {
-        return await().atMost(PATIENCE).until(miner::currentJob, job -> {
+    private static StratumJob awaitJobFrom(Otedama farm, StratumClient miner, int source) {
+        return await().atMost(TIMEOUT).until(miner::currentJob, job -> {
             Job newest = (Job) farm.snapshot().job();
             String from = newest.upstream() == null ? "own" : newest.upstream().source();
             return job != null
@@ -500,7 +500,7 @@ class UpstreamIT {
             assertThat(solve(job, false, job.time(), rolled).submit(miner).accepted())
                     .isTrue();
         }
-        await().atMost(PATIENCE).until(() -> status(farm, source).count(UpstreamVerdict.ACCEPTED) == 3);
+        await().atMost(TIMEOUT).until(() -> status(farm, source).count(UpstreamVerdict.ACCEPTED) == 3);
         assertThat(hub.snapshot().creditedShares()).isEqualTo(3);
     }
 
@@ -512,8 +512,8 @@ class UpstreamIT {
         return SolvedShare.find(job, block, ++extranonce, time, versionBits);
     }
 
-    private <T extends AutoCloseable> T closing(T part) {
-        open.push(part);
+    private <T extends AutoCloseable> T closeAfterTest(T part) {
+        resources.push(part);
         return part;
     }
 }

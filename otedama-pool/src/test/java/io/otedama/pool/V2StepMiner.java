@@ -131,17 +131,17 @@ public final class V2StepMiner implements AutoCloseable {
     }
 
     private V2Peer connect(int protocol, long flags) throws Exception {
-        V2Peer made = new V2Peer(server);
+        V2Peer connection = new V2Peer(server);
         if (authority == null) {
-            made.setup(protocol, 2, 2, flags).expect(SetupConnectionSuccess.class);
-            return made;
+            connection.setup(protocol, 2, 2, flags).expect(SetupConnectionSuccess.class);
+            return connection;
         }
         NoiseInitiator initiator = new NoiseInitiator(authority, new SecureRandom());
-        byte[] act2 = made.sendRaw(initiator.act1()).readRaw(NoiseInitiator.ACT2_BYTES);
+        byte[] act2 = connection.sendRaw(initiator.act1()).readRaw(NoiseInitiator.ACT2_BYTES);
         NoiseKeys keys = initiator.finish(act2, System.currentTimeMillis() / 1000);
-        made.encrypted(keys.sending(), keys.receiving()).setup(protocol, 2, 2, flags);
-        made.expect(SetupConnectionSuccess.class);
-        return made;
+        connection.encrypted(keys.sending(), keys.receiving()).setup(protocol, 2, 2, flags);
+        connection.expect(SetupConnectionSuccess.class);
+        return connection;
     }
 
     /** Returns the blocks found so far, in order. */
@@ -157,7 +157,7 @@ public final class V2StepMiner implements AutoCloseable {
     }
 
     private void mineOne() throws Exception {
-        V2Work work = observer == null ? nextWork() : ownWork(observer);
+        V2Work work = observer == null ? nextWork() : customWork(observer);
         byte[] extranonce = new byte[extranonceSize];
         for (int i = 0; i < Math.min(8, extranonceSize); i++) {
             extranonce[extranonceSize - 1 - i] = (byte) (++rolled >>> (8 * i));
@@ -206,22 +206,22 @@ public final class V2StepMiner implements AutoCloseable {
      *
      * @param acknowledged receives the hashes of the headers that the pool has acknowledged
      */
-    public void mineShares(Set<Hash256> acknowledged, BooleanSupplier end) throws Exception {
+    public void mineShares(Set<Hash256> acknowledged, BooleanSupplier shouldStop) throws Exception {
         int nonce = 0;
         try {
-            while (!end.getAsBoolean()) {
-                Map<Long, Hash256> open = new HashMap<>();
+            while (!shouldStop.getAsBoolean()) {
+                Map<Long, Hash256> pending = new HashMap<>();
                 V2Work work = nextWork();
                 for (int i = 0; i < BATCH && (i == 0 || !peer.hasInput()); i++) {
                     byte[] header = work.header(prefix, new byte[extranonceSize]);
-                    long began = System.nanoTime();
+                    long startNs = System.nanoTime();
                     nonce = solve(header, target, nonce);
-                    LockSupport.parkNanos(4 * (System.nanoTime() - began)); // Leaves CPU time for the pool.
-                    open.put(sequence, BlockHeader.parse(header, 0).hash());
+                    LockSupport.parkNanos(4 * (System.nanoTime() - startNs)); // Leaves CPU time for the pool.
+                    pending.put(sequence, BlockHeader.parse(header, 0).hash());
                     send(work, new byte[extranonceSize], nonce++);
                 }
-                while (!open.isEmpty()) {
-                    answer(peer.read(), open, acknowledged);
+                while (!pending.isEmpty()) {
+                    handleResponse(peer.read(), pending, acknowledged);
                 }
             }
         } catch (IOException e) {
@@ -229,35 +229,35 @@ public final class V2StepMiner implements AutoCloseable {
         }
     }
 
-    private void answer(V2Peer.@Nullable Frame frame, Map<Long, Hash256> open, Set<Hash256> acknowledged)
+    private void handleResponse(V2Peer.@Nullable Frame frame, Map<Long, Hash256> pending, Set<Hash256> acknowledged)
             throws IOException {
         if (frame == null) {
             throw new IOException("the pool is gone");
         }
         if (frame.type() == MessageType.SUBMIT_SHARES_SUCCESS) {
             long last = frame.as(SubmitSharesSuccess.class).lastSequenceNumber();
-            List<Long> answered =
-                    open.keySet().stream().filter(number -> number <= last).toList();
-            answered.forEach(number -> acknowledged.add(open.remove(number)));
+            List<Long> acknowledgedNumbers =
+                    pending.keySet().stream().filter(number -> number <= last).toList();
+            acknowledgedNumbers.forEach(number -> acknowledged.add(pending.remove(number)));
         } else if (frame.type() == MessageType.SUBMIT_SHARES_ERROR) {
-            open.remove(frame.as(SubmitSharesError.class).sequenceNumber());
+            pending.remove(frame.as(SubmitSharesError.class).sequenceNumber());
         } else {
-            note(frame);
+            handleFrame(frame);
         }
     }
 
     /** Waits for a job whose previous block differs from that of the last block found. */
     private V2Work nextWork() throws Exception {
-        V2Work now = active;
-        while (now == null || now.previous.equals(lastSolved)) {
+        V2Work current = active;
+        while (current == null || current.previous.equals(lastSolved)) {
             V2Peer.Frame frame = peer.read();
             if (frame == null) {
                 throw new IOException("the pool is gone");
             }
-            note(frame);
-            now = active;
+            handleFrame(frame);
+            current = active;
         }
-        return now;
+        return current;
     }
 
     private <M extends Message> M await(Class<M> wanted) throws IOException {
@@ -269,15 +269,15 @@ public final class V2StepMiner implements AutoCloseable {
             if (frame.type().message() == wanted) {
                 return frame.as(wanted);
             }
-            note(frame);
+            handleFrame(frame);
         }
     }
 
-    private void note(V2Peer.@Nullable Frame frame) {
+    private void handleFrame(V2Peer.@Nullable Frame frame) {
         assertThat(frame).as("the connection goes on").isNotNull();
         switch (frame.type()) {
-            case NEW_MINING_JOB -> standard(frame.as(NewMiningJob.class));
-            case NEW_EXTENDED_MINING_JOB -> extended(frame.as(NewExtendedMiningJob.class));
+            case NEW_MINING_JOB -> onStandardJob(frame.as(NewMiningJob.class));
+            case NEW_EXTENDED_MINING_JOB -> onExtendedJob(frame.as(NewExtendedMiningJob.class));
             case SET_NEW_PREV_HASH -> activate(frame.as(SetNewPrevHash.class));
             case SUBMIT_SHARES_ERROR ->
                 throw new AssertionError(frame.as(SubmitSharesError.class).errorCode());
@@ -289,11 +289,11 @@ public final class V2StepMiner implements AutoCloseable {
         }
     }
 
-    private void standard(NewMiningJob job) {
+    private void onStandardJob(NewMiningJob job) {
         if (isOurs(job.channelId())) {
             V2Work work = new V2Work();
             work.root = job.merkleRoot();
-            learn(work, job.jobId(), job.version(), job.minNtime());
+            addJob(work, job.jobId(), job.version(), job.minNtime());
         }
     }
 
@@ -301,7 +301,7 @@ public final class V2StepMiner implements AutoCloseable {
         return id == channel || (channel != 0 && id == GROUP);
     }
 
-    private void extended(NewExtendedMiningJob job) {
+    private void onExtendedJob(NewExtendedMiningJob job) {
         if (!isOurs(job.channelId())) {
             return;
         }
@@ -309,17 +309,17 @@ public final class V2StepMiner implements AutoCloseable {
         work.coinbasePrefix = job.coinbaseTxPrefix();
         work.coinbaseSuffix = job.coinbaseTxSuffix();
         work.path = job.merklePath();
-        learn(work, job.jobId(), job.version(), job.minNtime());
+        addJob(work, job.jobId(), job.version(), job.minNtime());
     }
 
-    private void learn(V2Work work, long id, long version, long minNtime) {
+    private void addJob(V2Work work, long id, long version, long minNtime) {
         work.id = id;
         work.version = version;
         jobs.put(id, work);
-        V2Work now = active;
-        if (minNtime != FrameWriter.ABSENT && now != null) {
-            work.previous = now.previous;
-            work.bits = now.bits;
+        V2Work current = active;
+        if (minNtime != FrameWriter.ABSENT && current != null) {
+            work.previous = current.previous;
+            work.bits = current.bits;
             work.time = minNtime;
             active = work;
         }
@@ -339,11 +339,11 @@ public final class V2StepMiner implements AutoCloseable {
 
     // ---- Custom jobs
 
-    private V2Work ownWork(V2StepMiner from) throws Exception {
+    private V2Work customWork(V2StepMiner from) throws Exception {
         V2Work seen = from.nextWork();
         from.lastSolved = seen.previous;
-        AllocateMiningJobTokenSuccess leave = askForLeave();
-        byte[] outputs = leave.coinbaseTxOutputs();
+        AllocateMiningJobTokenSuccess token = allocateToken();
+        byte[] outputs = token.coinbaseTxOutputs();
         byte[] heightPush = V2CustomCoinbase.heightPush(seen.coinbasePrefix);
         ByteBuffer.wrap(outputs)
                 .order(ByteOrder.LITTLE_ENDIAN)
@@ -351,7 +351,7 @@ public final class V2StepMiner implements AutoCloseable {
         peer.send(new SetCustomMiningJob(
                 channel,
                 5,
-                leave.miningJobToken(),
+                token.miningJobToken(),
                 seen.version,
                 seen.previous,
                 seen.time,
@@ -375,7 +375,7 @@ public final class V2StepMiner implements AutoCloseable {
         return work;
     }
 
-    private AllocateMiningJobTokenSuccess askForLeave() throws Exception {
+    private AllocateMiningJobTokenSuccess allocateToken() throws Exception {
         try (V2Peer declaration = connect(1, 0)) {
             declaration.send(new AllocateMiningJobToken("step.miner", 9));
             return declaration.expect(AllocateMiningJobTokenSuccess.class);

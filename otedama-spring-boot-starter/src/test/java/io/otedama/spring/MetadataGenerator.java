@@ -117,7 +117,7 @@ public final class MetadataGenerator {
             case "a number" -> "java.math.BigDecimal";
             case "a list of texts" -> "java.util.List<java.lang.String>";
             case "a whole number" ->
-                SettingsProbe.accepts(key, leaf.unset() + unit(key)) ? "java.time.Duration" : "java.lang.Long";
+                SettingsProbe.accepts(key, leaf.defaultValue() + unit(key)) ? "java.time.Duration" : "java.lang.Long";
             default -> STRING;
         };
     }

@@ -51,7 +51,7 @@ class AmountsCheckTest {
     }
 
     @Test
-    void aFamilysThresholdIsJudgedWithItsOwnDecimals() throws IOException {
+    void thresholdIsCheckedWithTheDecimalsOfItsCoinFamily() throws IOException {
         assertThat(moneroHints(
                         "payout: pplns\npayments: { threshold: 1000000 }", (check, coin) -> check.checkUnits(null)))
                 .contains("payments.threshold: has 0.000001000000 XMR", "1000000000000 are one XMR");
@@ -60,7 +60,7 @@ class AmountsCheckTest {
     }
 
     @Test
-    void aFamilysReserveIsComparedWithItsSubsidy() throws IOException {
+    void reserveIsComparedWithTheSubsidyOfItsCoinFamily() throws IOException {
         assertThat(moneroHints(
                         "payout: pps:fee=2%,reserve=1200000000000",
                         (check, coin) -> check.checkReserve(MoneroFamily.MAINNET, coin::nextSubsidy)))
@@ -68,7 +68,7 @@ class AmountsCheckTest {
     }
 
     @Test
-    void coinsInThePlaceOfBaseUnitsAreNamed() throws IOException {
+    void warnsAboutCoinsWrittenInsteadOfBaseUnits() throws IOException {
         assertThat(hints("payout: pplns\npayments: { threshold: 1 }"))
                 .contains("payments.threshold: has 0.00000001 BTC, ", "100000000 are one BTC");
         assertThat(hints("payout: pplns\npayments: { thresholds: { " + ADDRESS + ": 50 } }"))
@@ -80,7 +80,7 @@ class AmountsCheckTest {
     }
 
     @Test
-    void aPerCentInThePlaceOfBasisPointsIsNamed() throws IOException {
+    void warnsAboutPercentWrittenInsteadOfBasisPoints() throws IOException {
         assertThat(hints("payout: pplns:fee=1"))
                 .contains("payout: takes a fee of 0.01 %. If you meant 1 %, write fee=1%");
         assertThat(hints("payout: prop:fee=100,donation=2,donation-to=" + ADDRESS))
@@ -89,7 +89,7 @@ class AmountsCheckTest {
     }
 
     @Test
-    void aFeeMayBeWrittenInPerCent() {
+    void feeCanBeWrittenInPercent() {
         assertThat(PayoutText.parse("PPLNS: fee = 1.5 %, window=2").feeBasisPoints())
                 .isEqualTo(150);
         assertThat(PayoutText.parse("prop:donation=2%,donation-to=" + ADDRESS).donationBasisPoints())
@@ -98,14 +98,14 @@ class AmountsCheckTest {
     }
 
     @Test
-    void theStartSaysInCoinsWhoIsPaid() {
+    void startupReportShowsMinimumPayoutInCoins() {
         PaymentPolicy policy = PaymentPolicy.defaults().withThreshold(1);
         assertThat(StartReport.describePayments(new PayingWallet(NodeEndpoint.parse(NODE), policy), Network.LITECOIN))
                 .isEqualTo("from the wallet at 127.0.0.1:1, minimum payout 0.00000001 LTC, every 3600 s");
     }
 
     @Test
-    void whatMayBeMeantIsLeftAlone() throws IOException {
+    void plausibleAmountsProduceNoWarning() throws IOException {
         assertThat(hints("payout: pplns")).isEqualTo("[]");
         assertThat(hints("payout: pplns\npayments: { threshold: 5460 }")).isEqualTo("[]");
     }

@@ -22,7 +22,7 @@ class CertificateCheckTest {
 
     /** The miners of peer pools verify the host name in the certificate. */
     @Test
-    void minersOfOtherPoolsAreSentToANameThatTheCertificateHas() throws IOException {
+    void warnsWhenCertificateDoesNotCoverHostAdvertisedToPeerPools() throws IOException {
         var tls = TestCertificate.of("EC", "x", Duration.ofDays(365)).write(directory);
         Path file = Files.writeString(directory.resolve("pool.yaml"), """
             nodes: http://u:p@127.0.0.1:1

@@ -26,7 +26,7 @@ class CheckIT {
     Path directory;
 
     @Test
-    void saysWhatTheNodeSays() throws Exception {
+    void reportsChainHeightAndStatusOfNode() throws Exception {
         RegtestChain chain = RegtestChain.builder().build();
         chain.mineBlocks(2);
         try (RegtestServer node = RegtestServer.start(chain)) {
@@ -45,7 +45,7 @@ class CheckIT {
     }
 
     @Test
-    void aNodeThatWillNeverGiveWorkIsAProblem() {
+    void nodeThatCanNeverProvideTemplateIsProblem() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             // The probe for permitted RPC methods gets this error too.
             node.failCalls("getblocktemplate", 2, -10, "in initial sync");
@@ -65,7 +65,7 @@ class CheckIT {
 
     /** Every block would be rejected, whatever the daemon calls the template field. */
     @Test
-    void whoeverElseATemplateWantsToBePaidIsFoundByABlock() {
+    void blockProposalDetectsUnsupportedMandatoryPayee() {
         try (FakeNode node = new FakeNode(Network.LITECOIN)) {
             node.chain().addTemplateField("treasury", "LTreasuryAddress");
             CommandRun taken = CommandRun.of("check", "--node", node.url(), "--address", LITECOIN);
@@ -73,15 +73,15 @@ class CheckIT {
             assertThat(taken.out().get(0)).endsWith(" work=yes block=taken");
 
             node.chain().respondToProposalsWith("bad-cb-treasury");
-            CommandRun refused = CommandRun.of("check", "--node", node.url(), "--address", LITECOIN);
-            assertThat(refused.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-            assertThat(refused.out().get(0)).endsWith(" work=no block=refused");
-            assertThat(refused.err()).contains("bad-cb-treasury", "fields that this pool does not support: treasury");
+            CommandRun rejected = CommandRun.of("check", "--node", node.url(), "--address", LITECOIN);
+            assertThat(rejected.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(rejected.out().get(0)).endsWith(" work=no block=refused");
+            assertThat(rejected.err()).contains("bad-cb-treasury", "fields that this pool does not support: treasury");
         }
     }
 
     @Test
-    void aDaemonThatIsTooOldForItsMainNetworkIsAProblem() {
+    void daemonTooOldForItsMainnetIsProblem() {
         try (FakeNode node = new FakeNode(Network.LITECOIN)) {
             node.chain().version("/LitecoinCore:0.21.2.1/");
             CommandRun check = CommandRun.of("check", "--node", node.url(), "--address", LITECOIN);
@@ -108,7 +108,7 @@ class CheckIT {
     }
 
     @Test
-    void aNewerFileOfAChainBesideTheSettingsTellsWhatIsComing() throws Exception {
+    void newerChainFileNextToConfigRaisesRequiredDaemonVersion() throws Exception {
         String file = "name: nearbycoin\ngenesis: " + "be".repeat(32)
                 + "\nalgorithm: sha256d\npubkeyAddress: 48\nscriptAddress: 50\nbech32: ltc\nrules: segwit\ndaemon: Beside:1\n";
         try (FakeNode node = new FakeNode(
@@ -131,7 +131,7 @@ class CheckIT {
     }
 
     @Test
-    void knotsOnItsOwnBranchIsNoCoinToDescribe() {
+    void knotsOnItsOwnForkIsNotReportedAsUnknownCoin() {
         try (FakeNode node = new FakeNode(Network.BITCOIN)) {
             node.chain().version("/Satoshi:29.3.0/Knots:20260508/");
             node.fault(
@@ -149,7 +149,7 @@ class CheckIT {
     }
 
     @Test
-    void aMistakeInTheFirmwareTableIsNamedWithItsLine() throws Exception {
+    void firmwareTableErrorIsReportedWithLineNumber() throws Exception {
         Path rows = Files.writeString(
                 directory.resolve("rows.txt"), "\n# mine\r\nacme | big | - | - | no | 4 | asked | x\r\n");
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
@@ -164,9 +164,9 @@ class CheckIT {
     }
 
     @Test
-    void everyNodeThatCannotBeUsedIsNamed() throws Exception {
+    void reportsEveryUnusableNode() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            String nobody = "127.0.0.1:" + FreePort.find();
+            String unreachable = "127.0.0.1:" + FreePort.find();
             CommandRun check = CommandRun.of(
                     "check",
                     "--node",
@@ -174,20 +174,20 @@ class CheckIT {
                     "--node",
                     "http://regtest:geheim@localhost:" + node.port(),
                     "--node",
-                    "http://regtest:geheim@" + nobody,
+                    "http://regtest:geheim@" + unreachable,
                     "--address",
                     "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4");
 
             assertThat(check.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(check.out()).last().isEqualTo("check: problems=3");
             assertThat(check.err())
-                    .contains("rejects the user and password", nobody, "--address: ", "bitcoin-regtest")
+                    .contains("rejects the user and password", unreachable, "--address: ", "bitcoin-regtest")
                     .doesNotContain("geheim", node.password());
         }
     }
 
     @Test
-    void aCoinThatIsUnknownHereIsToldByItsDaemon() {
+    void unknownCoinIsReportedWithGenesisHashFromDaemon() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             String genesis = "5e78".repeat(16);
             node.fakeAnswers("getblockhash", 100, '"' + genesis + '"');
@@ -200,7 +200,7 @@ class CheckIT {
     }
 
     @Test
-    void methodsThatTheUserMayNotCallAreNamed() throws Exception {
+    void reportsForbiddenRpcMethods() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             node.forbid(Set.of("getchaintips", "submitblock", "getnetworkinfo"));
             CommandRun check = CommandRun.of("check", "--node", node.url(), "--address", ADDRESS);
@@ -220,7 +220,7 @@ class CheckIT {
     }
 
     @Test
-    void aNodeOnAnotherBranchIsNamed() throws Exception {
+    void warnsAboutNodeOnDifferentBranch() throws Exception {
         RegtestChain longer = RegtestChain.builder().seed(1).build();
         RegtestChain shorter = RegtestChain.builder().seed(2).build();
         longer.mineBlocks(20);

@@ -39,7 +39,7 @@ class CheckStartTest {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
     /** The size of a segment header, in bytes. */
-    private static final int HEADER = 64;
+    private static final int HEADER_BYTES = 64;
 
     private static RegtestServer node;
 
@@ -57,21 +57,21 @@ class CheckStartTest {
     }
 
     /** Runs {@code check}, asserts that it finds exactly one problem, and returns its error output. */
-    private static String refusal(String... more) {
-        CommandRun check = check(more);
+    private static String rejection(String... extraArguments) {
+        CommandRun check = check(extraArguments);
         assertThat(check.exitCode()).as(check.err()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(check.out()).last().isEqualTo("check: problems=1");
         return check.err();
     }
 
-    private String refusalOf(String yaml) throws IOException {
-        return refusal(
+    private String rejectionOf(String yaml) throws IOException {
+        return rejection(
                 "--config",
                 Files.writeString(directory.resolve("pool.yaml"), yaml).toString());
     }
 
     /** Creates a journal for the network and returns its only segment. */
-    private Path journal(Network network) throws IOException {
+    private Path createJournal(Network network) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults())) {
             journal.append(new BootRecord().encode(bytes, 1, 1, network.genesis(), "pool"));
@@ -85,49 +85,49 @@ class CheckStartTest {
     /** Returns the checksum of a segment's first frame, without the salt. */
     private static int checksum(ByteBuffer segment) {
         CRC32C sum = new CRC32C();
-        int record = (segment.getInt(HEADER + 8) + 7) / 8 * 8;
-        sum.update(segment.array(), HEADER + 4, 4 + record);
+        int record = (segment.getInt(HEADER_BYTES + 8) + 7) / 8 * 8;
+        sum.update(segment.array(), HEADER_BYTES + 4, 4 + record);
         return (int) sum.getValue();
     }
 
     @Test
-    void aJournalOfAnotherChain() throws IOException {
-        journal(Network.LITECOIN_REGTEST);
-        assertThat(refusal("--data", directory.toString()))
+    void rejectsJournalOfAnotherChain() throws IOException {
+        createJournal(Network.LITECOIN_REGTEST);
+        assertThat(rejection("--data", directory.toString()))
                 .contains("--data: has the journal of a pool on litecoin-regtest, the nodes are on bitcoin-regtest");
     }
 
     @Test
-    void aJournalOfANewerVersion() throws IOException {
-        Path file = journal(Network.BITCOIN_REGTEST);
+    void rejectsJournalOfNewerVersion() throws IOException {
+        Path file = createJournal(Network.BITCOIN_REGTEST);
         ByteBuffer segment = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
         int before = checksum(segment);
-        segment.put(HEADER + 12, (byte) 120); // the record's type
-        segment.putInt(HEADER, segment.getInt(HEADER) ^ before ^ checksum(segment));
+        segment.put(HEADER_BYTES + 12, (byte) 120); // the record's type
+        segment.putInt(HEADER_BYTES, segment.getInt(HEADER_BYTES) ^ before ^ checksum(segment));
         Files.write(file, segment.array());
-        assertThat(refusal("--data", directory.toString())).contains("--data: ", "or a newer one");
+        assertThat(rejection("--data", directory.toString())).contains("--data: ", "or a newer one");
     }
 
     @Test
-    void aDamagedJournal() throws IOException {
-        Files.write(journal(Network.BITCOIN_REGTEST), new byte[4096]);
-        assertThat(refusal("--data", directory.toString())).contains("--data: ", "pool cannot start");
+    void rejectsCorruptJournal() throws IOException {
+        Files.write(createJournal(Network.BITCOIN_REGTEST), new byte[4096]);
+        assertThat(rejection("--data", directory.toString())).contains("--data: ", "pool cannot start");
     }
 
     @Test
-    void aJournalThatCannotBeWritten() throws IOException {
+    void rejectsUnwritableSnapshotDirectory() throws IOException {
         Files.createSymbolicLink(directory.resolve("snapshots"), Path.of("/proc"));
-        assertThat(refusal("--data", directory.toString())).contains("/snapshots cannot be written by ");
+        assertThat(rejection("--data", directory.toString())).contains("/snapshots cannot be written by ");
     }
 
     @Test
-    void aDirectoryThatCannotBeMadeIsOneProblem() throws IOException {
+    void uncreatableDataDirectoryCountsAsOneProblem() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
-        assertThat(refusal("--data", file.resolve("data").toString())).contains(file + " is not a directory");
+        assertThat(rejection("--data", file.resolve("data").toString())).contains(file + " is not a directory");
     }
 
     @Test
-    void aPortThatIsTakenStandsInTheLastLine() throws IOException {
+    void portInUseIsReportedInSummaryLine() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             CommandRun check = CommandRun.of(
                     "check",
@@ -143,90 +143,91 @@ class CheckStartTest {
         }
     }
 
-    private String[] member(String first) throws IOException {
+    private String[] clusterOptions(String first) throws IOException {
         String text = "replica: {name: a, members: ['" + first + "', 'b@127.0.0.1:1']}";
         Path file = Files.writeString(directory.resolve("pool.yaml"), text);
         return new String[] {"--config", file.toString(), "--data", directory.toString()};
     }
 
-    private static CommandRun check(String... more) {
+    private static CommandRun check(String... extraArguments) {
         List<String> arguments = new ArrayList<>(
                 List.of("check", "--node", node.url(), "--address", ADDRESS, "--listen", "127.0.0.1:0"));
-        arguments.addAll(List.of(more));
+        arguments.addAll(List.of(extraArguments));
         return CommandRun.of(arguments.toArray(String[]::new));
     }
 
     @Test
-    void aMemberThatIsNotAmongTheMembers() throws IOException {
-        assertThat(refusal(member("c@127.0.0.1:2"))).contains("replica");
+    void rejectsClusterNodeMissingFromMemberList() throws IOException {
+        assertThat(rejection(clusterOptions("c@127.0.0.1:2"))).contains("replica");
     }
 
     @Test
-    void aMembersOwnPortIsTriedUnlessItRuns() throws IOException {
+    void clusterPortIsProbedUnlessPoolIsRunning() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
-            CommandRun before = check(member("a@" + address));
+            CommandRun before = check(clusterOptions("a@" + address));
             assertThat(before.err()).contains("replica.members: " + address + " cannot be bound");
             assertThat(before.out()).last().isEqualTo("check: ok portsTaken=1");
 
             FileJournal running = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults());
             try (running) {
-                assertThat(check(member("a@" + address)).out()).last().isEqualTo("check: ok");
+                assertThat(check(clusterOptions("a@" + address)).out()).last().isEqualTo("check: ok");
             }
         }
     }
 
     @Test
     @SuppressWarnings("removal")
-    void hashingThatGainsNothingIsNotMentioned() {
-        record NoQuicker(String name, CostClass costClass, long shareMultiplier, Optional<ProofOfWork> wide)
+    void wideHasherWithoutSpeedupIsNotLogged() {
+        record NoOpProofOfWork(String name, CostClass costClass, long shareMultiplier, Optional<ProofOfWork> wide)
                 implements ProofOfWork {
             @Override
             public PowHasher newHasher() {
                 return (header, at, out, outAt) -> {};
             }
         }
-        ProofOfWork wide = new NoQuicker("wide", CostClass.EXPENSIVE, 1, Optional.empty());
-        ProofOfWork both = new NoQuicker("both", CostClass.EXPENSIVE, 1, Optional.of(wide));
+        ProofOfWork wide = new NoOpProofOfWork("wide", CostClass.EXPENSIVE, 1, Optional.empty());
+        ProofOfWork both = new NoOpProofOfWork("both", CostClass.EXPENSIVE, 1, Optional.of(wide));
         assertThat(LoggedLines.of(() -> HashTrial.quickest(both))).isEmpty();
     }
 
     @Test
-    void aMembersDirectoryWithoutItsGroup() throws IOException {
+    void rejectsReplicatedDataDirectoryWithoutClusterSettings() throws IOException {
         Files.createDirectories(DataDirectory.REPLICA_MEMBERS.in(directory));
-        assertThat(refusal("--data", directory.toString())).contains("--data: ", "is replicated by a cluster");
+        assertThat(rejection("--data", directory.toString())).contains("--data: ", "is replicated by a cluster");
     }
 
     /** A copy made without {@code -a} leaves the file with these permissions. */
     @Test
-    void aKeyFileOfTheDashboardThatOthersCanRead() throws IOException {
+    void rejectsWorldReadableDashboardKeyFile() throws IOException {
         Path keys = Files.writeString(directory.resolve("gateway-keys.json"), "{\"format\":1,\"keys\":[]}");
         Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-r--r--"));
-        assertThat(refusal("--data", directory.toString())).contains("--data: ", "run: chmod 600 " + keys);
+        assertThat(rejection("--data", directory.toString())).contains("--data: ", "run: chmod 600 " + keys);
     }
 
     @Test
-    void anAuthorityKeyWithoutADirectory() {
+    void rejectsAuthorityKeyInMissingDirectory() {
         String file = directory.resolve("none/a.key").toString();
-        assertThat(refusal("--sv2", "127.0.0.1:0", "--authority-key", file))
+        assertThat(rejection("--sv2", "127.0.0.1:0", "--authority-key", file))
                 .contains("--authority-key: " + directory.resolve("none") + " does not exist");
     }
 
     @Test
-    void aHighestDifficultyBelowTheLowest() throws IOException {
-        assertThat(refusalOf("difficulty: { max: 0.5 }"))
+    void rejectsMaxDifficultyFarBelowStartDifficulty() throws IOException {
+        assertThat(rejectionOf("difficulty: { max: 0.5 }"))
                 .contains("difficulty.max: 0.5 is far below", "difficulty, 1024", "Write difficulty.start too");
     }
 
-    private static String coin(String name, String genesis, String more) {
+    private static String chainDefinition(String name, String genesis, String more) {
         return "name: " + name + "\ngenesis: " + genesis + "\npubkeyAddress: 111\nscriptAddress: 196\nbech32: bcrt\n"
                 + more;
     }
 
     @Test
-    void aChainWhoseAlgorithmIsMissing() throws IOException {
+    void rejectsChainWithUnknownAlgorithm() throws IOException {
         String genesis = "5e79".repeat(16);
-        Path chains = Files.writeString(directory.resolve("own.txt"), coin("startcoin", genesis, "algorithm: x16r\n"));
+        Path chains = Files.writeString(
+                directory.resolve("own.txt"), chainDefinition("startcoin", genesis, "algorithm: x16r\n"));
         try (RegtestServer own = RegtestServer.start(RegtestChain.builder().build())) {
             own.fakeAnswers("getblockhash", 100, '"' + genesis + '"');
             Path file = Files.writeString(directory.resolve("pool.yaml"), "chains: " + chains);
@@ -238,11 +239,11 @@ class CheckStartTest {
     }
 
     @Test
-    void aMergedCoinWithoutATicker() throws IOException {
+    void rejectsMergedCoinWithoutTicker() throws IOException {
         Path chains = Files.writeString(
                 directory.resolve("own.txt"),
-                coin("besidecoin", "5e7a".repeat(16), "algorithm: sha256d\nchainId: 77\n"));
-        assertThat(refusalOf("chains: " + chains
+                chainDefinition("besidecoin", "5e7a".repeat(16), "algorithm: sha256d\nchainId: 77\n"));
+        assertThat(rejectionOf("chains: " + chains
                         + "\nmerged: { chain: besidecoin, nodes: 'http://a:b@127.0.0.1:1', address: " + ADDRESS + " }"))
                 .contains("merged[0]: has no ticker", "besidecoin");
     }

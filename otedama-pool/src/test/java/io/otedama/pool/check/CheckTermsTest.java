@@ -45,7 +45,7 @@ class CheckTermsTest {
     }
 
     @Test
-    void aStartThatChangesTheTermsIsAnnounced() throws Exception {
+    void reportsThatStartWouldChangePayoutScheme() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             assertThat(check(node, "--payout", "prop")).containsExactly("check: ok");
             ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
@@ -65,7 +65,7 @@ class CheckTermsTest {
     }
 
     @Test
-    void aMissingSchemeIsPointedOutWhileWorkIsUnpaid() throws Exception {
+    void warnsAboutMissingSchemeWhileWorkIsUnpaid() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             try (Otedama pool = Otedama.builder()
                     .node(node.url())
@@ -94,14 +94,14 @@ class CheckTermsTest {
         "solo:fee=1%, false, false",
         "tides, true, false"
     })
-    void aSchemeThatLeavesBalancesAsksForAWallet(String payout, boolean manual, boolean asks, @TempDir Path directory)
-            throws Exception {
+    void warnsAboutMissingWalletWhenSchemeAccruesBalances(
+            String payout, boolean manual, boolean expectsWarning, @TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("pool.yaml"), "manualPayments: " + manual);
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             String hints =
                     run(node, "--config", file.toString(), "--payout", payout).err();
 
-            assertThat(hints.contains("wallet: is missing")).as(hints).isEqualTo(asks);
+            assertThat(hints.contains("wallet: is missing")).as(hints).isEqualTo(expectsWarning);
         }
     }
 }

@@ -27,14 +27,14 @@ class CheckWorkTest {
     }
 
     @Test
-    void itAsksForTheAlgorithmThatIsSet() {
+    void requestsTemplateForConfiguredAlgorithm() {
         Network chain = Network.named("digibyte-regtest").orElseThrow();
-        List<String> asked = new CopyOnWriteArrayList<>();
+        List<String> requested = new CopyOnWriteArrayList<>();
         try (FakeNode daemon = new FakeNode(chain)) {
             daemon.chain().addTemplateField("pow_algo", "skein");
             daemon.fault("getblocktemplate", request -> {
                 if (!request.at("/params/0").has("mode")) {
-                    asked.add(request.at("/params/1").asText());
+                    requested.add(request.at("/params/1").asText());
                 }
                 return daemon.respond(request);
             });
@@ -42,12 +42,12 @@ class CheckWorkTest {
             CommandRun run = check(daemon, chain, "--algorithm", "skein");
 
             assertThat(run.out().get(0)).contains("algorithm=skein", "block=taken");
-            assertThat(asked).containsOnly("skein");
+            assertThat(requested).containsOnly("skein");
         }
     }
 
     @Test
-    void aChainsNumberThatThePoolWouldChangeIsNotCalledTaken() {
+    void blockIsNotReportedAcceptedIfPoolWouldAlterChainSpecificVersionBits() {
         List<Network> own = Chains.add(
                 "own.txt",
                 "name: numbered\ngenesis: " + "2013".repeat(16)
@@ -64,7 +64,7 @@ class CheckWorkTest {
     }
 
     @Test
-    void aCoinbaseThatIsTooLargeForTheSmallestMachinesIsNoProblem() {
+    void coinbaseTooLargeForSmallestMinersIsNotProblem() {
         Network chain = Network.named("digibyte-regtest").orElseThrow();
         try (FakeNode daemon = new FakeNode(chain)) {
             daemon.chain().addTemplateField("default_oracle_commitment", "6a".repeat(175));

@@ -42,15 +42,15 @@ class EarlierDataCheckTest {
     private Path home;
 
     @BeforeEach
-    void aPoolHasRun() throws IOException {
+    void createEarlierPoolData() throws IOException {
         pool = Files.createDirectories(root.resolve("srv/pool"));
         elsewhere = Files.createDirectories(root.resolve("etc"));
         home = Files.createDirectories(root.resolve("home"));
-        journal(pool, true);
+        createJournal(pool, true);
     }
 
-    private static void journal(Path standing, boolean hasRecord) throws IOException {
-        Path directory = Files.createDirectories(DataDirectory.JOURNAL.in(standing.resolve(DATA)));
+    private static void createJournal(Path workingDirectory, boolean hasRecord) throws IOException {
+        Path directory = Files.createDirectories(DataDirectory.JOURNAL.in(workingDirectory.resolve(DATA)));
         try (FileJournal journal = FileJournal.open(directory, JournalConfig.defaults())) {
             if (hasRecord) {
                 ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
@@ -61,13 +61,13 @@ class EarlierDataCheckTest {
     }
 
     @Test
-    void aStartThatFailedHasNone() throws IOException {
-        journal(elsewhere, false);
+    void journalOfFailedStartIsIgnored() throws IOException {
+        createJournal(elsewhere, false);
         assertThat(EarlierDataCheck.findLedgers(DATA, home, elsewhere)).isEmpty();
     }
 
     @Test
-    void removingPayoutWithoutNamingTheDataDirectoryIsPointedOut() throws Exception {
+    void warnsWhenPayoutIsRemovedWithoutExplicitDataDirectory() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && exec \"$@\"", pool.toString()));
             command.addAll(PoolProcess.java());
@@ -85,12 +85,12 @@ class EarlierDataCheckTest {
 
     /** Only a relative path can match other directories, so both are below the module's directory. */
     @Test
-    void checkNamesTheOthersAlsoAfterAStartThatFailed() throws IOException {
+    void checkReportsOtherDataDirectoriesEvenAfterFailedStart() throws IOException {
         Path own = Files.createTempDirectory(Path.of("target"), "books");
         Path other = Path.of("target").resolve(own);
         try {
-            journal(own, false);
-            journal(other, true);
+            createJournal(own, false);
+            createJournal(other, true);
             Map<String, Object> written = Map.of(
                     "nodes",
                     "http://u:p@127.0.0.1:1",
@@ -119,7 +119,7 @@ class EarlierDataCheckTest {
         Path own = Files.createTempDirectory(Path.of("target"), "ledger");
         Path other = Path.of("target").resolve(own);
         try {
-            journal(other, true);
+            createJournal(other, true);
             PoolSettings settings = PoolSettings.builder()
                     .engine(PoolConfig.defaults().withPayout(PayoutTerms.parse("pplns")))
                     .data(own.resolve(DATA))
@@ -138,20 +138,20 @@ class EarlierDataCheckTest {
     }
 
     @Test
-    void theyAreFoundFromNearby() throws IOException {
+    void findsEarlierDataFromNearbyDirectories() throws IOException {
         Path below = Files.createDirectories(pool.resolve("a/b"));
-        Path books = pool.resolve(DATA).toAbsolutePath().normalize();
-        assertThat(EarlierDataCheck.findLedgers(DATA, below, home)).containsExactly(books);
-        assertThat(EarlierDataCheck.findLedgers(DATA, pool.getParent(), home)).containsExactly(books);
+        Path ledger = pool.resolve(DATA).toAbsolutePath().normalize();
+        assertThat(EarlierDataCheck.findLedgers(DATA, below, home)).containsExactly(ledger);
+        assertThat(EarlierDataCheck.findLedgers(DATA, pool.getParent(), home)).containsExactly(ledger);
         assertThat(EarlierDataCheck.findLedgers(DATA, Files.createDirectories(root.resolve("srv/other")), home))
-                .containsExactly(books);
-        assertThat(EarlierDataCheck.findLedgers(DATA, elsewhere, pool)).containsExactly(books);
+                .containsExactly(ledger);
+        assertThat(EarlierDataCheck.findLedgers(DATA, elsewhere, pool)).containsExactly(ledger);
         assertThat(EarlierDataCheck.findLedgers(DATA, elsewhere, pool.getParent()))
-                .containsExactly(books);
+                .containsExactly(ledger);
     }
 
     @Test
-    void ofAWholePathThereAreNoOthers() {
+    void absolutePathAndOwnDirectoryYieldNoEarlierData() {
         assertThat(EarlierDataCheck.findLedgers(pool.resolve(DATA), elsewhere, home))
                 .isEmpty();
         assertThat(EarlierDataCheck.findLedgers(DATA, pool, home)).isEmpty();

@@ -34,7 +34,7 @@ class FilesCheckTest {
 
     /** Other programs use the parent directory too, so its owner must not change. */
     @Test
-    void aDataDirectoryThatCannotBeMadeIsToBeMadeForThePool() throws IOException {
+    void advisesCreatingMissingDataDirectoryForPoolUser() throws IOException {
         check("otedama", Path.of("/proc/otedama"));
         assertThat(problems.list())
                 .singleElement()
@@ -47,13 +47,13 @@ class FilesCheckTest {
 
     /** An earlier start may have left its ledger at the same relative path from another working directory. */
     @Test
-    void ofADirectoryThatIsNotWrittenInFullTheWholePathIsAskedFor() throws IOException {
+    void advisesAbsolutePathForUncreatableRelativeDirectory() throws IOException {
         check("otedama", Path.of("../../../../../../../../../../../../proc/otedama"));
         assertThat(problems.list()).singleElement().asString().contains("an absolute path");
     }
 
     @Test
-    void rootIsToldThatThePoolMayDoLess() throws IOException {
+    void warnsThatCheckAsRootMayHidePermissionProblems() throws IOException {
         check("otedama", directory);
         assertThat(hints.list()).isEmpty();
         check("root", directory);
@@ -63,7 +63,7 @@ class FilesCheckTest {
 
     /** Debian's installer maps the host name to this address in /etc/hosts. */
     @Test
-    void aHostNameThatOnlyThisMachineReachesIsNamed() throws IOException {
+    void warnsAboutHostNameThatResolvesToLoopback() throws IOException {
         byte[] own = {127, 0, 1, 1};
         for (String host : new String[] {"localhost", "pool.example.org"}) {
             InetSocketAddress listen = new InetSocketAddress(InetAddress.getByAddress(host, own), 3333);

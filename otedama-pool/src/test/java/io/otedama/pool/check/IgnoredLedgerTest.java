@@ -55,7 +55,7 @@ class IgnoredLedgerTest {
     }
 
     @Test
-    void aLedgerThatIsSettledOrAnotherPoolsIsNoIssue() throws Exception {
+    void settledLedgerOrLedgerOfAnotherPoolIsNotAnIssue() throws Exception {
         startSharedPool().close();
         assertThat(IgnoredLedger.hasAbandonedClaims(data(), ADDRESS))
                 .as("no work")

@@ -36,7 +36,7 @@ class PoolCheckTest {
     private Path directory;
 
     /** Runs {@code check} with a wallet on the same daemon. The given options override the defaults. */
-    private static CommandRun check(RegtestServer node, String... given) {
+    private static CommandRun check(RegtestServer node, String... overrides) {
         Map<String, String> options = new TreeMap<>(Map.of(
                 "--node",
                 node.url(),
@@ -48,8 +48,8 @@ class PoolCheckTest {
                 "127.0.0.1:0",
                 "--wallet",
                 node.url() + "/wallet/poll"));
-        for (int i = 0; i < given.length; i += 2) {
-            options.put(given[i], given[i + 1]);
+        for (int i = 0; i < overrides.length; i += 2) {
+            options.put(overrides[i], overrides[i + 1]);
         }
         List<String> arguments = new ArrayList<>(List.of("check"));
         options.forEach((name, value) -> arguments.addAll(List.of(name, value)));
@@ -57,7 +57,7 @@ class PoolCheckTest {
     }
 
     @Test
-    void aWalletThatCannotPayIsFound() {
+    void detectsWalletThatCannotPay() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             assertThat(check(node).exitCode()).isZero();
 
@@ -86,7 +86,7 @@ class PoolCheckTest {
     }
 
     @Test
-    void aWalletWhoseDaemonSyncsOnlyNeedsTime() {
+    void syncingWalletDaemonIsOnlyWarning() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             node.fakeAnswers("getblockhash", 2, '"' + Network.BITCOIN.genesis().toString() + '"');
             node.failCalls("getblockhash", 1, -8, "Block height out of range");
@@ -100,7 +100,7 @@ class PoolCheckTest {
     }
 
     @Test
-    void anEncryptedWalletNeedsItsPassphrase() throws Exception {
+    void encryptedWalletRequiresItsPassphrase() throws Exception {
         RegtestChain chain =
                 RegtestChain.builder().walletPassphrase("open sesame").build();
         try (RegtestServer node = RegtestServer.start(chain)) {
@@ -116,7 +116,7 @@ class PoolCheckTest {
     }
 
     @Test
-    void theNodeSaysWhichOfTwoTestNetworksItIs() {
+    void testNetworkIsIdentifiedByGenesisHashOfNode() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             String genesis = '"' + Network.BITCOIN_TESTNET4.genesis().toString() + '"';
             node.fakeAnswers("getblockhash", 100, genesis);
@@ -130,7 +130,7 @@ class PoolCheckTest {
     }
 
     @Test
-    void aReserveThatWillNotLastIsSaid() {
+    void warnsAboutInsufficientPpsReserve() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             CommandRun check = check(node, "--payout", "pps:fee=200");
             assertThat(check.exitCode()).as(check.err()).isZero();
@@ -146,7 +146,7 @@ class PoolCheckTest {
     }
 
     @Test
-    void aWalletOfAnotherChainIsFound() {
+    void detectsWalletOnAnotherChain() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 RegtestServer other = RegtestServer.start(RegtestChain.builder()
                         .network(Network.LITECOIN_REGTEST)
@@ -158,7 +158,7 @@ class PoolCheckTest {
     }
 
     @Test
-    void aCertificateIsForTheNamesThatAreAskedFor() throws Exception {
+    void reportsHostNamesAndExpiryOfCertificate() throws Exception {
         var files = TestCertificate.of("EC", "x", Duration.ofMinutes(20)).write(directory);
         Path file = Files.writeString(
                 directory.resolve("pool.yaml"),
@@ -173,7 +173,7 @@ class PoolCheckTest {
     }
 
     @Test
-    void anAddressWhereOtherPoolsCannotConnectIsFound() throws Exception {
+    void detectsUnbindableFederationAddress() throws Exception {
         Path file = directory.resolve("pool.yaml");
         Files.writeString(
                 file,
@@ -187,11 +187,11 @@ class PoolCheckTest {
 
     /** The process that holds the port must not receive an unexplained connection. */
     @Test
-    void aLowPortIsToldTakenOrForbiddenWithoutCallingIt() throws Exception {
+    void privilegedPortIsReportedInUseOrForbiddenWithoutConnecting() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 ServerSocketChannel other = ServerSocketChannel.open()) {
             other.configureBlocking(false);
-            int port = holdLowPort(other);
+            int port = bindPrivilegedPort(other);
             CommandRun check = check(node, "--listen", "127.0.0.1:" + port);
 
             assertThat(check.err()).contains("--listen: 127.0.0.1:" + port + " cannot be bound");
@@ -208,7 +208,7 @@ class PoolCheckTest {
      * Binds the channel to a privileged port and returns the port. Leaves the channel unbound if this user may not bind
      * one.
      */
-    private static int holdLowPort(ServerSocketChannel channel) throws IOException {
+    private static int bindPrivilegedPort(ServerSocketChannel channel) throws IOException {
         for (int port = 1_023; port > 1_000; port--) {
             try {
                 channel.bind(new InetSocketAddress("127.0.0.1", port));
@@ -221,7 +221,7 @@ class PoolCheckTest {
     }
 
     @Test
-    void aDirectoryThatCannotBeWrittenIsFound() throws Exception {
+    void detectsUnwritableDataDirectory() throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "");
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             assertThat(check(node, "--data", file + "/pool").err()).contains("--data: " + file + " is not a directory");

@@ -42,7 +42,7 @@ class ProxiedNodeTest {
     private final TestCertificate certificate = TestCertificate.of("EC", "node", Duration.ofHours(1));
     private final RegtestServer node =
             RegtestServer.start(RegtestChain.builder().build());
-    private volatile int limit = 1 << 20;
+    private volatile int maxRequestBytes = 1 << 20;
     private HttpsServer proxy;
 
     @BeforeEach
@@ -51,7 +51,7 @@ class ProxiedNodeTest {
         try (TlsKeeper keys = TlsKeeper.open(certificate.write(directory), PoolClock.system(), "tls")) {
             proxy.setHttpsConfigurator(new HttpsConfigurator(keys.context()));
         }
-        proxy.createContext("/", this::pass);
+        proxy.createContext("/", this::forward);
         proxy.start();
     }
 
@@ -63,10 +63,10 @@ class ProxiedNodeTest {
         node.close();
     }
 
-    private void pass(HttpExchange exchange) throws IOException {
+    private void forward(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] request = exchange.getRequestBody().readAllBytes();
-            if (request.length > limit) {
+            if (request.length > maxRequestBytes) {
                 exchange.sendResponseHeaders(413, -1);
                 return;
             }
@@ -93,7 +93,7 @@ class ProxiedNodeTest {
         return CommandRun.of("check", "--node", url, "--address", ADDRESS, "--listen", "127.0.0.1:0");
     }
 
-    private void trustIt() throws Exception {
+    private void trustProxyCertificate() throws Exception {
         Path file = directory.resolve("trust.p12");
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
@@ -106,15 +106,15 @@ class ProxiedNodeTest {
     }
 
     @Test
-    void whatItsProxyRefusesIsNamed() throws Exception {
+    void reportsUntrustedCertificateAndRequestSizeLimitOfProxy() throws Exception {
         assertThat(check().err()).contains("certificate that this Java does not trust");
 
-        trustIt();
+        trustProxyCertificate();
         CommandRun small = check();
         assertThat(small.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(small.err()).contains("HTTP 413", "client_max_body_size 20m");
 
-        limit = 20_000_000;
+        maxRequestBytes = 20_000_000;
         CommandRun large = check();
         assertThat(large.exitCode()).as(large.err()).isZero();
     }

@@ -18,12 +18,12 @@ class ReplacementCheckTest {
     private final JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT);
 
     @BeforeEach
-    void letOneWait() {
-        answer("getrawmempool", List.of("aa"));
-        answer("getmempoolentry", Map.of("bip125-replaceable", true));
-        Map<String, Object> signals = Map.of("txid", "bb", "vout", 1, "sequence", 0xffff_fffdL);
-        answer("getrawtransaction", Map.of("vin", List.of(signals)));
-        answer("createrawtransaction", "0200");
+    void stubReplaceableMempoolTransaction() {
+        stub("getrawmempool", List.of("aa"));
+        stub("getmempoolentry", Map.of("bip125-replaceable", true));
+        Map<String, Object> rbfInput = Map.of("txid", "bb", "vout", 1, "sequence", 0xffff_fffdL);
+        stub("getrawtransaction", Map.of("vin", List.of(rbfInput)));
+        stub("createrawtransaction", "0200");
     }
 
     @AfterEach
@@ -32,26 +32,26 @@ class ReplacementCheckTest {
         node.close();
     }
 
-    private void answer(String method, Object result) {
+    private void stub(String method, Object result) {
         node.fault(method, request -> FakeNode.reply(request, 200, result, null));
     }
 
-    private boolean isRefused(String reason) {
-        answer("testmempoolaccept", List.of(Map.of("allowed", false, "reject-reason", reason)));
+    private boolean isReplacementRejected(String reason) {
+        stub("testmempoolaccept", List.of(Map.of("allowed", false, "reject-reason", reason)));
         return new ReplacementCheck(client).rejectsReplacements("ltc1q");
     }
 
     @Test
-    void aDaemonThatReplacesNothingIsToldByWhatItRefusesFirst() {
-        assertThat(isRefused("txn-mempool-conflict")).isTrue();
-        assertThat(isRefused("insufficient fee")).isFalse();
+    void daemonWithoutRbfIsDetectedByItsRejectReason() {
+        assertThat(isReplacementRejected("txn-mempool-conflict")).isTrue();
+        assertThat(isReplacementRejected("insufficient fee")).isFalse();
     }
 
     @Test
-    void whereNothingTellsNothingIsSaid() {
-        answer("getrawmempool", List.of());
-        assertThat(isRefused("txn-mempool-conflict")).isFalse();
+    void inconclusiveProbeReportsNothing() {
+        stub("getrawmempool", List.of());
+        assertThat(isReplacementRejected("txn-mempool-conflict")).isFalse();
         node.fault("getrawmempool", FakeNode.status(403, ""));
-        assertThat(isRefused("txn-mempool-conflict")).isFalse();
+        assertThat(isReplacementRejected("txn-mempool-conflict")).isFalse();
     }
 }

@@ -35,7 +35,7 @@ final class ScriptedPool implements AutoCloseable {
 
     ScriptedPool() throws IOException {
         server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        on("mining.configure", VERSION_ROLLING).granting(8).on("mining.authorize", ACCEPTED, DIFFICULTY, JOB);
+        on("mining.configure", VERSION_ROLLING).grantExtranonce2(8).on("mining.authorize", ACCEPTED, DIFFICULTY, JOB);
         Thread thread = new Thread(this::serve, "scripted-pool");
         thread.setDaemon(true);
         thread.start();
@@ -50,7 +50,7 @@ final class ScriptedPool implements AutoCloseable {
         return this;
     }
 
-    ScriptedPool granting(int extranonce2Bytes) {
+    ScriptedPool grantExtranonce2(int extranonce2Bytes) {
         return on("mining.subscribe", "{\"id\":$id,\"result\":[[],\"0a0b0c0d\"," + extranonce2Bytes + "]}");
     }
 
@@ -69,14 +69,14 @@ final class ScriptedPool implements AutoCloseable {
     private void serve() {
         while (!server.isClosed()) {
             try (Socket client = server.accept()) {
-                converse(client);
+                handleClient(client);
             } catch (IOException e) {
                 // The client disconnected or sent something other than JSON, or the test is over.
             }
         }
     }
 
-    private void converse(Socket client) throws IOException {
+    private void handleClient(Socket client) throws IOException {
         BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
         for (int first = in.read(); first == '{'; first = in.read()) {
             JsonNode request = new ObjectMapper().readTree("{" + in.readLine());

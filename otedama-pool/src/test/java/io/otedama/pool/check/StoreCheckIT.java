@@ -32,12 +32,12 @@ class StoreCheckIT {
             .withPreallocationBytes(JournalConfig.MIN_PREALLOCATION_BYTES);
 
     /** Fills the schema, then deletes the first half of the journal. */
-    private static void live(Path data, long beganMillis, String url) {
+    private static void populate(Path data, long startMillis, String url) {
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), SMALL);
                 PostgresStore store = PostgresStore.at(url)) {
             for (int i = 1; i <= RECORDS; i++) {
                 journal.append(
-                        new BootRecord().encode(LittleEndian.bytes(256), beganMillis + i, i, Hash256.ZERO, "pool"));
+                        new BootRecord().encode(LittleEndian.bytes(256), startMillis + i, i, Hash256.ZERO, "pool"));
                 if (i % 100 == 0) {
                     journal.flush();
                 }
@@ -60,11 +60,11 @@ class StoreCheckIT {
     }
 
     @Test
-    void theSchemaOfAnOlderPoolIsRefused(@TempDir Path older, @TempDir Path younger) throws IOException {
+    void rejectsSchemaOfOlderPool(@TempDir Path older, @TempDir Path younger) throws IOException {
         try (EmbeddedPostgres server = PostgresServer.start()) {
             String url = "jdbc:postgresql://localhost:" + server.getPort() + "/postgres?user=postgres&currentSchema=";
-            live(older, 1_000, url + "older");
-            live(younger, 9_000, url + "younger");
+            populate(older, 1_000, url + "older");
+            populate(younger, 9_000, url + "younger");
 
             assertThat(check(older, url + "older")).isEmpty();
             assertThat(check(younger, url + "younger")).isEmpty();

@@ -100,31 +100,31 @@ class UpstreamCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"#xnsub", "/#xnsub"})
-    void theExtranonceSubscriptionSuffixOfOtherMinersIsAccepted(String suffix) throws IOException {
+    void acceptsExtranonceSubscriptionSuffixUsedByOtherMiners(String suffix) throws IOException {
         assertUsable(pool.url() + suffix);
     }
 
     @Test
-    void aMistypedAuthorityKeyIsNamed() throws IOException {
+    void reportsMistypedAuthorityKey() throws IOException {
         String url = "127.0.0.1:" + pool.port() + "/9auqWEzQDVyd2oe1JVGFLMLHZtCo2FFqZwtKA5gd9xbuEu7PH73";
 
         assertThat(problemsOf(entry("big", url))).contains("invalid authority key");
     }
 
     @Test
-    void anExtranonceThatNoSettingFitsIsNotMetWithAdviceToLowerTheSetting() throws IOException {
-        pool.granting(3);
+    void advisesLoweringExtranonceSettingOnlyWhenThatWouldHelp() throws IOException {
+        pool.grantExtranonce2(3);
         assertThat(problemsOf(entry("big", pool.url())))
                 .contains("3 bytes", "cannot be used")
                 .doesNotContain("Lower upstreamExtranonce");
 
-        pool.granting(4);
+        pool.grantExtranonce2(4);
         assertThat(problemsOf(entry("big", pool.url()))).contains("4 bytes", "Lower upstreamExtranonce");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRejectedLoginIsReportedWithTheMessageThatAccompaniesIt(boolean messageFirst) throws IOException {
+    void rejectedLoginIsReportedWithUpstreamMessage(boolean messageFirst) throws IOException {
         String message = call("client.show_message", "\"No such account\"");
         String rejected = ACCEPTED.replace("true", "false");
         pool.on("mining.authorize", messageFirst ? message : rejected, messageFirst ? rejected : message);
@@ -146,12 +146,12 @@ class UpstreamCheckTest {
         "pass: x, Did you mean upstreams[0].password?",
         "username: x, Did you mean upstreams[0].user?"
     })
-    void aMistakenKeyGetsAdviceThatFits(String key, String advice) throws IOException {
+    void wrongSettingsKeyGetsSpecificAdvice(String key, String advice) throws IOException {
         assertThat(problemsOf(entry("big", pool.url(), key))).contains(advice);
     }
 
     @Test
-    void thePlanShowsWhetherASecondUpstreamIsABackupOrTakesTurns() throws IOException {
+    void planShowsWhetherSecondUpstreamIsBackupOrSharesHashrate() throws IOException {
         String big = entry("big", pool.url());
 
         assertThat(check(big + entry("small", pool.url())).err())
@@ -161,7 +161,7 @@ class UpstreamCheckTest {
     }
 
     @Test
-    void theLogHasThePlanAndTheUpstreamsOwnWords() throws Exception {
+    void logContainsPlanAndUpstreamMessages() throws Exception {
         String easy = call("mining.set_difficulty", "0.000000001");
         pool.on("mining.authorize", ACCEPTED, easy, JOB, call("client.show_message", "\"Maintenance at\\n12:00\""))
                 .on("mining.submit", "{\"id\":$id,\"error\":[20,\"Worker mismatch for hunter2\",null]}");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandOutputTest {
     @Test
-    void aLineStaysOneWhateverWasTyped() {
+    void escapesControlCharactersToKeepOutputOnOneLine() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
         new CommandOutput(stream, stream, false).printResult("reason=\"a\r\npresent\u001b[2J für $1 \\\"");

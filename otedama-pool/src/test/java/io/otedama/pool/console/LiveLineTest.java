@@ -15,7 +15,7 @@ class LiveLineTest {
         "1e13,10.00 TH/s",
         "1e21,1000.00 EH/s"
     })
-    void hashratesHavePrefixes(double hashesPerSecond, String shown) {
+    void hashratesUseSiPrefixes(double hashesPerSecond, String shown) {
         assertThat(LiveLine.hashrate(hashesPerSecond)).isEqualTo(shown);
     }
 }

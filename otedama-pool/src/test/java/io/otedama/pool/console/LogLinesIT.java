@@ -51,7 +51,7 @@ class LogLinesIT {
         context.stop();
     }
 
-    private String written(ILoggingEvent event) {
+    private String format(ILoggingEvent event) {
         OutputStreamAppender<ILoggingEvent> appender =
                 (OutputStreamAppender<ILoggingEvent>) context.getLogger("ROOT").getAppender(LogFormat.APPENDER);
         return new String(appender.getEncoder().encode(event), StandardCharsets.UTF_8);
@@ -65,8 +65,8 @@ class LogLinesIT {
     }
 
     @Test
-    void textCannotBeForgedByAWorkerName() {
-        String line = written(event("refused worker '{}'", null));
+    void workerNameCannotForgeLogLines() {
+        String line = format(event("refused worker '{}'", null));
         assertThat(line).endsWith("\n");
         assertThat(line.lines()).hasSize(1);
         assertThat(line).contains("WARN  Pool - refused worker 'evil??12:00:00.000", "worker=\"evil??12:00");
@@ -74,15 +74,15 @@ class LogLinesIT {
     }
 
     @Test
-    void aLineWithoutKeyValuesHasNoSpaceAtItsEnd() {
-        String line = written(new LoggingEvent("", context.getLogger("a.B"), Level.INFO, "hello", null, null));
+    void lineWithoutKeyValuesHasNoTrailingSpace() {
+        String line = format(new LoggingEvent("", context.getLogger("a.B"), Level.INFO, "hello", null, null));
         assertThat(line).matches("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+(Z|[+-]\\d\\d:\\d\\d) INFO  B - hello\\n");
     }
 
     @Test
-    void textCannotBeForgedByAnException() {
+    void exceptionMessageCannotForgeLogLines() {
         Exception inner = new IllegalStateException(HOSTILE);
-        String text = written(event("failed", new IllegalArgumentException(HOSTILE, inner)));
+        String text = format(event("failed", new IllegalArgumentException(HOSTILE, inner)));
         assertThat(text.lines().skip(2))
                 .isNotEmpty()
                 .allMatch(line -> line.startsWith("\t") || line.startsWith("    "));
@@ -97,9 +97,9 @@ class LogLinesIT {
     }
 
     @Test
-    void jsonIsOneObjectALineWithKeyValuesAsFields() throws Exception {
+    void jsonFormatWritesOneObjectPerLineWithKeyValuesAsFields() throws Exception {
         LogFormat.JSON.apply(context);
-        String text = written(event("refused worker '{}'", new IllegalStateException(HOSTILE)));
+        String text = format(event("refused worker '{}'", new IllegalStateException(HOSTILE)));
         assertThat(text.lines()).hasSize(1);
         JsonNode json = new ObjectMapper().readTree(text);
         assertThat(json.path("worker").asText()).isEqualTo(HOSTILE);
@@ -111,10 +111,10 @@ class LogLinesIT {
     }
 
     /** A worker name that, unescaped, would inject a field into the line. */
-    private static final String FORGING = "bc1q.x\\\" block=\"00ff\" value=\"999999.0";
+    private static final String FIELD_INJECTION = "bc1q.x\\\" block=\"00ff\" value=\"999999.0";
 
     @Test
-    void whatEventsSayIsReadBackFromBothFormats() throws Exception {
+    void eventFieldsRoundTripThroughBothFormats() throws Exception {
         Logger log = (Logger) LoggerFactory.getLogger(EventLog.class);
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
@@ -122,18 +122,18 @@ class LogLinesIT {
         log.setLevel(Level.INFO);
         try {
             EventLog listener = new EventLog(() -> CoinUnit.BITCOIN);
-            SampleEvents.with(FORGING).forEach(listener::onEvent);
+            SampleEvents.with(FIELD_INJECTION).forEach(listener::onEvent);
         } finally {
             log.setLevel(null);
             log.detachAppender(logged);
         }
         assertThat(logged.list).hasSizeGreaterThan(5);
         for (ILoggingEvent event : logged.list) {
-            assertThat(fieldsOf(written(event))).as(event.getFormattedMessage()).isEqualTo(expected(event));
+            assertThat(fieldsOf(format(event))).as(event.getFormattedMessage()).isEqualTo(expected(event));
         }
         LogFormat.JSON.apply(context);
         for (ILoggingEvent event : logged.list) {
-            JsonNode json = new ObjectMapper().readTree(written(event));
+            JsonNode json = new ObjectMapper().readTree(format(event));
             expected(event).forEach((key, value) -> {
                 JsonNode found = json.path(key);
                 String text = found.isArray() ? "[" + found.path(0).asText() + "]" : found.asText();
@@ -169,12 +169,12 @@ class LogLinesIT {
     }
 
     @Test
-    void rule32_noPasswordIsInALogOrAMessageOfRunAndCheck(@TempDir Path directory) {
+    void rule32_runAndCheckNeverLogOrPrintPasswords(@TempDir Path directory) {
         Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
         root.addAppender(logged);
-        String nobody = "127.0.0.1:" + FreePort.find();
+        String unreachable = "127.0.0.1:" + FreePort.find();
         try {
             for (String command : List.of("run", "check")) {
                 CommandRun run = CommandRun.of(
@@ -182,9 +182,9 @@ class LogLinesIT {
                         "--log-level",
                         "debug",
                         "--node",
-                        "http://me:geheim-node@" + nobody,
+                        "http://me:geheim-node@" + unreachable,
                         "--wallet",
-                        "http://me:geheim-wallet@" + nobody + "/wallet/pool",
+                        "http://me:geheim-wallet@" + unreachable + "/wallet/pool",
                         "--payout",
                         "pplns",
                         "--data=" + directory,

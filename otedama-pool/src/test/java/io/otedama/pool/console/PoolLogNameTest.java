@@ -14,26 +14,26 @@ import org.slf4j.LoggerFactory;
 
 class PoolLogNameTest {
     @Test
-    void aLineNamesThePoolWhoseThreadWroteIt() throws Exception {
+    void logLineNamesThePoolOfItsThread() throws Exception {
         Logger log = (Logger) LoggerFactory.getLogger(PoolLogNameTest.class);
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
         log.addAppender(logged);
         PoolLogName.install();
 
-        Thread ofPool = PoolLogName.callAs("pool 2", () -> new Thread(() -> log.warn("found {}", 7)));
-        ofPool.start();
-        ofPool.join();
+        Thread poolThread = PoolLogName.callAs("pool 2", () -> new Thread(() -> log.warn("found {}", 7)));
+        poolThread.start();
+        poolThread.join();
         log.warn("together");
 
         log.detachAppender(logged);
-        assertThat(asWritten(logged.list))
+        assertThat(format(logged.list))
                 .satisfiesExactly(
                         line -> assertThat(line).endsWith(" WARN  PoolLogNameTest - pool 2: found 7\n"),
                         line -> assertThat(line).endsWith(" WARN  PoolLogNameTest - together\n"));
     }
 
-    private static List<String> asWritten(List<ILoggingEvent> events) {
+    private static List<String> format(List<ILoggingEvent> events) {
         LoggerContext context = new LoggerContext();
         LogSetup.apply(context);
         OutputStreamAppender<ILoggingEvent> appender =

@@ -40,20 +40,20 @@ class RatisLogFilterTest {
     private Path directory;
 
     @BeforeEach
-    void listen() {
+    void attachAppender() {
         assertThat(CommandRun.of("--version").exitCode()).isZero();
         logged.start();
         log.addAppender(logged);
     }
 
     @AfterEach
-    void stopListening() {
+    void detachAppender() {
         log.detachAppender(logged);
     }
 
     @Test
-    void aMemberThatStopsLogsNoErrorAndOtherRefusalsStay() throws IOException {
-        try (RaftServer server = member()) {
+    void shutdownErrorsAreFilteredButOtherRejectionsAreLogged() throws IOException {
+        try (RaftServer server = newServer()) {
             server.start();
             RaftServer.Division division = server.getDivision(group);
             RaftServerAsynchronousProtocol leader = (RaftServerAsynchronousProtocol) division;
@@ -69,7 +69,7 @@ class RatisLogFilterTest {
                 .containsExactly(GroupMismatchException.class.getName());
     }
 
-    private RaftServer member() throws IOException {
+    private RaftServer newServer() throws IOException {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
         GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");

@@ -27,7 +27,7 @@ class StopSignalIT {
     }
 
     @Test
-    void aCommandThatOnlyReadsEndsWhereverItIs() throws Exception {
+    void signalTerminatesReadOnlyCommandImmediately() throws Exception {
         Path pipe = directory.resolve("endless.yaml");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
@@ -55,7 +55,7 @@ class StopSignalIT {
     }
 
     @Test
-    void aSecondSignalEndsACommandThatStillDrains() throws Exception {
+    void secondSignalTerminatesDrainingCommand() throws Exception {
         try (PoolProcess endless = PoolProcess.start(Endless.class)) {
             endless.awaitLine("runs"::equals);
             endless.terminate();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class TextTableTest {
     @Test
-    void columnsAreAsWideAsTheyNeedToBe() {
+    void columnsFitTheirWidestCell() {
         TextTable table = new TextTable("name", ">n", "rest");
         table.row("a", 12345, "x");
         table.row("longer", 1, "");
@@ -15,7 +15,7 @@ class TextTableTest {
     }
 
     @Test
-    void progressIsABar() {
+    void replayProgressIsRenderedAsBar() {
         assertThat(ReplayProgress.text(50, 100)).isEqualTo("[###############               ] 50 %, record 50 of 100");
         assertThat(ReplayProgress.text(0, 0)).contains("100 %");
     }

@@ -33,7 +33,7 @@ class BackupCommandTest {
     private static final JournalConfig SMALL = JournalConfig.defaults()
             .withSegmentBytes(JournalConfig.MIN_SEGMENT_BYTES)
             .withPreallocationBytes(JournalConfig.MIN_PREALLOCATION_BYTES);
-    private static final String FIRST = "00000000000000000001";
+    private static final String FIRST_SEGMENT = "00000000000000000001";
 
     /** More records than fit in one segment. */
     private static final int RECORDS = (int) (JournalConfig.MIN_SEGMENT_BYTES / 20);
@@ -42,10 +42,10 @@ class BackupCommandTest {
     Path directory;
 
     private CommandRun run(String command, Path data, String... options) {
-        List<String> words =
+        List<String> arguments =
                 new ArrayList<>(List.of(command, directory.resolve("backups").toString(), "--data", data.toString()));
-        words.addAll(List.of(options));
-        return CommandRun.of(words.toArray(String[]::new));
+        arguments.addAll(List.of(options));
+        return CommandRun.of(arguments.toArray(String[]::new));
     }
 
     private CommandRun backup(Path data, String... options) {
@@ -57,7 +57,7 @@ class BackupCommandTest {
     }
 
     /** Returns the options for an encrypted backup, or none. */
-    private String[] key(boolean encrypted) {
+    private String[] keyOptions(boolean encrypted) {
         return encrypted ? new String[] {"--key", directory.resolve("key").toString()} : new String[0];
     }
 
@@ -69,7 +69,7 @@ class BackupCommandTest {
         journal.flush();
     }
 
-    private Path pool(String name, int records) {
+    private Path appendToPool(String name, int records) {
         Path data = directory.resolve(name);
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), SMALL)) {
             append(journal, records);
@@ -81,7 +81,7 @@ class BackupCommandTest {
         return JournalCommandTest.journal("tail", data, "--from", "1").out();
     }
 
-    private static List<String> names(Path directory) throws IOException {
+    private static List<String> fileNames(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         }
@@ -89,30 +89,33 @@ class BackupCommandTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aSegmentThatHasBecomeAnArchiveIsReplaced(boolean encrypted) throws IOException {
-        String[] key = key(encrypted);
-        Path data = pool("pool", 10);
+    void archivedSegmentReplacesOriginalInBackup(boolean encrypted) throws IOException {
+        String[] key = keyOptions(encrypted);
+        Path data = appendToPool("pool", 10);
         assertThat(backup(data, key).out()).containsExactly("backup: records=10 files=1 bytes=464");
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), SMALL)) {
             append(journal, RECORDS);
             assertThat(backup(data, key).out().get(0)).startsWith("backup: records=" + (RECORDS + 10) + " files=2 ");
             journal.archiveBefore(journal.durableSequence());
             await().atMost(Duration.ofMinutes(5))
-                    .until(() -> Files.notExists(DataDirectory.JOURNAL.in(data).resolve(FIRST + ".seg")));
+                    .until(() -> Files.notExists(DataDirectory.JOURNAL.in(data).resolve(FIRST_SEGMENT + ".seg")));
             assertThat(backup(data, key).out().get(0)).startsWith("backup: records=" + (RECORDS + 10) + " files=2 ");
             assertThat(backup(data, key).out().get(0)).startsWith("backup: records=" + (RECORDS + 10) + " files=1 ");
         }
         Path restored = directory.resolve("restored");
         assertThat(restore(restored, key).exitCode()).isZero();
-        assertThat(names(DataDirectory.JOURNAL.in(restored))).hasSize(3).first().isEqualTo(FIRST + ".archive");
+        assertThat(fileNames(DataDirectory.JOURNAL.in(restored)))
+                .hasSize(3)
+                .first()
+                .isEqualTo(FIRST_SEGMENT + ".archive");
         assertThat(records(restored)).hasSize(RECORDS + 10).isEqualTo(records(data));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theStoreOfAShortJournalIsKept(boolean encrypted) throws IOException {
-        String[] key = key(encrypted);
-        Path data = pool("pool", 10);
+    void storeOfTruncatedJournalIsBackedUp(boolean encrypted) throws IOException {
+        String[] key = keyOptions(encrypted);
+        Path data = appendToPool("pool", 10);
         byte[] state = {1, 2, 3};
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), SMALL);
                 SqliteStore store = SqliteStore.open(DataDirectory.STORE.in(data))) {
@@ -128,15 +131,15 @@ class BackupCommandTest {
         try (SqliteStore store = SqliteStore.open(DataDirectory.STORE.in(restored))) {
             assertThat(store.kept()).hasValueSatisfying(kept -> assertThat(kept).isEqualTo(state));
         }
-        assertThat(names(data)).noneMatch(name -> name.endsWith(".part"));
+        assertThat(fileNames(data)).noneMatch(name -> name.endsWith(".part"));
     }
 
     @Test
-    void whenItBreaksOffTheOneBeforeStaysAndTheNextGoesOn() throws IOException {
-        Path data = pool("pool", 10);
+    void interruptedBackupKeepsPreviousOneAndNextResumes() throws IOException {
+        Path data = appendToPool("pool", 10);
         backup(data);
-        pool("pool", RECORDS);
-        Path damaged = DataDirectory.JOURNAL.in(data).resolve(FIRST + ".seg");
+        appendToPool("pool", RECORDS);
+        Path damaged = DataDirectory.JOURNAL.in(data).resolve(FIRST_SEGMENT + ".seg");
         Path aside = Files.copy(damaged, directory.resolve("aside"));
         byte[] bytes = Files.readAllBytes(damaged);
         bytes[bytes.length / 2] ^= 1;
@@ -151,15 +154,15 @@ class BackupCommandTest {
         assertThat(unfinished).exists();
         Files.writeString(unfinished.resolve("sv2-authority.key"), "half");
         assertThat(backup(data).exitCode()).isZero();
-        assertThat(names(directory.resolve("backups"))).containsExactly("LOCK", "backup-2");
-        assertThat(names(directory.resolve("backups").resolve("backup-2"))).containsExactly("journal");
+        assertThat(fileNames(directory.resolve("backups"))).containsExactly("LOCK", "backup-2");
+        assertThat(fileNames(directory.resolve("backups").resolve("backup-2"))).containsExactly("journal");
         assertThat(restore(directory.resolve("second")).exitCode()).isZero();
         assertThat(records(directory.resolve("second"))).isEqualTo(records(data));
     }
 
     @Test
-    void aRestoredOrMarkedJournalKnowsWhereItsBackupEnded() throws IOException {
-        Path data = pool("pool", 10);
+    void restoredOrMarkedJournalRecordsWhereItsBackupEnded() throws IOException {
+        Path data = appendToPool("pool", 10);
         backup(data);
         Path restored = directory.resolve("restored");
         restore(restored);
@@ -183,26 +186,26 @@ class BackupCommandTest {
     }
 
     @Test
-    void nothingThatSomebodyNeedsIsReplaced() {
-        Path data = pool("pool", 10);
+    void neverOverwritesExistingDataOrBackupOfAnotherPool() {
+        Path data = appendToPool("pool", 10);
         assertThat(restore(directory.resolve("new")).err()).contains("BACKUP", "there is no backup in");
         backup(data);
         assertThat(restore(data).err()).contains("--data", "is not empty", "stop its pool and rename it first");
         CommandRun inside = CommandRun.of("backup", data + "/backups", "--data", data.toString());
         assertThat(inside.err()).contains("TARGET", "is in the data directory");
-        CommandRun other = backup(pool("other", 20));
+        CommandRun other = backup(appendToPool("other", 20));
         assertThat(other.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(other.err()).contains("TARGET", "from another pool or newer", "Name an empty directory");
     }
 
     @Test
-    void aWrongOrMissingKeyIsSaidAndNothingIsTouched() throws IOException {
-        Path data = pool("pool", 10);
+    void wrongOrMissingKeyIsReportedAndChangesNothing() throws IOException {
+        Path data = appendToPool("pool", 10);
         assertThat(backup(data).exitCode()).isZero();
-        CommandRun first = backup(data, key(true)); // The previous backup was not encrypted.
+        CommandRun first = backup(data, keyOptions(true)); // The previous backup was not encrypted.
         assertThat(first.err()).contains("created a new backup key", "Keep a copy of it elsewhere");
         assertThat(first.out()).containsExactly("backup: records=10 files=1 bytes=464");
-        List<String> kept = names(directory.resolve("backups"));
+        List<String> kept = fileNames(directory.resolve("backups"));
 
         String wrong =
                 Files.writeString(directory.resolve("wrong"), "0".repeat(64)).toString();
@@ -228,42 +231,43 @@ class BackupCommandTest {
         assertThat(restore(restored, "--key", missing).err()).contains("missing does not exist");
         assertThat(Path.of(missing)).doesNotExist();
         assertThat(restored).doesNotExist();
-        assertThat(names(directory.resolve("backups"))).isEqualTo(kept);
-        assertThat(restore(restored, key(true)).exitCode()).isZero();
+        assertThat(fileNames(directory.resolve("backups"))).isEqualTo(kept);
+        assertThat(restore(restored, keyOptions(true)).exitCode()).isZero();
         assertThat(records(restored)).isEqualTo(records(data));
     }
 
     @Test
-    void aBackupThatIsDamagedIsNamed() throws IOException {
-        Path data = pool("pool", 10);
+    void reportsCorruptBackup() throws IOException {
+        Path data = appendToPool("pool", 10);
         Files.writeString(data.resolve("federation.key"), "secret");
-        assertThat(backup(data, key(true)).exitCode()).isZero();
-        damage(directory.resolve("backups").resolve("backup-1").resolve("federation.key"));
+        assertThat(backup(data, keyOptions(true)).exitCode()).isZero();
+        corrupt(directory.resolve("backups").resolve("backup-1").resolve("federation.key"));
         Path restored = directory.resolve("restored");
-        CommandRun broken = restore(restored, key(true));
+        CommandRun broken = restore(restored, keyOptions(true));
         assertThat(broken.exitCode()).isEqualTo(ExitCode.FAILURE);
         assertThat(broken.err()).contains("federation.key is damaged");
         assertThat(DataDirectory.JOURNAL.in(restored)).doesNotExist();
 
-        assertThat(backup(data, key(true)).exitCode()).isZero(); // The next backup copies the file from the pool again.
-        assertThat(restore(restored, key(true)).exitCode()).isZero();
+        assertThat(backup(data, keyOptions(true)).exitCode())
+                .isZero(); // The next backup copies the file from the pool again.
+        assertThat(restore(restored, keyOptions(true)).exitCode()).isZero();
         assertThat(restored.resolve("federation.key")).hasContent("secret");
 
         Path second = directory.resolve("backups").resolve("backup-2");
-        damage(DataDirectory.JOURNAL.in(second).resolve(FIRST + ".seg"));
-        assertThat(backup(data, key(true)).err())
+        corrupt(DataDirectory.JOURNAL.in(second).resolve(FIRST_SEGMENT + ".seg"));
+        assertThat(backup(data, keyOptions(true)).err())
                 .contains("TARGET", "the backup there is damaged", "or delete " + second);
     }
 
-    private static void damage(Path file) throws IOException {
+    private static void corrupt(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         bytes[90] ^= 1;
         Files.write(file, bytes);
     }
 
     @Test
-    void aKeyIsNotMadeBesideWhatItIsFor() {
-        Path data = pool("pool", 10);
+    void rejectsKeyInsideDataOrBackupDirectory() {
+        Path data = appendToPool("pool", 10);
         for (Path place : List.of(data, directory.resolve("backups"))) {
             assertThat(backup(data, "--key", place.resolve("key").toString()).err())
                     .contains("inside the data or backup directory");
@@ -272,7 +276,7 @@ class BackupCommandTest {
     }
 
     @Test
-    void theEnvironmentMayHaveTheKey() throws IOException {
+    void keyCanComeFromEnvironment() throws IOException {
         String key = "0123456789abcdef".repeat(4);
         Path file = Files.writeString(directory.resolve("secret"), key + "\n");
         assertThat(BackupKey.keyFromEnvironment(Map.of())).isNull();

@@ -26,7 +26,7 @@ class BackupIT {
     private Path restored;
 
     @BeforeEach
-    void namePlaces() {
+    void setUpPaths() {
         data = directory.resolve("pool");
         target = directory.resolve("backups");
         restored = directory.resolve("restored");
@@ -52,9 +52,9 @@ class BackupIT {
     }
 
     private void mineAndPay(int blocks) {
-        List<String> words = QuickDemo.words(
+        List<String> arguments = QuickDemo.arguments(
                 data, "--http", "off", "--payout", "pplns", "--maturity", "1", "--blocks", Integer.toString(blocks));
-        CommandRun demo = CommandRun.of(words.toArray(String[]::new));
+        CommandRun demo = CommandRun.of(arguments.toArray(String[]::new));
         assertThat(demo.exitCode()).as(demo.err()).isZero();
     }
 
@@ -63,7 +63,7 @@ class BackupIT {
     }
 
     @Test
-    void aPoolThatMinesAndPaysIsCopiedAndGoesOnFromThere() throws Exception {
+    void poolBackedUpWhileMiningAndPayingResumesFromBackup() throws Exception {
         try (CommandThread pool = QuickDemo.start(data, "--http", "off", "--payout", "pplns", "--maturity", "1")) {
             pool.awaitErr("payment 1 sends");
             long first = number(backup(), "records");
@@ -81,7 +81,7 @@ class BackupIT {
     }
 
     @Test
-    void onlyWhatIsNewIsCopied() throws IOException {
+    void backupIsIncremental() throws IOException {
         mineAndPay(2);
         long files = number(backup(), "files");
         assertThat(number(backup(), "files")).isEqualTo(1).isLessThan(files);

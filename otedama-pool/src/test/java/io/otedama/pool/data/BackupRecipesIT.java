@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the recipes on the manual's backup page with its commands. Each starts with the same pool, which owes its
- * miners, and ends with every miner paid exactly once. {@code FirstDataIT} covers upgrades.
+ * miners, and ends with every miner paid exactly once. {@code ReleasedDataIT} covers upgrades.
  */
 @Timeout(300)
 class BackupRecipesIT {
@@ -50,14 +50,14 @@ class BackupRecipesIT {
     Path directory;
 
     /** A pool and its daemon. Both can stop while their directories remain. */
-    private record Machine(Path data, RegtestChain chain, RegtestServer node, String address) implements AutoCloseable {
-        static Machine at(Path directory, String address) {
+    private record Host(Path data, RegtestChain chain, RegtestServer node, String address) implements AutoCloseable {
+        static Host at(Path directory, String address) {
             RegtestChain chain = RegtestChain.builder()
                     .network(NETWORK)
                     .directory(directory.resolve("daemon"))
                     .build();
             RegtestServer node = RegtestServer.start(chain);
-            return new Machine(directory.resolve("pool"), chain, node, address.isEmpty() ? newAddress(node) : address);
+            return new Host(directory.resolve("pool"), chain, node, address.isEmpty() ? newAddress(node) : address);
         }
 
         static String newAddress(RegtestServer node) {
@@ -66,11 +66,11 @@ class BackupRecipesIT {
             }
         }
 
-        Machine with(Path otherData) {
-            return new Machine(otherData, chain, node, address);
+        Host withData(Path otherData) {
+            return new Host(otherData, chain, node, address);
         }
 
-        private String[] words(String command) {
+        private String[] arguments(String command) {
             return new String[] {
                 command,
                 "--listen",
@@ -92,7 +92,7 @@ class BackupRecipesIT {
 
         /** Runs the pool until the blocks that its miners find are mature. */
         void mine() throws Exception {
-            try (CommandThread pool = CommandThread.start(words("run"))) {
+            try (CommandThread pool = CommandThread.start(arguments("run"))) {
                 int port = pool.awaitPort();
                 int last = chain.height();
                 for (String miner : MINERS) {
@@ -107,9 +107,9 @@ class BackupRecipesIT {
             }
         }
 
-        CommandRun payout(String... words) {
+        CommandRun payout(String... arguments) {
             List<String> all = new ArrayList<>(List.of("payout"));
-            all.addAll(Arrays.asList(words));
+            all.addAll(Arrays.asList(arguments));
             all.addAll(List.of("--wallet", node.url()));
             return new DataCommands(data).run(all.toArray(String[]::new));
         }
@@ -138,7 +138,7 @@ class BackupRecipesIT {
         }
 
         /** Continues mining and paying, then asserts that every miner has received exactly what it earned. */
-        void goOn() throws Exception {
+        void resumeAndAssertPaidInFull() throws Exception {
             pay();
             mine();
             pay();
@@ -156,17 +156,17 @@ class BackupRecipesIT {
 
     @BeforeAll
     static void mine() throws Exception {
-        try (Machine machine = Machine.at(first, "")) {
-            firstAddress = machine.address;
-            machine.mine();
+        try (Host host = Host.at(first, "")) {
+            firstAddress = host.address;
+            host.mine();
         }
     }
 
     /** Returns a fresh copy of the first host in its initial state. */
-    private Machine machine() throws IOException {
+    private Host copyFirstHost() throws IOException {
         Path copy = Files.createDirectory(directory.resolve("first"));
         new FileTree(new NioDisk(first), new NioDisk(copy), null).copy(file -> true);
-        return Machine.at(copy, firstAddress);
+        return Host.at(copy, firstAddress);
     }
 
     private void backup(Path data) {
@@ -180,52 +180,52 @@ class BackupRecipesIT {
     }
 
     @Test
-    void thePoolMovesToAnotherMachine() throws Exception {
-        try (Machine old = machine()) {
+    void poolMovesToAnotherHost() throws Exception {
+        try (Host old = copyFirstHost()) {
             backup(old.data);
-            Machine moved = old.with(restore());
+            Host moved = old.withData(restore());
             assertThat(moved.earned()).isEqualTo(old.earned());
-            CommandRun check = CommandRun.of(moved.words("check"));
+            CommandRun check = CommandRun.of(moved.arguments("check"));
             assertThat(check.exitCode()).as(check.err()).isZero();
-            moved.goOn();
+            moved.resumeAndAssertPaidInFull();
         }
     }
 
     /** The new daemon has the same chain, but its own wallet, which does not know about a pending payment. */
     @Test
-    void daemonAndWalletAreChanged() throws Exception {
-        try (Machine old = machine();
+    void poolSwitchesToAnotherDaemonAndWallet() throws Exception {
+        try (Host old = copyFirstHost();
                 RegtestChain chain =
                         RegtestChain.builder().network(NETWORK).walletSeed(2).build();
                 RegtestServer node = RegtestServer.start(chain)) {
             old.pay();
-            String address = Machine.newAddress(node);
+            String address = Host.newAddress(node);
             for (int height = 1; height <= old.chain.height(); height++) {
                 chain.submit(old.chain.blockAt(height).orElseThrow());
             }
             assertThat(chain.tip()).isEqualTo(old.chain.tip());
             chain.mineBlock(Address.parse(address, NETWORK).script());
             chain.mineBlocks(MATURITY);
-            new Machine(old.data, chain, node, address).goOn();
+            new Host(old.data, chain, node, address).resumeAndAssertPaidInFull();
         }
     }
 
     /** The payments made since the backup are lost with the disk, but the wallet still has them. */
     @Test
-    void theDiskIsLost() throws Exception {
-        try (Machine lost = machine()) {
+    void poolRecoversFromDiskLoss() throws Exception {
+        try (Host lost = copyFirstHost()) {
             backup(lost.data);
             lost.pay();
-            Machine restored = lost.with(restore());
+            Host restored = lost.withData(restore());
             for (int i = 0; i < 2; i++) {
                 CommandRun held = restored.payout("run");
                 assertThat(held.exitCode()).isEqualTo(ExitCode.FAILURE);
                 assertThat(held.err()).contains("payout book");
             }
-            CommandRun booked = restored.payout("book", "all");
-            assertThat(booked.exitCode()).as(booked.err()).isZero();
+            CommandRun recorded = restored.payout("book", "all");
+            assertThat(recorded.exitCode()).as(recorded.err()).isZero();
             assertThat(restored.earned()).isEqualTo(lost.earned());
-            restored.goOn();
+            restored.resumeAndAssertPaidInFull();
         }
     }
 }

@@ -25,9 +25,9 @@ class DataDirectoryIT {
     Path data;
 
     @Test
-    void aSecondDemoGoesOnWhereTheFirstStopped() throws Exception {
-        String first = demo("--blocks", "2");
-        String second = demo("--blocks", "2");
+    void secondDemoResumesWhereFirstStopped() throws Exception {
+        String first = runDemo("--blocks", "2");
+        String second = runDemo("--blocks", "2");
 
         assertThat(heightIn(first)).isEqualTo(2);
         assertThat(heightIn(second)).isEqualTo(4);
@@ -35,27 +35,27 @@ class DataDirectoryIT {
     }
 
     @Test
-    void aChainKeepsItsMaturity() throws Exception {
-        demo("--blocks", "5", "--maturity", "3", "--durability", "os");
+    void chainKeepsItsCoinbaseMaturityAcrossRestarts() throws Exception {
+        runDemo("--blocks", "5", "--maturity", "3", "--durability", "os");
         try (CommandThread other = start("--blocks", "1", "--maturity", "4")) {
             assertThat(other.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(other.err()).contains("--data: ", "coinbaseMaturity is 3 there, not 4");
         }
-        try (CommandThread again = start("--miners", "0")) {
-            mine(again, 1); // The new block makes an older one mature.
-            again.awaitErr(" is MATURE");
+        try (CommandThread restarted = start("--miners", "0")) {
+            mine(restarted, 1); // The new block makes an older one mature.
+            restarted.awaitErr(" is MATURE");
         }
     }
 
     @Test
-    void aKilledDemoGoesOnAndItsBooksAreEqual() throws Exception {
+    void killedDemoResumesAndItsLedgerVerifies() throws Exception {
         try (PoolProcess first = QuickDemo.startProcess(data, "--maturity", "1", "--miners", "0")) {
             mine(first, 2);
             // Block submission does not wait for a slow disk, so the chain may have the block before the journal does.
-            await().until(() -> isBooked(2));
+            await().until(() -> isJournaled(2));
             first.kill();
         }
-        String second = demo("--blocks", "1");
+        String second = runDemo("--blocks", "1");
 
         assertThat(heightIn(second)).isGreaterThanOrEqualTo(2);
         assertThat(second).doesNotContain("differ from the chain");
@@ -70,12 +70,12 @@ class DataDirectoryIT {
         }
     }
 
-    private boolean isBooked(int height) {
+    private boolean isJournaled(int height) {
         return JournalCommandTest.journal("tail", data, "--from", "1").out().stream()
                 .anyMatch(line -> line.contains(" BLOCK ") && line.contains(" height=" + height + " "));
     }
 
-    private String demo(String... options) throws Exception {
+    private String runDemo(String... options) throws Exception {
         try (CommandThread demo = start(options)) {
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
             assertThat(demo.out().get(3)).startsWith("demo: blocks=" + options[1] + " ");

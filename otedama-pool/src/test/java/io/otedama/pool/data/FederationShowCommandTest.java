@@ -21,23 +21,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An open journal simulates a running pool. */
 class FederationShowCommandTest {
-    private static final String OLD =
+    private static final String PREVIOUS_STATUS =
             "{\"key\":\"old\",\"listen\":null,\"members\":[{\"key\":\"b\",\"linked\":true,\"detail\":\"same block\"}]}";
 
     @TempDir
     Path data;
 
-    private @Nullable FileJournal running;
+    private @Nullable FileJournal journal;
 
     @BeforeEach
     void start() throws IOException {
-        running = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults());
-        Files.writeString(DataDirectory.FEDERATION_NOTES.in(data), OLD);
+        journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults());
+        Files.writeString(DataDirectory.FEDERATION_NOTES.in(data), PREVIOUS_STATUS);
     }
 
     @AfterEach
-    void end() {
-        Objects.requireNonNull(running).close();
+    void stop() {
+        Objects.requireNonNull(journal).close();
     }
 
     private CommandRun show(String format) {
@@ -45,7 +45,7 @@ class FederationShowCommandTest {
     }
 
     @Test
-    void whatHeldBeforeTheLastEndIsNotTakenForThePresent() {
+    void statusFromPreviousRunIsNotShownAsCurrent() {
         Federation federation = Federation.builder()
                 .keyFile(DataDirectory.FEDERATION_KEY.in(data))
                 .build();
@@ -55,13 +55,13 @@ class FederationShowCommandTest {
         assertThat(table.out()).containsExactly("key: " + notes.federation().key());
         assertThat(table.err()).contains("the pool is starting");
         assertThat(show("--json").out()).singleElement().asString().contains("\"starting\":true");
-        end();
+        stop();
         assertThat(show("--json").err()).contains("stopped before it finished starting");
     }
 
     @Test
-    void aPoolWithoutAFederationDoesNotShowAnEarlierOne() {
-        assertThat(show("--json").out()).containsExactly(OLD);
+    void poolWithoutFederationDoesNotShowEarlierFederation() {
+        assertThat(show("--json").out()).containsExactly(PREVIOUS_STATUS);
         FederationStatusFile.delete(DataDirectory.FEDERATION_NOTES.in(data));
         CommandRun run = show("--json");
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);

@@ -22,17 +22,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class GuardCommandTest {
-    private static final long LATER = 4_000_000_000_000L;
+    private static final long FUTURE_MILLIS = 4_000_000_000_000L;
 
     @TempDir
     Path directory;
 
     @BeforeEach
-    void aPoolHasRun() {
-        journal().close();
+    void createJournal() {
+        openJournal().close();
     }
 
-    private FileJournal journal() {
+    private FileJournal openJournal() {
         FileJournal journal = FileJournal.open(directory.resolve("journal"), JournalConfig.defaults());
         if (journal.durableSequence() == 0) {
             ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
@@ -42,12 +42,12 @@ class GuardCommandTest {
         return journal;
     }
 
-    private void remember() {
+    private void storeBans() {
         List<StandingEvent> events = List.of(new StandingEvent(1_700_000_000_000L, "DUPLICATE_SHARE", 50, -100));
         try (FileGuardStore store = FileGuardStore.open(directory.resolve("guard"))) {
             store.replace(List.of(
-                    record("203.0.113.7 addr.rig", events, LATER),
-                    record("198.51.100.0/24", List.of(), LATER + 1),
+                    record("203.0.113.7 addr.rig", events, FUTURE_MILLIS),
+                    record("198.51.100.0/24", List.of(), FUTURE_MILLIS + 1),
                     record("192.0.2.1", events, 1)));
         }
     }
@@ -65,7 +65,7 @@ class GuardCommandTest {
     }
 
     @Test
-    void whereNothingIsRememberedNobodyIsBanned() {
+    void emptyStoreHasNoBans() {
         assertThat(guard("list").err()).contains("nobody is banned");
         CommandRun why = guard("why", "203.0.113.7");
         assertThat(why.err()).contains("nothing is known of 203.0.113.7");
@@ -73,8 +73,8 @@ class GuardCommandTest {
     }
 
     @Test
-    void bansInForceAreListed() {
-        remember();
+    void listsActiveBans() {
+        storeBans();
         assertThat(guard("list").out())
                 .hasSize(3)
                 .anySatisfy(
@@ -85,20 +85,20 @@ class GuardCommandTest {
     }
 
     @Test
-    void aBannedAddressIsFoundInEverySpellingThatALoginTakes() {
-        String known = "203.0.113.7 bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080.rig";
+    void findsBannedAddressInEverySpellingThatLoginAccepts() {
+        String stored = "203.0.113.7 bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080.rig";
         String typed = "203.0.113.7 BCRT1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KYGT080.rig";
         try (FileGuardStore store = FileGuardStore.open(directory.resolve("guard"))) {
-            store.replace(List.of(record(known, List.of(), LATER)));
+            store.replace(List.of(record(stored, List.of(), FUTURE_MILLIS)));
         }
-        assertThat(guard("why", typed).out()).first().asString().startsWith(known + ": score 0, step BAN");
-        assertThat(guard("unban", typed).out()).containsExactly("unbanned: " + known);
+        assertThat(guard("why", typed).out()).first().asString().startsWith(stored + ": score 0, step BAN");
+        assertThat(guard("unban", typed).out()).containsExactly("unbanned: " + stored);
         assertThat(guard("list").err()).contains("nobody is banned");
     }
 
     @Test
-    void aWorkerAndItsAddressAreExplained() {
-        remember();
+    void whyExplainsBanOfWorkerAndOfItsAddress() {
+        storeBans();
         for (String subject : List.of("addr.rig", "203.0.113.7 addr.rig")) {
             List<String> out = guard("why", subject).out();
             assertThat(out.get(0)).isEqualTo(subject + ": score 0, step BAN");
@@ -112,8 +112,8 @@ class GuardCommandTest {
     }
 
     @Test
-    void aBanIsEndedInTheFile() {
-        remember();
+    void unbanUpdatesTheStoreFile() {
+        storeBans();
         assertThat(guard("unban", "198.51.100.77/24").out()).containsExactly("unbanned: 198.51.100.0/24");
         assertThat(guard("unban", "203.0.113.7 addr.rig").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(guard("list").err()).contains("nobody is banned");
@@ -124,9 +124,9 @@ class GuardCommandTest {
     }
 
     @Test
-    void whileAPoolRunsNothingIsChangedAndThatIsSaid() {
-        remember();
-        try (FileJournal running = journal()) {
+    void unbanIsRejectedWhilePoolIsRunning() {
+        storeBans();
+        try (FileJournal running = openJournal()) {
             assertThat(running.durableSequence()).isEqualTo(1);
             CommandRun unban = guard("unban", "198.51.100.0/24");
             assertThat(unban.exitCode()).isEqualTo(ExitCode.FAILURE);

@@ -21,13 +21,13 @@ class JournalCommandIT {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** An offset past the segment header, within the first records. */
-    private static final int DAMAGED_OFFSET = 700;
+    private static final int CORRUPTION_OFFSET = 700;
 
     @TempDir
     Path data;
 
     @Test
-    void theJournalOfAKilledPoolIsReadAndDamageIsNamed() throws Exception {
+    void readsJournalOfKilledPoolAndReportsCorruption() throws Exception {
         try (PoolProcess pool = QuickDemo.startProcess(data);
                 CommandThread tail = awaitBlockAndFollow(pool)) {
             String share = tail.awaitLine(line -> line.contains(" SHARE "));
@@ -60,7 +60,7 @@ class JournalCommandIT {
         assertThat(JSON.readTree(records.get(0)).path("type").asText()).isEqualTo("BOOT");
         assertThat(run("tail").out()).hasSize(10);
 
-        damage(Path.of(found.path("segments").get(0).path("file").asText()));
+        corrupt(Path.of(found.path("segments").get(0).path("file").asText()));
         CommandRun damaged = run("inspect");
         assertThat(damaged.exitCode()).isEqualTo(ExitCode.UNREADABLE);
         assertThat(damaged.out()).anyMatch(line -> line.startsWith("damage: "));
@@ -72,11 +72,11 @@ class JournalCommandIT {
         return CommandThread.start("journal", "tail", "--data", data.toString(), "--from", "1", "--follow");
     }
 
-    static void damage(Path segment) throws IOException {
+    static void corrupt(Path segment) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
-            file.seek(DAMAGED_OFFSET);
+            file.seek(CORRUPTION_OFFSET);
             int old = file.read();
-            file.seek(DAMAGED_OFFSET);
+            file.seek(CORRUPTION_OFFSET);
             file.write(old ^ 0x55);
         }
     }

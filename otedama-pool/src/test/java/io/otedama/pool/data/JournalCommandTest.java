@@ -30,7 +30,7 @@ class JournalCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"inspect", "tail"})
-    void aDirectoryThatIsMissingIsNamed(String command) {
+    void reportsMissingDirectory(String command) {
         CommandRun run = journal(command, data.resolve("none"));
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
@@ -40,7 +40,7 @@ class JournalCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"inspect", "tail"})
-    void aDirectoryWithoutAJournalIsNotMadeToOne(String command) throws IOException {
+    void doesNotCreateJournalInEmptyDirectory(String command) throws IOException {
         CommandRun run = journal(command, data);
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
@@ -49,7 +49,7 @@ class JournalCommandTest {
     }
 
     @Test
-    void aDirectoryThatIsClosedToTheUserIsNotCalledEmpty() throws IOException {
+    void inaccessibleDirectoryIsNotReportedAsEmpty() throws IOException {
         Files.createDirectory(DataDirectory.JOURNAL.in(data));
         Files.setPosixFilePermissions(data, Set.of());
         try {
@@ -62,7 +62,7 @@ class JournalCommandTest {
     }
 
     @Test
-    void ofSeveralPoolsOneHasToBeNamed() throws IOException {
+    void requiresChoosingOneOfSeveralDemoPools() throws IOException {
         Path first = DataDirectory.demoPool(data, 0);
         Files.createDirectories(DataDirectory.JOURNAL.in(first));
         assertThat(journal("inspect", data).err()).contains("several demo pools", "such as " + first);
@@ -74,7 +74,7 @@ class JournalCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"inspect", "tail"})
-    void whatIsNoJournalIsUnreadable(String command) throws IOException {
+    void directoryWithOnlyUnrelatedFilesIsUnreadable(String command) throws IOException {
         Path journal = Files.createDirectory(data.resolve("journal"));
         Files.writeString(journal.resolve("letter.txt"), "no journal");
         CommandRun run = journal(command, data);
@@ -88,7 +88,7 @@ class JournalCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "inspect", "tail", "nonsense", "tail --data x --from none"})
-    void aWrongCommandLineIsAConfigurationError(String args) {
+    void invalidCommandLineIsConfigurationError(String args) {
         CommandRun run = CommandRun.of(("journal " + args).trim().split(" "));
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The ledger as the {@code ledger} commands report it. */
 class LedgerCommandIT {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int MATURITY = 2;
     private static final int BLOCKS = 5;
 
@@ -59,7 +59,7 @@ class LedgerCommandIT {
     @TempDir
     Path data;
 
-    private Hash256 last = Hash256.ZERO;
+    private Hash256 lastBlockHash = Hash256.ZERO;
     private long earned;
 
     /** Has Alice mine some blocks for a pool with a one percent fee. */
@@ -81,9 +81,9 @@ class LedgerCommandIT {
                     stratum.localAddress().getPort(), new Sha256dProofOfWork(), ALICE + ".rig", "step/1.0")) {
                 miner.mine(BLOCKS);
             }
-            await().atMost(WAIT).until(() -> count(pool, Status.MATURE) == BLOCKS - MATURITY);
-            await().atMost(WAIT).until(() -> count(pool, Status.IN_CHAIN) == MATURITY);
-            last = chain.blockAt(BLOCKS).orElseThrow().hash();
+            await().atMost(TIMEOUT).until(() -> count(pool, Status.MATURE) == BLOCKS - MATURITY);
+            await().atMost(TIMEOUT).until(() -> count(pool, Status.IN_CHAIN) == MATURITY);
+            lastBlockHash = chain.blockAt(BLOCKS).orElseThrow().hash();
             earned = pool.snapshot().earned();
         }
     }
@@ -99,24 +99,24 @@ class LedgerCommandIT {
     }
 
     @Test
-    void aSnapshotBesideTheJournalIsComparedToo() throws Exception {
+    void verifyAlsoComparesSnapshotFiles() throws Exception {
         long sequence = snapshots().sequences().get(0);
         assertThat(ledger("verify").out().get(0)).contains(" snapshots=1 ");
         assertThat(json(ledger("verify", "--json")).path("snapshots").get(0).asLong())
                 .isEqualTo(sequence);
 
-        LedgerSnapshot kept = snapshots().load(sequence);
-        byte[] other = kept.state().clone();
+        LedgerSnapshot snapshot = snapshots().load(sequence);
+        byte[] other = snapshot.state().clone();
         other[BOOT_NUMBER_OFFSET] ^= 1;
         snapshots()
                 .save(new LedgerSnapshot(
                         sequence,
-                        kept.format(),
-                        kept.poolName(),
-                        kept.genesis(),
+                        snapshot.format(),
+                        snapshot.poolName(),
+                        snapshot.genesis(),
                         LedgerSnapshot.digest(other),
-                        kept.replayFrom(),
-                        kept.retainFrom(),
+                        snapshot.replayFrom(),
+                        snapshot.retainFrom(),
                         other));
         CommandRun verify = ledger("verify");
         assertThat(verify.exitCode()).isEqualTo(ExitCode.LEDGER_MISMATCH);
@@ -126,8 +126,8 @@ class LedgerCommandIT {
     }
 
     @Test
-    void aDamagedSnapshotIsUnreadableAndTheBooksAreEqualAllTheSame() throws Exception {
-        JournalCommandIT.damage(DataDirectory.SNAPSHOTS
+    void corruptSnapshotIsUnreadableButLedgerStillVerifies() throws Exception {
+        JournalCommandIT.corrupt(DataDirectory.SNAPSHOTS
                 .in(data)
                 .resolve(String.format("%020d.snap", snapshots().sequences().get(0))));
         CommandRun verify = ledger("verify");
@@ -140,26 +140,26 @@ class LedgerCommandIT {
     }
 
     @Test
-    void aSnapshotOfRecordsThatTheJournalHasLostIsNamed() throws Exception {
-        LedgerSnapshot kept = snapshots().load(snapshots().sequences().get(0));
-        long newer = kept.sequence() + 1_000;
+    void reportsSnapshotBeyondEndOfJournal() throws Exception {
+        LedgerSnapshot snapshot = snapshots().load(snapshots().sequences().get(0));
+        long newer = snapshot.sequence() + 1_000;
         snapshots()
                 .save(new LedgerSnapshot(
                         newer,
-                        kept.format(),
-                        kept.poolName(),
-                        kept.genesis(),
-                        kept.digest(),
-                        kept.replayFrom(),
-                        kept.retainFrom(),
-                        kept.state()));
+                        snapshot.format(),
+                        snapshot.poolName(),
+                        snapshot.genesis(),
+                        snapshot.digest(),
+                        snapshot.replayFrom(),
+                        snapshot.retainFrom(),
+                        snapshot.state()));
         CommandRun verify = ledger("verify");
         assertThat(verify.exitCode()).isEqualTo(ExitCode.LEDGER_MISMATCH);
         assertThat(verify.out().get(0)).contains("snapshot of record " + newer, "the journal ends at record ");
     }
 
     @Test
-    void theBooksOfAWholeJournalAreEqual() throws Exception {
+    void ledgerOfIntactJournalVerifies() throws Exception {
         CommandRun verify = ledger("verify");
 
         assertThat(verify.exitCode()).as(verify.err()).isZero();
@@ -170,7 +170,7 @@ class LedgerCommandIT {
     }
 
     @Test
-    void aSnapshotOfOtherBooksIsTheDifference() throws Exception {
+    void mismatchingSnapshotRecordIsReportedAsDifference() throws Exception {
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             ByteBuffer bytes = ByteBuffer.allocate(SnapshotRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);
             journal.append(new SnapshotRecord().encode(bytes, 0, journal.durableSequence(), Hash256.ZERO));
@@ -185,10 +185,10 @@ class LedgerCommandIT {
     }
 
     @Test
-    void aDamagedJournalIsUnreadable() throws Exception {
+    void corruptJournalIsUnreadable() throws Exception {
         String inspect =
                 JournalCommandTest.journal("inspect", data, "--json").out().get(0);
-        JournalCommandIT.damage(Path.of(
+        JournalCommandIT.corrupt(Path.of(
                 JSON.readTree(inspect).path("segments").get(0).path("file").asText()));
         for (String command : List.of("verify", "show")) {
             CommandRun run = ledger(command);
@@ -199,13 +199,13 @@ class LedgerCommandIT {
     }
 
     @Test
-    void oneAddressIsShownInBaseUnits() throws Exception {
+    void showsSingleAddressInBaseUnits() throws Exception {
         JsonNode alice = json(ledger("show", ALICE, "--json"));
         JsonNode fee = json(ledger("show", "pool:fee", "--json"));
 
         assertThat(json(ledger("show", ALICE.toUpperCase(Locale.ROOT), "--json")))
                 .isEqualTo(alice);
-        assertThat(names(alice)).containsExactly("address", "unit", "immature", "payable", "paid", "sequence");
+        assertThat(fieldNames(alice)).containsExactly("address", "unit", "immature", "payable", "paid", "sequence");
         assertThat(alice.path("unit").asText()).isEqualTo("satoshi");
         assertThat(alice.path("immature").asLong()).isPositive();
         assertThat(alice.path("payable").asLong()).isPositive();
@@ -214,7 +214,7 @@ class LedgerCommandIT {
     }
 
     @Test
-    void whatACoinbasePaidBeyondTheBalanceIsShownAsAnAdvance() throws Exception {
+    void coinbasePaymentBeyondBalanceIsShownAsAdvance() throws Exception {
         long payable = json(ledger("show", ALICE, "--json")).path("payable").asLong();
         int[] alice = {AccountTable.FIRST_MINER};
         long[] carried = {payable + 700};
@@ -231,18 +231,18 @@ class LedgerCommandIT {
     }
 
     @Test
-    void anUnknownAddressHasNothing() throws Exception {
+    void unknownAddressHasZeroBalance() throws Exception {
         CommandRun show = ledger("show", BOB, "--json");
 
         assertThat(show.exitCode()).isZero();
         assertThat(show.err()).contains("there is no account " + BOB);
         assertThat(sum(json(show))).isZero();
-        assertThat(names(json(show))).hasSize(6);
+        assertThat(fieldNames(json(show))).hasSize(6);
     }
 
     @Test
-    void aBlockIsExplainedByHashOrHeight() throws Exception {
-        JsonNode byHash = json(ledger("explain", last.toString(), "--json"));
+    void explainsBlockByHashOrHeight() throws Exception {
+        JsonNode byHash = json(ledger("explain", lastBlockHash.toString(), "--json"));
         JsonNode byHeight = json(ledger("explain", HEIGHT, "--json"));
 
         assertThat(byHeight).isEqualTo(byHash);
@@ -270,7 +270,7 @@ class LedgerCommandIT {
     }
 
     @Test
-    void aBlockThatIsNotThePoolsIsNamed() {
+    void explainRejectsBlockNotFoundByThisPool() {
         CommandRun explain = ledger("explain", "999");
 
         assertThat(explain.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
@@ -283,7 +283,7 @@ class LedgerCommandIT {
                 + account.path("paid").asLong();
     }
 
-    private static List<String> names(JsonNode object) {
+    private static List<String> fieldNames(JsonNode object) {
         List<String> names = new ArrayList<>();
         object.fieldNames().forEachRemaining(names::add);
         return names;

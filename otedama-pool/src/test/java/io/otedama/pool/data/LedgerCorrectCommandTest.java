@@ -32,14 +32,14 @@ class LedgerCorrectCommandTest {
     @BeforeEach
     void fundTheReserve() {
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
-        try (FileJournal journal = journal()) {
+        try (FileJournal journal = openJournal()) {
             journal.append(new BootRecord().encode(bytes, 0, 1, Network.BITCOIN_REGTEST.genesis(), "rig"));
             journal.append(new CorrectionRecord().encode(bytes, 0, 150_000_000, "chain", "pool:reserve", "test"));
             journal.flush();
         }
     }
 
-    private FileJournal journal() {
+    private FileJournal openJournal() {
         return FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults());
     }
 
@@ -56,7 +56,7 @@ class LedgerCorrectCommandTest {
     }
 
     @Test
-    void aDryRunShowsWhatTheCorrectionThenDoes() throws Exception {
+    void dryRunPreviewsTheCorrection() throws Exception {
         CommandRun dry = correct("pool:reserve", "--amount", "50000000", "--dry-run");
         assertThat(dry.exitCode()).as(dry.err()).isZero();
         assertThat(dry.out())
@@ -81,7 +81,7 @@ class LedgerCorrectCommandTest {
     }
 
     @Test
-    void whatIsWrongIsSaidInTheWordsOfTheCommand() {
+    void reportsInvalidAndExcessiveAmounts() {
         CommandRun wrong = correct(ALICE, "--amount", "0");
         assertThat(wrong.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(wrong.err()).contains("--amount: is 0.");
@@ -93,12 +93,12 @@ class LedgerCorrectCommandTest {
 
     @Test
     void onlyADryRunWorksWhileAnotherCommandHoldsTheJournal() {
-        try (FileJournal pool = journal()) {
+        try (FileJournal pool = openJournal()) {
             assertThat(pool.durableSequence()).isEqualTo(2);
             assertThat(correct("pool:reserve", "--dry-run").exitCode()).isZero();
-            CommandRun refused = correct("pool:reserve");
-            assertThat(refused.exitCode()).isEqualTo(ExitCode.UNREADABLE);
-            assertThat(refused.err()).contains("is in use", "POST /api/v1/admin/ledger/correct");
+            CommandRun rejected = correct("pool:reserve");
+            assertThat(rejected.exitCode()).isEqualTo(ExitCode.UNREADABLE);
+            assertThat(rejected.err()).contains("is in use", "POST /api/v1/admin/ledger/correct");
         }
     }
 

@@ -36,7 +36,7 @@ class LedgerStatementCommandTest {
     }
 
     @Test
-    void theTableNamesItsPeriod() {
+    void statementShowsItsPeriod() {
         assertThat(statement("2026-12-01", "2026-12-31").out())
                 .last()
                 .isEqualTo("period: from=2026-12-01T00:00:00Z to=2027-01-01T00:00:00Z");

@@ -84,11 +84,11 @@ class MergedLedgerCommandTest {
     }
 
     @Test
-    void aBlockOfTheCoinIsExplained() throws Exception {
-        JsonNode why = json(ledger("explain", "7", "N1", "--coin", "namecoin", "--json"));
-        assertThat(why.path("value").asLong()).isEqualTo(1_000);
-        assertThat(why.path("lines")).hasSize(1);
-        assertThat(why.path("lines").get(0).path("owed").asLong()).isEqualTo(990);
+    void explainsBlockOfMergedCoin() throws Exception {
+        JsonNode explanation = json(ledger("explain", "7", "N1", "--coin", "namecoin", "--json"));
+        assertThat(explanation.path("value").asLong()).isEqualTo(1_000);
+        assertThat(explanation.path("lines")).hasSize(1);
+        assertThat(explanation.path("lines").get(0).path("owed").asLong()).isEqualTo(990);
         assertThat(json(ledger("show", "N1", "--coin", "nmc", "--json"))
                         .path("immature")
                         .asLong())
@@ -107,13 +107,13 @@ class MergedLedgerCommandTest {
     }
 
     @Test
-    void everyCoinIsVerified() throws Exception {
+    void verifiesEveryCoin() throws Exception {
         CommandRun all = ledger("verify");
         assertThat(all.exitCode()).as(all.err()).isZero();
         assertThat(all.out()).hasSize(2);
         assertThat(all.out().get(0)).startsWith("ledger: equal sequence=6 accounts=5 shares=1 blocks=0 snapshots=0 ");
-        String books = " sequence=6 accounts=5 shares=1 blocks=1 snapshots=0 digest=";
-        assertThat(all.out().get(1)).startsWith("merged: equal chain=namecoin" + books);
+        String ledger = " sequence=6 accounts=5 shares=1 blocks=1 snapshots=0 digest=";
+        assertThat(all.out().get(1)).startsWith("merged: equal chain=namecoin" + ledger);
         assertThat(ledger("verify", "--coin", "namecoin").out())
                 .containsExactly(all.out().get(1).replace("merged: equal chain=namecoin", "ledger: equal"));
         JsonNode json = json(ledger("verify", "--json"));
@@ -122,7 +122,7 @@ class MergedLedgerCommandTest {
     }
 
     @Test
-    void aDifferenceInOneCoinIsNamed() throws Exception {
+    void reportsWhichCoinDiffers() throws Exception {
         append(merged(new SnapshotRecord().encode(bytes(), 1, 6, Hash256.ZERO)));
         CommandRun all = ledger("verify");
         assertThat(all.exitCode()).isEqualTo(ExitCode.LEDGER_MISMATCH);
@@ -133,7 +133,7 @@ class MergedLedgerCommandTest {
     }
 
     @Test
-    void itsStoreIsFilledAgainAndVerified() throws Exception {
+    void storeOfMergedCoinIsRebuiltAndVerified() throws Exception {
         Path file = directory.resolve("store-namecoin.db");
         SqliteStore.open(file).close();
         CommandRun rebuild = CommandRun.of("store", "rebuild", "--data", directory.toString());
@@ -149,7 +149,7 @@ class MergedLedgerCommandTest {
     }
 
     @Test
-    void aCoinWhoseChainIsNotKnownIsNamed() {
+    void reportsMergedCoinWithUnknownChain() {
         append(MergedRecord.of("gone", new ConfigRecord().encodeKeeping(bytes(), 1, "prop", "", 0, 0, "")));
         CommandRun all = ledger("verify");
         assertThat(all.exitCode()).isEqualTo(ExitCode.UNREADABLE);

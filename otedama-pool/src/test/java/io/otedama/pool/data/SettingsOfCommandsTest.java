@@ -35,7 +35,7 @@ class SettingsOfCommandsTest {
     private Path config;
 
     @BeforeEach
-    void aStoppedPoolThatOwesBothOfItsCoins() throws IOException {
+    void createStoppedPoolWithDebtsInBothCoins() throws IOException {
         data = home.resolve("data");
         ByteBuffer bytes = LittleEndian.bytes(256);
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
@@ -58,8 +58,8 @@ class SettingsOfCommandsTest {
                 """.formatted(data));
     }
 
-    private CommandRun run(String words) {
-        return CommandRun.of((words + " --config " + config).split(" "));
+    private CommandRun run(String commandLine) {
+        return CommandRun.of((commandLine + " --config " + config).split(" "));
     }
 
     @ParameterizedTest
@@ -83,7 +83,7 @@ class SettingsOfCommandsTest {
     }
 
     @Test
-    void thePlanFollowsThePolicyOfEachCoinUnlessAnOptionReplacesIt() throws IOException {
+    void planUsesPolicyOfEachCoinUnlessOptionOverridesIt() throws IOException {
         assertThat(plan("").path("threshold").asLong()).isEqualTo(200_000_000);
         assertThat(plan("").path("total").asLong()).isZero();
         assertThat(plan(" --coin NMC").path("threshold").asLong()).isEqualTo(300_000_000);
@@ -97,7 +97,7 @@ class SettingsOfCommandsTest {
     }
 
     @Test
-    void payingTakesTheWalletFromTheFile() {
+    void payoutRunReadsWalletFromConfigFile() {
         CommandRun run = run("payout run");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
@@ -105,7 +105,7 @@ class SettingsOfCommandsTest {
     }
 
     @Test
-    void aMistakeInThePolicyIsNotReplacedByADefault() throws IOException {
+    void invalidPolicyDoesNotFallBackToDefaults() throws IOException {
         Files.writeString(config, "data: " + data + "\npayments:\n  maxFe: 5\n");
 
         CommandRun plan = run("payout plan");

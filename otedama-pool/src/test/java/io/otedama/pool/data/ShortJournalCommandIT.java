@@ -44,7 +44,7 @@ class ShortJournalCommandIT {
     private static final Target EASIEST = ShareTarget.of(Difficulty.MIN, 1).target();
     private static final int SHARES = 300;
     private static final int MAX_ROUNDS = 30;
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @TempDir
     Path data;
@@ -55,14 +55,14 @@ class ShortJournalCommandIT {
     private Retention retention = Retention.segments(1);
 
     /** The condition that each run of the pool waits for before it stops. */
-    private BooleanSupplier settled = () -> true;
+    private BooleanSupplier stopCondition = () -> true;
 
-    private void mineUntilTheJournalIsShort() throws InterruptedException {
-        live(null, MAX_ROUNDS);
+    private void mineUntilJournalIsTruncated() throws InterruptedException {
+        runPool(null, MAX_ROUNDS);
     }
 
     /** Runs the pool once, until the journal's oldest segment is removed or the given number of rounds has passed. */
-    private void live(@Nullable QueryStore copy, int rounds) throws InterruptedException {
+    private void runPool(@Nullable QueryStore queryStore, int rounds) throws InterruptedException {
         FakeNode node = new FakeNode(FakeNode.HARD_BITS);
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         LedgerStore store = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
@@ -71,8 +71,8 @@ class ShortJournalCommandIT {
                 .withPreallocationBytes(JournalConfig.MIN_PREALLOCATION_BYTES)
                 .withRetention(retention);
         PoolBuilder builder = Pool.builder();
-        if (copy != null) {
-            builder.store(copy);
+        if (queryStore != null) {
+            builder.store(queryStore);
         }
         try (Pool pool = builder.node(node)
                 .payoutAddress("mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn")
@@ -90,11 +90,11 @@ class ShortJournalCommandIT {
                 List<Long> before = store.sequences();
                 mine(frontEnd);
                 clock.advance(Duration.ofMinutes(20));
-                await().atMost(WAIT).until(() -> !store.sequences().equals(before));
+                await().atMost(TIMEOUT).until(() -> !store.sequences().equals(before));
                 Hash256 tip = node.pushBlock(round + 1, tips).previousBlock();
-                await().atMost(WAIT).until(() -> tip.equals(newestTip(frontEnd)));
+                await().atMost(TIMEOUT).until(() -> tip.equals(newestTip(frontEnd)));
             }
-            await().atMost(WAIT).until(settled::getAsBoolean);
+            await().atMost(TIMEOUT).until(stopCondition::getAsBoolean);
         }
     }
 
@@ -123,8 +123,8 @@ class ShortJournalCommandIT {
     }
 
     @Test
-    void theyBeginWithASnapshotAndSaySo() throws InterruptedException {
-        mineUntilTheJournalIsShort();
+    void commandsReplayFromSnapshotAndReportIt() throws InterruptedException {
+        mineUntilJournalIsTruncated();
         String begins =
                 "the journal begins at record " + firstSequence() + "; replay starts from the snapshot of record ";
 
@@ -146,12 +146,12 @@ class ShortJournalCommandIT {
 
     /** The state that the store saves at the end of one run lets the next run delete the earlier records. */
     @Test
-    void aQueryStoreGoesOnWithoutTheOldestRecords() throws InterruptedException {
+    void queryStoreResumesWithoutOldestRecords() throws InterruptedException {
         while (firstSequence() == 1) {
             // This is more blocks than the pool reads back at startup.
-            live(SqliteStore.at(DataDirectory.STORE.in(data)), 6);
+            runPool(SqliteStore.at(DataDirectory.STORE.in(data)), 6);
         }
-        live(SqliteStore.at(DataDirectory.STORE.in(data)), 0);
+        runPool(SqliteStore.at(DataDirectory.STORE.in(data)), 0);
 
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
                 SqliteStore store = SqliteStore.openSnapshot(DataDirectory.STORE.in(data))) {
@@ -163,11 +163,11 @@ class ShortJournalCommandIT {
     }
 
     @Test
-    void aPoolArchivesWhatNoStartNeedsAndItsBooksStayEqual() throws InterruptedException {
+    void poolArchivesSegmentsNotNeededAtStartupAndLedgerStillVerifies() throws InterruptedException {
         retention = Retention.KEEP_ALL;
-        settled = () -> Files.exists(DataDirectory.JOURNAL.in(data).resolve("00000000000000000001.archive"));
-        live(SqliteStore.at(DataDirectory.STORE.in(data)), 12);
-        live(SqliteStore.at(DataDirectory.STORE.in(data)), 0);
+        stopCondition = () -> Files.exists(DataDirectory.JOURNAL.in(data).resolve("00000000000000000001.archive"));
+        runPool(SqliteStore.at(DataDirectory.STORE.in(data)), 12);
+        runPool(SqliteStore.at(DataDirectory.STORE.in(data)), 0);
 
         CommandRun verify = CommandRun.of("ledger", "verify", "--data", data.toString());
         assertThat(verify.exitCode()).as(verify.err()).isZero();

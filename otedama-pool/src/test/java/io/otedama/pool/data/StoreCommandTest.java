@@ -54,19 +54,19 @@ class StoreCommandTest {
     }
 
     @Test
-    void aRunningPoolKeepsItsStore() {
+    void rebuildIsRejectedWhilePoolIsRunning() {
         rebuild();
         try (FileJournal pool = FileJournal.open(directory.resolve("journal"), JournalConfig.defaults())) {
             assertThat(pool.durableSequence()).isEqualTo(2);
-            CommandRun refused = CommandRun.of("store", "rebuild", "--data", directory.toString());
-            assertThat(refused.exitCode()).isEqualTo(ExitCode.UNREADABLE);
-            assertThat(refused.err()).contains("in use: delete " + directory.resolve("store.db"));
+            CommandRun rejected = CommandRun.of("store", "rebuild", "--data", directory.toString());
+            assertThat(rejected.exitCode()).isEqualTo(ExitCode.UNREADABLE);
+            assertThat(rejected.err()).contains("in use: delete " + directory.resolve("store.db"));
         }
         assertThat(verify().out()).singleElement().asString().endsWith(" store=2");
     }
 
     @Test
-    void oneChangedNumberInTheStoreIsTheDifference() throws Exception {
+    void verifyDetectsSingleChangedValueInStore() throws Exception {
         rebuild();
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("store.db"));
                 Statement change = connection.createStatement()) {
@@ -83,7 +83,7 @@ class StoreCommandTest {
     }
 
     @Test
-    void aStoreThatCannotBeReadIsNoDifference() throws Exception {
+    void unreadableStoreIsNotReportedAsDifference() throws Exception {
         rebuild();
         Files.write(directory.resolve("store.db"), new byte[10_000]);
         CommandRun run = verify();
@@ -93,7 +93,7 @@ class StoreCommandTest {
     }
 
     @Test
-    void aMissingJournalIsNamed() {
+    void reportsMissingJournal() {
         CommandRun run = CommandRun.of(
                 "store", "rebuild", "--data", directory.resolve("none").toString());
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
@@ -102,7 +102,7 @@ class StoreCommandTest {
     }
 
     @Test
-    void aMissingSubcommandIsSaid() {
+    void reportsMissingSubcommand() {
         CommandRun run = CommandRun.of("store");
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(run.err()).contains("Missing command: rebuild");

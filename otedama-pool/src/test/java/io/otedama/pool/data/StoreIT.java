@@ -30,17 +30,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** The query store of a running pool, including when it is deleted, locked or corrupt. */
 class StoreIT {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @TempDir
     Path data;
 
     @Test
-    void afterADemoTheStoreAnswersWhatTheLedgerShows() throws Exception {
+    void storeMatchesLedgerAfterDemo() throws Exception {
         try (CommandThread demo = start("--blocks", "3", "--maturity", "1", "--payout", "prop:fee=100")) {
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
         }
-        assertTheStoreIsWhole();
+        assertStoreMatchesJournal();
         CommandRun show = CommandRun.of("ledger", "show", "--json", "--data", data.toString());
         JsonNode ledger = JSON.readTree(show.out().get(0));
         try (SqliteStore store = SqliteStore.openSnapshot(store())) {
@@ -67,28 +67,28 @@ class StoreIT {
     }
 
     @Test
-    void aStoreThatIsDeletedUnderThePoolComesBack() throws Exception {
+    void storeDeletedWhilePoolRunsIsRebuilt() throws Exception {
         try (CommandThread demo = start()) {
             demo.awaitErr("found block 1 ");
-            await().atMost(WAIT).until(() -> position() > 0);
+            await().atMost(TIMEOUT).until(() -> position() > 0);
             // The pool recreates all the files once the last one is deleted.
             for (String suffix : List.of("-wal", "-shm", "")) {
                 Files.delete(data.resolve(DataDirectory.STORE.in(data).getFileName() + suffix));
             }
             demo.awaitErr("store.db was removed");
             demo.awaitErr("found block 3 ");
-            await().atMost(WAIT).until(() -> position() > 0);
+            await().atMost(TIMEOUT).until(() -> position() > 0);
             demo.terminate();
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
         }
-        assertTheStoreIsWhole();
+        assertStoreMatchesJournal();
     }
 
     @Test
-    void aStoreThatSomebodyElseHasLockedIsCaughtUp() throws Exception {
+    void storeCatchesUpAfterExternalLockIsReleased() throws Exception {
         try (CommandThread demo = start()) {
             demo.awaitErr("found block 1 ");
-            await().atMost(WAIT).until(() -> position() > 0);
+            await().atMost(TIMEOUT).until(() -> position() > 0);
             try (Connection other = DriverManager.getConnection("jdbc:sqlite:" + store());
                     Statement lock = other.createStatement()) {
                 lock.execute("PRAGMA busy_timeout = 60000");
@@ -101,11 +101,11 @@ class StoreIT {
             demo.terminate();
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
         }
-        assertTheStoreIsWhole();
+        assertStoreMatchesJournal();
     }
 
     @Test
-    void aFileThatIsNoStoreKeepsNobodyFromMining() throws Exception {
+    void corruptStoreFileDoesNotStopMining() throws Exception {
         Files.writeString(store(), "a letter".repeat(1_000));
         try (CommandThread demo = start("--blocks", "2")) {
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
@@ -121,11 +121,11 @@ class StoreIT {
         CommandRun rebuild = CommandRun.of("store", "rebuild", "--data", data.toString());
         assertThat(rebuild.exitCode()).as(rebuild.err()).isZero();
         assertThat(rebuild.out()).hasSize(1).first().asString().startsWith("store: sequence=");
-        assertTheStoreIsWhole();
+        assertStoreMatchesJournal();
     }
 
     /** Asserts that the store has reached the journal's last record and agrees with the journal. */
-    private void assertTheStoreIsWhole() throws Exception {
+    private void assertStoreMatchesJournal() throws Exception {
         CommandRun verify = verify("--json");
         assertThat(verify.exitCode()).as(verify.err() + verify.out()).isZero();
         JsonNode json = JSON.readTree(verify.out().get(0));

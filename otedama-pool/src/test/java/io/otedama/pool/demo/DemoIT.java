@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DemoIT {
-    private static final Pattern LAST =
+    private static final Pattern SUMMARY_LINE =
             Pattern.compile("demo: blocks=(\\d+) accepted=(\\d+) rejected=(\\d+) paid=(\\d+)");
     private static final long SUBSIDY = 5_000_000_000L;
 
@@ -34,7 +34,7 @@ class DemoIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"sha256d", "scrypt"})
-    void minesExactlyTheBlocksAskedForAndPaysThem(String algorithm) throws Exception {
+    void minesAndPaysExactlyTheRequestedNumberOfBlocks(String algorithm) throws Exception {
         try (CommandThread demo = QuickDemo.start(data, "--blocks", "3", "--algorithm", algorithm)) {
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
 
@@ -44,7 +44,7 @@ class DemoIT {
             assertThat(out.get(1))
                     .matches(out.get(0).replace("stratum:", "sv2:") + " authority=9[1-9A-HJ-NP-Za-km-z]{50,}");
             assertThat(out.get(2)).matches("http: listening on 127\\.0\\.0\\.1:[1-9]\\d*");
-            Matcher last = LAST.matcher(out.get(3));
+            Matcher last = SUMMARY_LINE.matcher(out.get(3));
             assertThat(last.matches()).as(out.get(3)).isTrue();
             assertThat(last.group(1)).isEqualTo("3");
             assertThat(Long.parseLong(last.group(2))).isGreaterThanOrEqualTo(3);
@@ -61,7 +61,7 @@ class DemoIT {
     }
 
     @Test
-    void withoutBlocksItServesMinersUntilSigterm() throws Exception {
+    void servesMinersUntilSigtermWithoutBlockLimit() throws Exception {
         try (PoolProcess demo = PoolProcess.start(
                 PoolMain.class,
                 Map.of("JDK_JAVA_OPTIONS", "\"-Djava.io.tmpdir=" + data + '"'),
@@ -81,7 +81,7 @@ class DemoIT {
 
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
             assertThat(demo.out()).hasSize(4);
-            assertThat(demo.out().get(3)).matches(LAST);
+            assertThat(demo.out().get(3)).matches(SUMMARY_LINE);
         }
         assertThat(data).as("what it unpacked").isEmptyDirectory();
     }

@@ -12,18 +12,18 @@ class DemoPaceTest {
     private final DemoPace pace = new DemoPace(gate, 2_400, () -> nowNs);
 
     /** Returns the height after {@code seconds} on a host that mines {@code speedup} times too fast. */
-    private double mine(double height, int seconds, double tooFast) {
+    private double mine(double height, int seconds, double speedup) {
         double now = height;
         for (int half = 0; half < 2 * seconds; half++) {
             nowNs += TimeUnit.MILLISECONDS.toNanos(500);
-            now += 500 / 2_400.0 * tooFast / gate.slowdown();
+            now += 500 / 2_400.0 * speedup / gate.slowdown();
             pace.update((int) now);
         }
         return now;
     }
 
     @Test
-    void aMachineThatWasBusyAtTheStartFindsItsSpeedAgain() {
+    void paceAdaptsWhenHostSpeedChanges() {
         double settled = mine(0, 60, 7);
         double later = mine(settled, 240, 7);
         // The target is 100 blocks; without throttling there would be 700.
@@ -33,7 +33,7 @@ class DemoPaceTest {
     }
 
     @Test
-    void whatIsRightStaysAsItIs() {
+    void correctPaceIsNotThrottled() {
         mine(0, 600, 1);
         assertThat(gate.slowdown()).isEqualTo(1);
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three pools as the demo builds them, whose chains are connected only through the federation. */
 class FederationIT {
-    private static final Duration GENEROUS = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final DemoChainParameters EASY = new DemoChainParameters(0x207fffff, 100);
 
     @TempDir
@@ -55,7 +55,7 @@ class FederationIT {
                     new DemoPool(settings().forPool(i), EASY, home, gate, CommandOutput.ofProcess(), new StopSignal()));
         }
         pools.forEach(pool -> assertThat(pool.start(pools)).isTrue());
-        await().atMost(GENEROUS)
+        await().atMost(TIMEOUT)
                 .until(() -> pools.stream()
                         .allMatch(pool -> Objects.requireNonNull(pool.federation).members().stream()
                                         .filter(MemberState::linked)
@@ -73,7 +73,7 @@ class FederationIT {
      */
     private static void mine(DemoPool pool, int blocks) throws Exception {
         Hash256 tip = pool.tip();
-        await().atMost(GENEROUS)
+        await().atMost(TIMEOUT)
                 .until(() -> Objects.requireNonNull(pool.pool().snapshot().job())
                         .previousBlock()
                         .equals(tip));
@@ -83,7 +83,7 @@ class FederationIT {
     }
 
     private void awaitEqualChains(int height) {
-        await().atMost(GENEROUS).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             List<Hash256> tips = pools.stream().map(DemoPool::tip).toList();
             assertThat(tips).as("tips").containsOnly(tips.get(0));
             assertThat(pools.get(0).chain.height()).isEqualTo(height);
@@ -91,29 +91,29 @@ class FederationIT {
     }
 
     @Test
-    void blocksReachEveryChainAlsoAfterAPoolWasAway() throws Exception {
+    void blocksReachEveryChainEvenAfterPoolWasOffline() throws Exception {
         mine(pools.get(0), 5);
         awaitEqualChains(5);
         mine(pools.get(1), 5);
         awaitEqualChains(10);
-        awaitShown("yes +10 +same block");
+        awaitPeerState("yes +10 +same block");
 
-        DemoPool away = pools.get(2);
-        away.stop();
+        DemoPool offline = pools.get(2);
+        offline.stop();
         mine(pools.get(0), 10);
-        assertThat(away.chain.height()).isEqualTo(10);
+        assertThat(offline.chain.height()).isEqualTo(10);
         // The error depends on whether the peer had read everything before it closed.
-        awaitShown("no +- +(the connection was closed|Connection reset.*)");
-        away.chain.chain.mineBlocks(3); // The offline pool builds its own fork, which has less work.
-        assertThat(away.start(pools)).isTrue();
+        awaitPeerState("no +- +(the connection was closed|Connection reset.*)");
+        offline.chain.chain.mineBlocks(3); // The offline pool builds its own fork, which has less work.
+        assertThat(offline.start(pools)).isTrue();
         awaitEqualChains(20);
-        mine(away, 1);
+        mine(offline, 1);
         awaitEqualChains(21);
     }
 
     /** Waits until {@code federation show} on the first pool reports this state for the last pool. */
-    private void awaitShown(String state) {
-        await().atMost(GENEROUS).untilAsserted(() -> {
+    private void awaitPeerState(String state) {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             CommandRun run = CommandRun.of(
                     "federation",
                     "show",

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DrillCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"--rounds 0", "--rounds 10001", "--faults flood", "--faults ,", "--seed x", "more"})
-    void nothingRunsAfterAMistake(String args) {
+    void invalidArgumentsRunNothing(String args) {
         CommandRun run = CommandRun.of(("drill " + args).split(" "));
 
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.CONFIGURATION);
@@ -23,7 +23,7 @@ class DrillCommandTest {
     }
 
     @Test
-    void nineOfTenTakeNoLonger() {
+    void distributionReportsMedianP90AndMaximum() {
         List<Round> rounds = LongStream.rangeClosed(1, 10)
                 .mapToObj(i -> new Round(Fault.KILL, "a", "b", 11 - i, 10 * i))
                 .toList();

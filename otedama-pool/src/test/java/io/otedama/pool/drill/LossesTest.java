@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 
 /** The losses that a drill detects, in synthetic journals. */
 class LossesTest {
-    private static final Hash256 KEPT = Hash256.ofDisplay("11".repeat(Hash256.BYTES));
-    private static final Hash256 GONE = Hash256.ofDisplay("22".repeat(Hash256.BYTES));
+    private static final Hash256 JOURNALED = Hash256.ofDisplay("11".repeat(Hash256.BYTES));
+    private static final Hash256 MISSING = Hash256.ofDisplay("22".repeat(Hash256.BYTES));
 
     @Test
-    void sharesThatAreMissingAndThatAreThereTwice() {
+    void detectsMissingAndDuplicateShares() {
         try (InMemoryJournal journal = new InMemoryJournal()) {
             for (int i = 0; i < 2; i++) {
                 journal.append(new ShareRecord()
@@ -28,19 +28,20 @@ class LossesTest {
                                 1,
                                 1,
                                 0,
-                                KEPT.toBytes(),
+                                JOURNALED.toBytes(),
                                 ShareTarget.of(Difficulty.MIN, 1),
                                 0x207fffff));
             }
             journal.flush();
 
-            assertThat(ShareAudit.of(journal, Set.of(KEPT, GONE)).lost()).containsExactly(GONE);
-            assertThat(ShareAudit.of(journal, Set.of(KEPT)).again()).containsExactly(2L);
+            assertThat(ShareAudit.of(journal, Set.of(JOURNALED, MISSING)).lost())
+                    .containsExactly(MISSING);
+            assertThat(ShareAudit.of(journal, Set.of(JOURNALED)).again()).containsExactly(2L);
         }
     }
 
     @Test
-    void eachKindCounts() {
+    void everyKindOfLossCounts() {
         assertThat(new Losses(0, 0, 0, true).isEmpty()).isTrue();
         assertThat(new Losses(1, 0, 0, true).isEmpty()).isFalse();
         assertThat(new Losses(0, 1, 0, true).isEmpty()).isFalse();

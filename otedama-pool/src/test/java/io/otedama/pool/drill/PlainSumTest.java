@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
  * third.
  */
 class PlainSumTest {
-    private static final int OF_ANN = 30;
+    private static final int ANN_SHARES = 30;
 
     /** Ann mines under the first leader, Bob under the next. */
     private final PlainSum sum = new PlainSum(IntStream.range(0, 60)
-            .mapToObj(i -> new PlainSum.Share(header(i), i / OF_ANN, i < OF_ANN ? "ann" : "bob", 3))
+            .mapToObj(i -> new PlainSum.Share(header(i), i / ANN_SHARES, i < ANN_SHARES ? "ann" : "bob", 3))
             .toList());
 
     private static Hash256 header(int number) {
@@ -29,8 +29,8 @@ class PlainSumTest {
     }
 
     @Test
-    void aBlockGoesToTheWindowThatEndsWithItsShare() {
-        sum.compareSplit(block(OF_ANN + 9, 1), Map.of("ann", 200L, "bob", 600L));
+    void blockIsSplitOverWindowEndingWithItsShare() {
+        sum.compareSplit(block(ANN_SHARES + 9, 1), Map.of("ann", 200L, "bob", 600L));
         sum.compareMiner("ann", 200, 200, 10);
         sum.compareMiner("bob", 600, 591, 10);
         assertThat(sum.differences()).isEmpty();
@@ -46,8 +46,8 @@ class PlainSumTest {
     }
 
     @Test
-    void whatRoundingLeavesGoesToAMinerAndNothingMore() {
-        PlainSum.Block odd = new PlainSum.Block(header(OF_ANN + 9), 1, "bob", 801, 80, 0);
+    void onlyRoundingRemainderMayGoToMinerAsExtra() {
+        PlainSum.Block odd = new PlainSum.Block(header(ANN_SHARES + 9), 1, "bob", 801, 80, 0);
         sum.compareSplit(odd, Map.of("ann", 200L, "bob", 601L));
         assertThat(sum.differences()).isEmpty();
 
@@ -57,7 +57,7 @@ class PlainSumTest {
     }
 
     @Test
-    void aBlockThatIsToldLateGoesToNobodyThatCameAfterIt() {
+    void lateReportedBlockPaysNoLaterShares() {
         sum.compareSplit(block(999, 0), Map.of("ann", 800L));
         assertThat(sum.differences()).isEmpty();
 

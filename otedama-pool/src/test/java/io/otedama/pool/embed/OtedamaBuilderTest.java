@@ -206,19 +206,19 @@ class OtedamaBuilderTest {
 
     @ParameterizedTest
     @FieldSource("KEYS")
-    void aMethodMeansWhatItsKeyMeans(Key key) throws IOException {
+    void builderMethodIsEquivalentToItsYamlKey(Key key) throws IOException {
         Map<String, String> others = key.name().equals("upstreams") ? Map.of("payout", "~", "wallet", "~") : Map.of();
         Map<String, String> all = new HashMap<>(others);
         all.put(key.name(), key.yaml());
-        OtedamaBuilder written = file(all);
-        OtedamaBuilder called = key.call().apply(file(others));
+        OtedamaBuilder fromFile = file(all);
+        OtedamaBuilder fromCode = key.call().apply(file(others));
 
         // The chains key leaves no trace in the settings, and family conflicts with the other keys of this Bitcoin
         // pool.
         if (key.name().equals("chains") || key.name().equals("family")) {
-            assertThat(problems(called)).isEqualTo(problems(written));
+            assertThat(problems(fromCode)).isEqualTo(problems(fromFile));
         } else {
-            assertThat(settings(called)).usingRecursiveComparison().isEqualTo(settings(written));
+            assertThat(settings(fromCode)).usingRecursiveComparison().isEqualTo(settings(fromFile));
         }
     }
 
@@ -267,7 +267,7 @@ class OtedamaBuilderTest {
     }
 
     @Test
-    void aNodeObjectReplacesTheNodesOfTheFileAndRejectsWhatDependsOnThem() throws IOException {
+    void nodeObjectReplacesConfiguredNodesAndRejectsDependentSettings() throws IOException {
         try (CoreNode node = CoreNode.builder().endpoint(NODE).build()) {
             assertThat(bitcoinOf(settings(file(Map.of()).node(node))).nodes()).isEmpty();
             assertThat(problems(file(Map.of("zmq", "tcp://127.0.0.1:4"))
@@ -280,7 +280,7 @@ class OtedamaBuilderTest {
 
     @ParameterizedTest
     @CsvSource({"30s,30", "5m,300", "1h,3600", "1H30M,5400", "2 min,120", "1d,86400", "2000ms,2", "PT1M,60", "45,45"})
-    void aTimeMayHaveAUnit(String text, int seconds) throws IOException {
+    void durationMayHaveUnit(String text, int seconds) throws IOException {
         PoolSettings settings = settings(file(Map.of(
                 "workTimeout", text,
                 "payments", "{interval: " + text + "}",

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OtedamaIT {
     private static final String POOL = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String ALICE = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
-    private static final long ALICES_PART = 4_950_000_000L;
+    private static final long ALICE_REWARD = 4_950_000_000L;
     private static final Difficulty EASY = Difficulty.of("0.00000001");
 
     private final RegtestChain chain =
@@ -95,12 +95,12 @@ class OtedamaIT {
                 .listener(events::add);
     }
 
-    private static void until(Callable<Boolean> condition) {
+    private static void awaitUntil(Callable<Boolean> condition) {
         await().atMost(Duration.ofMinutes(1)).until(condition);
     }
 
     private <E extends PoolEvent> E awaitEvent(Class<E> type) {
-        until(() -> events.stream().anyMatch(type::isInstance));
+        awaitUntil(() -> events.stream().anyMatch(type::isInstance));
         return events.stream()
                 .filter(type::isInstance)
                 .map(type::cast)
@@ -124,7 +124,7 @@ class OtedamaIT {
             mineBlock(pool.stratumAddress().getPort());
             awaitEvent(PoolEvent.BlockStatusChanged.class);
             chain.mineBlocks(101);
-            until(() -> alice(pool).payable() == ALICES_PART);
+            awaitUntil(() -> alice(pool).payable() == ALICE_REWARD);
 
             try (InputStream page = pool.dashboardUrl().orElseThrow().toURL().openStream()) {
                 assertThat(page).asString(StandardCharsets.UTF_8).contains("<html");
@@ -162,18 +162,18 @@ class OtedamaIT {
             PoolEvent.PaymentConfirmed confirmed = awaitEvent(PoolEvent.PaymentConfirmed.class);
             assertThat(confirmed.txid()).isEqualTo(replaced.txid());
             assertThat(confirmed.amounts())
-                    .isEqualTo(Map.of(ALICE, ALICES_PART))
+                    .isEqualTo(Map.of(ALICE, ALICE_REWARD))
                     .isEqualTo(awaitEvent(PoolEvent.PaymentCreated.class).amounts());
-            until(() -> alice(restarted).paid() == ALICES_PART);
+            awaitUntil(() -> alice(restarted).paid() == ALICE_REWARD);
 
-            replaceByRivalAndCancel(restarted, wallet, confirmed);
+            doubleSpendAndCancel(restarted, wallet, confirmed);
         }
         assertThat(restarted.awaitTermination()).isEqualTo(PoolState.STOPPED);
         assertThat(directory.resolve("own.db")).exists();
     }
 
     /** A reorg removes the confirmed payment, and the new chain spends its inputs elsewhere. */
-    private void replaceByRivalAndCancel(Otedama pool, FakeWallet wallet, PoolEvent.PaymentConfirmed payment) {
+    private void doubleSpendAndCancel(Otedama pool, FakeWallet wallet, PoolEvent.PaymentConfirmed payment) {
         List<TxOutPoint> inputs = wallet.find(payment.txid()).orElseThrow().inputs();
         synchronized (wallet) {
             wallet.reorgOut(payment.txid(), false);
@@ -191,7 +191,7 @@ class OtedamaIT {
     }
 
     @Test
-    void aFailedBuildReleasesTheDataDirectoryAndLeavesTheCallersNodeOpen() throws Exception {
+    void failedBuildReleasesDataDirectoryAndLeavesCallersNodeOpen() throws Exception {
         OtedamaBuilder builder = Otedama.builder()
                 .node(CoreNode.builder().endpoint(node.url()).build())
                 .address(POOL)
@@ -207,7 +207,7 @@ class OtedamaIT {
     }
 
     @Test
-    void theStratumV2KeyIsLoggedAndAFailingHandlerReachesTheErrorHandler() throws Exception {
+    void logsStratumV2KeyAndPassesHandlerFailureToErrorHandler() throws Exception {
         CompletableFuture<Throwable> error = new CompletableFuture<>();
         Otedama pool = builder()
                 .noDashboard()
@@ -221,7 +221,7 @@ class OtedamaIT {
             try (pool) {
                 pool.start();
                 logIn(pool.stratumAddress().getPort(), "no-address");
-                until(error::isDone);
+                awaitUntil(error::isDone);
             }
         });
 
@@ -246,7 +246,7 @@ class OtedamaIT {
     }
 
     @Test
-    void theLowLevelBuilderHasShortFormsAndTakesASchemeObject() throws Exception {
+    void lowLevelBuilderHasShortcutsAndAcceptsSchemeObject() throws Exception {
         try (Pool pool = Pool.builder()
                 .node(node.url())
                 .payoutAddress(POOL)

@@ -21,7 +21,7 @@ class PrivatePoolTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test
-    void onlyThePasswordAdmitsAndTheDashboardNamesThePublicHost() throws IOException {
+    void requiresMinerPasswordAndDashboardShowsPublicHost() throws IOException {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 Otedama pool = Otedama.builder(Map.of(
                                 "nodes",

@@ -101,13 +101,13 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void aPolicyKeepsEveryPaymentKeyOfTheFileThatItDoesNotSet() throws IOException {
+    void policyKeepsPaymentKeysOfFileThatItDoesNotSet() throws IOException {
         assertThat(policy(bitcoin(EVERY_PAYMENT_KEY).payments(THRESHOLD_ONLY)))
                 .isEqualTo(policy(bitcoin(EVERY_PAYMENT_KEY)).withThreshold(5_000_000));
     }
 
     @Test
-    void aValueThatWasSetWinsEvenIfItIsTheDefault() throws IOException {
+    void explicitValueWinsEvenIfItEqualsDefault() throws IOException {
         PaymentPolicy explicit = GENERIC.withApproval(Approval.AUTOMATIC)
                 .withThreshold(GENERIC.threshold())
                 .withThresholds(Map.of())
@@ -126,7 +126,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void theGenericFeeCapAndDustLimitStandForTheChainsWhereTheyMustBePassed() throws IOException {
+    void genericFeeCapAndDustLimitResolveToChainDefaults() throws IOException {
         PaymentPolicy minersPay = GENERIC.withFee(GENERIC.feeRate(), FeePayer.OUTPUTS, GENERIC.maxFee());
 
         for (PaymentPolicy policy : List.of(
@@ -156,7 +156,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void aFeeCapOfTheFileAppliesEvenIfItIsTheGenericOne() throws IOException {
+    void feeCapFromFileAppliesEvenIfItEqualsGenericDefault() throws IOException {
         PaymentPolicy policy = policy(bitcoin("payments: {maxFee: " + GENERIC.maxFee() + "}"));
 
         assertThat(policy.forChain(dogecoin()).maxFee()).isEqualTo(GENERIC.maxFee());
@@ -167,7 +167,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void aPolicyFromItsConstructorSetsEverythingElse() throws IOException {
+    void policyBuiltByConstructorOverridesAllOtherKeys() throws IOException {
         PaymentPolicy constructed = RecordCopy.with(GENERIC, Map.of("maxFee", 5L));
 
         assertThat(policy(bitcoin(EVERY_PAYMENT_KEY).payments(constructed.withThreshold(5_000_000))))
@@ -175,7 +175,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void theDefaultsOfAChainSetNothing() throws IOException {
+    void chainDefaultsOverrideNothing() throws IOException {
         assertThat(settings(monero("payments: {confirmations: 30}").payments(PaymentPolicy.defaults(XMR)))
                         .wallet()
                         .policy())
@@ -183,7 +183,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void variablesAndEarlierCallsSurviveToo() throws IOException {
+    void policyKeepsValuesFromEnvironmentAndEarlierCalls() throws IOException {
         PaymentPolicy held = THRESHOLD_ONLY.withApproval(Approval.HELD);
         Map<String, String> oneKey = Map.of("OTEDAMA_PAYMENTS_APPROVAL", "held", "OTEDAMA_PAYMENTS_THRESHOLD", "7");
         Map<String, String> section = Map.of("OTEDAMA_PAYMENTS", "{approval: held}");
@@ -209,7 +209,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void aFamilyKeepsItsFeeCapAndConfirmations() throws IOException {
+    void coinFamilyKeepsItsFeeCapAndConfirmations() throws IOException {
         PaymentPolicy expected = PaymentPolicy.defaults(XMR).withThreshold(5_000_000);
 
         assertThat(settings(monero().payments(THRESHOLD_ONLY)).wallet().policy())
@@ -222,7 +222,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void aWalletObjectGetsTheFamilysDefaultsUnderTheFilesValues() throws IOException {
+    void walletObjectGetsFamilyDefaultsOverriddenByFile() throws IOException {
         PoolSettings settings = settings(monero("payments: {confirmations: 6}").wallet(unusedWallet()));
 
         assertThat(settings.custom().payments().apply(XMR))
@@ -230,7 +230,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void aNodeObjectGetsItsFamilysVardiff() throws IOException {
+    void nodeObjectGetsVardiffOfItsCoinFamily() throws IOException {
         try (CoinNode node = moneroNode()) {
             OtedamaBuilder builder = file().node(node).address(XMR_ADDRESS);
             assertThat(settings(builder).difficulty().vardiff()).isEqualTo(MONERO.vardiff());
@@ -259,7 +259,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void aFamilysNodeObjectCannotPayThroughABitcoinWallet() throws IOException {
+    void moneroNodeObjectCannotPayThroughBitcoinWallet() throws IOException {
         try (CoinNode node = moneroNode()) {
             OtedamaBuilder builder = file().node(node).address(XMR_ADDRESS).wallet(url);
 
@@ -268,7 +268,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void aMergedCoinKeepsItsChainsValuesAndItsEntryInTheFile() throws IOException {
+    void mergedCoinKeepsChainDefaultsAndItsFileEntry() throws IOException {
         String entry = "merged: [{chain: DOGE, nodes: '%s', wallet: '%s', address: %s, payments: {approval: held}}]"
                 .formatted(url, url, DOGE_ADDRESS);
 
@@ -287,15 +287,15 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void aPortAndAnUpstreamKeepTheKeysOfTheirEntryInTheFile() throws IOException {
+    void portAndUpstreamKeepKeysOfTheirFileEntries() throws IOException {
         String address = "127.0.0.1:" + port.getLocalPort();
         String entries = "ports: {listen: '%s', start: 64%s}\nupstreams: [{name: big, url: '%s', user: farm%s}]";
 
-        PoolSettings called = settings(file(entries.formatted(address, "", address, ""))
+        PoolSettings fromCode = settings(file(entries.formatted(address, "", address, ""))
                 .port(address, options -> options.min(Difficulty.of(8)))
                 .upstream("big", options -> options.weight(3)));
 
-        assertThat(called)
+        assertThat(fromCode)
                 .usingRecursiveComparison()
                 .isEqualTo(settings(file(entries.formatted(address, ", min: 8", address, ", weight: 3"))));
     }
@@ -328,21 +328,21 @@ class SettingsObjectsTest {
             int other = (int) RecordCopy.value(limit, StratumLimits.defaults()) - 1;
             keys.append("  %s: %d\n".formatted(limit.getName(), other));
         }
-        StratumLimits ofFile = settings(bitcoin(keys.toString())).limits();
+        StratumLimits fromFile = settings(bitcoin(keys.toString())).limits();
 
         for (RecordComponent limit : StratumLimits.class.getRecordComponents()) {
-            Object usual = RecordCopy.value(limit, StratumLimits.defaults());
+            Object defaultValue = RecordCopy.value(limit, StratumLimits.defaults());
             StratumLimitsBuilder builder = StratumLimits.builder();
-            StratumLimitsBuilder.class.getMethod(limit.getName(), int.class).invoke(builder, usual);
+            StratumLimitsBuilder.class.getMethod(limit.getName(), int.class).invoke(builder, defaultValue);
 
             assertThat(settings(bitcoin(keys.toString()).limits(builder.build()))
                             .limits())
-                    .isEqualTo(RecordCopy.with(ofFile, Map.of(limit.getName(), usual)));
+                    .isEqualTo(RecordCopy.with(fromFile, Map.of(limit.getName(), defaultValue)));
         }
     }
 
     @Test
-    void aPipelineKeepsTheFilesKeysAndOtherwiseTheValuesForItsCores() throws IOException {
+    void pipelineKeepsFileKeysAndFallsBackToDefaultsForCoreCount() throws IOException {
         PipelineConfig large = PipelineConfig.forCores(32);
 
         assertThat(settings(bitcoin("pipeline: {ringSize: 128, maxBatch: 8}")
@@ -353,7 +353,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void termsKeepTheFeeDonationAndParametersOfTheSameScheme() throws IOException {
+    void payoutTermsKeepFeeDonationAndParametersOfSameScheme() throws IOException {
         String rest = "window=4,donation=50,donation-to=" + ADDRESS;
         String line = "payout: pplns:fee=200," + rest;
 
@@ -367,7 +367,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void termsOfAnotherSchemeReplaceTheFilesAndWarnOfItsFee() throws IOException {
+    void termsOfAnotherSchemeReplaceFileTermsAndWarnAboutDroppedFee() throws IOException {
         OtedamaBuilder builder = bitcoin("payout: pplns:window=4,fee=200");
         String warning = "fee or donation for pplns";
 
@@ -377,7 +377,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void recipientsReplaceThoseOfTheFileWithAWarning() throws IOException {
+    void notificationTargetsReplaceThoseOfFileWithWarning() throws IOException {
         String hook = "http://127.0.0.1:" + port.getLocalPort();
         NotifyTarget added = NotifyTarget.webhook(hook + "/code", "");
         assertThat(log(bitcoin().notifications(added))).doesNotContain("notify");

@@ -44,7 +44,7 @@ final class LargeJournal {
 
     private static final long VALUE = 5_000_000_000L;
     private static final int MATURITY = 3;
-    private static final int PAID_EACH_TIME = 4;
+    private static final int PAYMENT_STRIDE = 4;
     private static final int BATCH = 512;
     private static final int FEE = 50;
 
@@ -65,8 +65,8 @@ final class LargeJournal {
 
     /** Writes {@code count} blocks, timed so that the history ends now. */
     void write(int count) {
-        long pause = Duration.ofMinutes(10).toMillis();
-        millis = System.currentTimeMillis() - count * pause;
+        long intervalMillis = Duration.ofMinutes(10).toMillis();
+        millis = System.currentTimeMillis() - count * intervalMillis;
         append(new BootRecord()
                 .encode(bytes, millis, 1, Network.BITCOIN_REGTEST.genesis(), "otedama")
                 .withNewestRules());
@@ -77,56 +77,56 @@ final class LargeJournal {
             String address = FakeAddresses.of(worker);
             append(new WorkerRecord().encode(bytes, millis, worker, address + ".rig", address));
         }
-        long begin = millis;
+        long startMillis = millis;
         for (int block = 0; block < count; block++) {
-            millis = begin + block * pause;
-            append(new JobRecord().encode(bytes, millis, new PlainJob(block + 1, hash(), BITS), VALUE, VALUE, 0));
+            millis = startMillis + block * intervalMillis;
+            append(new JobRecord().encode(bytes, millis, new PlainJob(block + 1, randomHash(), BITS), VALUE, VALUE, 0));
             for (int worker = 1; worker <= accounts; worker++) {
-                millis = begin + block * pause + worker * pause / accounts;
-                share(worker, 0, hash(), block + 1);
+                millis = startMillis + block * intervalMillis + worker * intervalMillis / accounts;
+                appendShare(worker, 0, randomHash(), block + 1);
             }
-            blocks.add(hash());
-            share(1 + random.nextInt(accounts), ShareRecord.FLAG_BLOCK, blocks.get(block), block + 1);
-            block(block, Status.FOUND);
-            block(block, Status.IN_CHAIN);
+            blocks.add(randomHash());
+            appendShare(1 + random.nextInt(accounts), ShareRecord.FLAG_BLOCK, blocks.get(block), block + 1);
+            appendBlock(block, Status.FOUND);
+            appendBlock(block, Status.IN_CHAIN);
             if (block >= MATURITY) {
-                block(block - MATURITY, Status.MATURE);
+                appendBlock(block - MATURITY, Status.MATURE);
             }
-            if (block > 2 * PAID_EACH_TIME) {
-                pay(block);
+            if (block > 2 * PAYMENT_STRIDE) {
+                appendPayment(block);
             }
         }
         for (int block = count - MATURITY; block < count; block++) {
-            block(block, Status.MATURE);
+            appendBlock(block, Status.MATURE);
         }
         journal.flush();
     }
 
-    private void share(int worker, int flags, Hash256 hash, long job) {
+    private void appendShare(int worker, int flags, Hash256 hash, long job) {
         ShareTarget target = new ShareTarget(Difficulty.MIN, Target.MAX, work);
         append(new ShareRecord().encode(bytes, millis, job, worker, flags, hash.toBytes(), target, BITS));
     }
 
-    private void block(int number, Status status) {
+    private void appendBlock(int number, Status status) {
         int depth = status == Status.MATURE ? MATURITY : 0;
         append(new BlockRecord()
                 .encode(bytes, millis, status, number + 1, blocks.get(number), number + 1L, 1, depth, VALUE, 0));
     }
 
-    private void pay(int number) {
+    private void appendPayment(int number) {
         long amount = VALUE / accounts;
         List<PaymentIntentRecord.Output> outputs = new ArrayList<>();
-        for (int account = number % PAID_EACH_TIME; account < accounts; account += PAID_EACH_TIME) {
+        for (int account = number % PAYMENT_STRIDE; account < accounts; account += PAYMENT_STRIDE) {
             outputs.add(new PaymentIntentRecord.Output(AccountTable.FIRST_MINER + account, amount, amount - FEE));
         }
-        Hash256 txid = hash();
-        List<PaymentIntentRecord.Input> inputs = List.of(new PaymentIntentRecord.Input(hash(), 0));
+        Hash256 txid = randomHash();
+        List<PaymentIntentRecord.Input> inputs = List.of(new PaymentIntentRecord.Input(randomHash(), 0));
         append(new PaymentIntentRecord()
                 .encode(bytes, millis, number, txid, (long) FEE * outputs.size(), inputs, outputs, new byte[] {1}));
         append(new PaymentStatusRecord().encode(bytes, millis, number, PaymentStatusRecord.Status.CONFIRMED, 6, txid));
     }
 
-    private Hash256 hash() {
+    private Hash256 randomHash() {
         byte[] hash = new byte[Hash256.BYTES];
         random.nextBytes(hash);
         return Hash256.ofInternal(hash);

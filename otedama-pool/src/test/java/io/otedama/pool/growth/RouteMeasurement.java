@@ -36,16 +36,16 @@ class RouteMeasurement {
     private static final int BLOCKS = Integer.getInteger("blocks", 500);
     private static final int PAGE = 500;
     private static final int ROUNDS = 12;
-    private static final int UNCOUNTED = 4;
+    private static final int WARMUP_ROUNDS = 4;
 
     /** After this time no response comes from the cache, except for a pool-wide time series. */
-    private static final Duration FORGET = Duration.ofMillis(5_100);
+    private static final Duration CACHE_EXPIRY = Duration.ofMillis(5_100);
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     /** A request that one of the stores serves. */
-    private interface Question {
-        void ask(String route) throws IOException;
+    private interface Request {
+        void send(String route) throws IOException;
     }
 
     @TempDir
@@ -65,10 +65,10 @@ class RouteMeasurement {
      * Returns the CPU time, in nanoseconds, of the database server's processes and of all threads except this one,
      * which sends the requests.
      */
-    private static long processorTime(List<Path> server) throws IOException {
-        long own = Thread.currentThread().getId();
+    private static long cpuTimeNanos(List<Path> server) throws IOException {
+        long currentThreadId = Thread.currentThread().getId();
         long time = Arrays.stream(THREADS.getAllThreadIds())
-                .filter(id -> id != own)
+                .filter(id -> id != currentThreadId)
                 .map(THREADS::getThreadCpuTime)
                 .filter(each -> each > 0)
                 .sum();
@@ -81,8 +81,8 @@ class RouteMeasurement {
     private static List<Path> processes(EmbeddedPostgres server) throws SQLException {
         List<Path> processes = new ArrayList<>();
         try (Connection connection = server.getPostgresDatabase().getConnection();
-                Statement question = connection.createStatement();
-                ResultSet rows = question.executeQuery(
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(
                         "SELECT pid FROM pg_stat_activity WHERE application_name = 'otedama' AND state = 'idle'")) {
             while (rows.next()) {
                 processes.add(Path.of("/proc", rows.getString(1), "schedstat"));
@@ -91,23 +91,23 @@ class RouteMeasurement {
         return processes;
     }
 
-    private static long cost(String route, Question question, List<Path> server) throws IOException {
-        long before = processorTime(server);
-        question.ask(route);
-        return processorTime(server) - before;
+    private static long cost(String route, Request request, List<Path> server) throws IOException {
+        long before = cpuTimeNanos(server);
+        request.send(route);
+        return cpuTimeNanos(server) - before;
     }
 
     @Test
-    void everyRouteIsCheapAndAnswersTheSameFromBothStores() throws Exception {
+    void everyRouteIsCheapAndRespondsIdenticallyFromBothStores() throws Exception {
         Map<String, List<Long>> sqlite = new TreeMap<>();
         Map<String, List<Long>> postgres = new TreeMap<>();
-        String kept = System.getProperty("data");
-        Path data = kept == null ? temporary : Path.of(kept);
+        String dataDirectory = System.getProperty("data");
+        Path data = dataDirectory == null ? temporary : Path.of(dataDirectory);
         try (EmbeddedPostgres server = startServer(data);
                 TwoStores stores = new TwoStores(data, server.getJdbcUrl("postgres", "postgres"), ACCOUNTS, BLOCKS)) {
             List<String> routes = stores.routes(PAGE);
             for (String route : routes) {
-                if (TwoStores.isAboutThePool(route)) {
+                if (TwoStores.isPoolDataRoute(route)) {
                     System.out.println(stores.compare(route) + " equal answers: " + route);
                 }
             }
@@ -115,14 +115,16 @@ class RouteMeasurement {
                 Collections.shuffle(routes, new Random(round));
                 List<Path> processes = processes(server);
                 for (String route : routes) {
-                    long one = cost(route, stores::askSqlite, processes);
-                    long other = cost(route, stores::askPostgres, processes);
-                    if (round >= UNCOUNTED) {
+                    long one = cost(route, stores::requestFromSqlite, processes);
+                    long other = cost(route, stores::requestFromPostgres, processes);
+                    if (round >= WARMUP_ROUNDS) {
                         sqlite.computeIfAbsent(route, r -> new ArrayList<>()).add(one);
                         postgres.computeIfAbsent(route, r -> new ArrayList<>()).add(other);
                     }
                 }
-                await().pollDelay(FORGET).timeout(FORGET.multipliedBy(2)).until(() -> true);
+                await().pollDelay(CACHE_EXPIRY)
+                        .timeout(CACHE_EXPIRY.multipliedBy(2))
+                        .until(() -> true);
             }
         }
         System.out.printf("%-72s %8s %8s %10s %8s%n", "processor time, ms", "SQLite", "most", "PostgreSQL", "most");

@@ -48,20 +48,20 @@ import java.util.regex.Pattern;
  */
 final class TwoStores implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern OF_THE_PROCESS = Pattern.compile(
+    private static final Pattern PROCESS_ROUTES = Pattern.compile(
             "/health/|/metrics|/api/v1/(components|nodes|events|openapi|admin/keys|workers/[^/]+/hashrate)");
 
-    private static final Pattern OF_THE_MOMENT = Pattern.compile(
+    private static final Pattern VOLATILE_FIELDS = Pattern.compile(
             "\"((?i:hashrate)\\w*|totalHashRate|uptime|startedAt|jobId|jobAt|blockSeconds|dayEarnings|workAgeSeconds|runtime|lastupdate|SPS\\w+|difficultyExplanation|next)\":(\\{[^}]*}|\"[^\"]*\"|[^,}]*)");
 
     /** A gateway and its admin key. */
-    private record Door(Gateway gateway, String key) {}
+    private record Endpoint(Gateway gateway, String key) {}
 
     private final PrometheusExposition exposition = new PrometheusExposition("measured");
     private final Pool pool;
-    private final PostgresStore copy;
-    private final Door sqlite;
-    private final Door postgres;
+    private final PostgresStore postgresStore;
+    private final Endpoint sqlite;
+    private final Endpoint postgres;
     private final String block;
 
     /**
@@ -71,16 +71,16 @@ final class TwoStores implements AutoCloseable {
      * @param blocks the number of blocks in a newly written journal
      */
     TwoStores(Path data, String url, int accounts, int blocks) {
-        Path records = data.resolve("journal");
+        Path journalDirectory = data.resolve("journal");
         JournalConfig config = JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM);
-        SqliteStore own = SqliteStore.at(data.resolve("store.db"));
-        copy = PostgresStore.at(url);
-        FileJournal journal = FileJournal.open(records, config);
+        SqliteStore sqliteStore = SqliteStore.at(data.resolve("store.db"));
+        postgresStore = PostgresStore.at(url);
+        FileJournal journal = FileJournal.open(journalDirectory, config);
         if (journal.durableSequence() == 0) {
             new LargeJournal(journal, accounts).write(blocks);
         }
-        fill(own, records); // The pool itself would fill the store more slowly.
-        fill(copy, records);
+        fill(sqliteStore, journalDirectory); // The pool itself would fill the store more slowly.
+        fill(postgresStore, journalDirectory);
         pool = PlainPool.builder(new FakeNode(LargeJournal.BITS), new FakeFrontEnd())
                 .payoutAddress(FakeAddresses.of(0))
                 .payout(PayoutTerms.parse(LargeJournal.TERMS))
@@ -90,34 +90,34 @@ final class TwoStores implements AutoCloseable {
                 .journal(journal)
                 .metrics(exposition.metrics())
                 .ledgerStore(FileLedgerStore.open(data.resolve("snapshots")))
-                .store(own)
+                .store(sqliteStore)
                 .build();
         pool.start();
         await().atMost(Duration.ofMinutes(5))
                 .until(() -> pool.query().orElseThrow().position().sequence() >= journal.durableSequence());
-        fill(copy, records);
+        fill(postgresStore, journalDirectory);
         block = pool.snapshot().blocks().get(blocks / 2).hash().toString();
         sqlite = open(PoolSource.of(pool));
-        postgres = open(withCopy(PoolSource.of(pool)));
+        postgres = open(withPostgresStore(PoolSource.of(pool)));
     }
 
-    private static void fill(QueryStore store, Path records) {
-        try (JournalReader journal = JournalReader.open(records);
+    private static void fill(QueryStore store, Path journalDirectory) {
+        try (JournalReader journal = JournalReader.open(journalDirectory);
                 StoreProjector projector = new StoreProjector(journal, store)) {
             projector.catchUp();
         }
     }
 
-    private PoolSource withCopy(PoolSource whole) {
+    private PoolSource withPostgresStore(PoolSource delegate) {
         return (PoolSource) Proxy.newProxyInstance(
                 PoolSource.class.getClassLoader(),
                 new Class<?>[] {PoolSource.class},
                 (proxy, method, arguments) -> method.getName().equals("query") && arguments == null
-                        ? Optional.of(copy.query())
-                        : method.invoke(whole, arguments));
+                        ? Optional.of(postgresStore.query())
+                        : method.invoke(delegate, arguments));
     }
 
-    private Door open(PoolSource source) {
+    private Endpoint open(PoolSource source) {
         AtomicReference<String> key = new AtomicReference<>("");
         Gateway gateway = Gateway.builder()
                 .pool(source)
@@ -127,7 +127,7 @@ final class TwoStores implements AutoCloseable {
                 .oneTimeKey(key::set)
                 .build();
         gateway.start();
-        return new Door(gateway, key.get());
+        return new Endpoint(gateway, key.get());
     }
 
     /**
@@ -146,14 +146,14 @@ final class TwoStores implements AutoCloseable {
                 if (get != null
                         && !path.getKey().endsWith("/live")
                         && !path.getKey().contains("{subject}")) {
-                    routes.add(path.getKey() + question(path.getKey(), get.findValuesAsText("name"), limit, now));
+                    routes.add(path.getKey() + queryString(path.getKey(), get.findValuesAsText("name"), limit, now));
                 }
             });
             return routes;
         }
     }
 
-    private static String question(String path, List<String> parameters, int limit, long now) {
+    private static String queryString(String path, List<String> parameters, int limit, long now) {
         if (parameters.contains("limit")) {
             return "?limit=" + limit
                     + (path.endsWith("/miners")
@@ -167,8 +167,8 @@ final class TwoStores implements AutoCloseable {
     }
 
     /** Returns whether the route reports pool data rather than the state of the process or the gateway's own keys. */
-    static boolean isAboutThePool(String route) {
-        return !OF_THE_PROCESS.matcher(route).lookingAt();
+    static boolean isPoolDataRoute(String route) {
+        return !PROCESS_ROUTES.matcher(route).lookingAt();
     }
 
     /**
@@ -181,38 +181,42 @@ final class TwoStores implements AutoCloseable {
         String cursor = "";
         do {
             String page = cursor.isEmpty() ? route : route + "&cursor=" + cursor;
-            String answer = ask(sqlite, page);
-            assertThat(lasting(route, ask(postgres, page))).as(page).isEqualTo(lasting(route, answer));
+            String response = request(sqlite, page);
+            assertThat(withoutVolatileFields(route, request(postgres, page)))
+                    .as(page)
+                    .isEqualTo(withoutVolatileFields(route, response));
             compared++;
-            cursor = answer.startsWith("{") ? JSON.readTree(answer).path("next").asText("") : "";
+            cursor = response.startsWith("{")
+                    ? JSON.readTree(response).path("next").asText("")
+                    : "";
         } while (!cursor.isEmpty() && !cursor.equals("null"));
         return compared;
     }
 
     /** Returns the response without the values that depend on the current time. */
-    private static String lasting(String route, String answer) {
+    private static String withoutVolatileFields(String route, String response) {
         return route.contains("/hashrate")
-                ? answer
-                : OF_THE_MOMENT.matcher(answer).replaceAll("");
+                ? response
+                : VOLATILE_FIELDS.matcher(response).replaceAll("");
     }
 
-    void askSqlite(String route) throws IOException {
-        ask(sqlite, route);
+    void requestFromSqlite(String route) throws IOException {
+        request(sqlite, route);
     }
 
-    void askPostgres(String route) throws IOException {
-        ask(postgres, route);
+    void requestFromPostgres(String route) throws IOException {
+        request(postgres, route);
     }
 
-    private String ask(Door door, String route) throws IOException {
+    private String request(Endpoint endpoint, String route) throws IOException {
         String path = route.replace("{account}", FakeAddresses.of(7))
                 .replace("{address}", FakeAddresses.of(7))
                 .replace("{name}", FakeAddresses.of(7) + ".rig")
                 .replace("{hash}", block);
         URI address =
-                URI.create("http://127.0.0.1:" + door.gateway.localAddress().getPort() + path);
+                URI.create("http://127.0.0.1:" + endpoint.gateway.localAddress().getPort() + path);
         HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();
-        connection.setRequestProperty("Authorization", "Bearer " + door.key);
+        connection.setRequestProperty("Authorization", "Bearer " + endpoint.key);
         assertThat(connection.getResponseCode()).as(path).isEqualTo(200);
         try (InputStream in = connection.getInputStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -223,7 +227,7 @@ final class TwoStores implements AutoCloseable {
     public void close() {
         postgres.gateway.close();
         sqlite.gateway.close();
-        copy.close();
+        postgresStore.close();
         pool.close();
         exposition.close();
     }

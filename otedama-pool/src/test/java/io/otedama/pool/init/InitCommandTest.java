@@ -62,7 +62,7 @@ class InitCommandTest {
     }
 
     @Test
-    void twoEmptyAnswersMakeASoloPoolWithoutAnAddress() throws IOException {
+    void twoDefaultAnswersCreateSoloPoolWithoutAddress() throws IOException {
         Path cookie = startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
 
         assertThat(init("\n\n")).isEqualTo(ExitCode.OK);
@@ -78,11 +78,11 @@ class InitCommandTest {
     }
 
     @Test
-    void aWrongAnswerIsAskedForAgain() throws IOException {
+    void promptIsRepeatedAfterInvalidAnswer() throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
-        String ofMainnet = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
+        String mainnetAddress = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
 
-        init("pplns\n3\n100\n50\n0,5 %\n" + ofMainnet + "\n " + ADDRESS + "\r\n");
+        init("pplns\n3\n100\n50\n0,5 %\n" + mainnetAddress + "\n " + ADDRESS + "\r\n");
 
         assertThat(settings().payout()).isEqualTo(PayoutTerms.of("tides").withFee(50));
         assertThat(settings().address()).isEqualTo(ADDRESS);
@@ -125,7 +125,7 @@ class InitCommandTest {
     }
 
     @Test
-    void aWalletTakesTheLoginOnlyOfANodeAtItsOwnAddress() throws IOException {
+    void walletInheritsCredentialsOnlyFromNodeAtSameAddress() throws IOException {
         RegtestServer node = start(Network.BITCOIN_REGTEST, "u", "p");
         RegtestServer other = start(Network.BITCOIN_REGTEST, "u", "p");
         for (String wallet : List.of("http://127.0.0.1:" + other.port(), "https://127.0.0.1:" + node.port())) {
@@ -138,7 +138,7 @@ class InitCommandTest {
     }
 
     @Test
-    void aDirectoryInsideAClosedHomeIsAPermissionError() throws Exception {
+    void directoryInsideInaccessibleHomeIsPermissionError() throws Exception {
         Path directory = Files.createDirectories(home.resolve("alice/.bitcoin"));
         List<String> command = new ArrayList<>();
         if (System.getProperty("user.name").equals("root")) {
@@ -157,7 +157,7 @@ class InitCommandTest {
     }
 
     @Test
-    void aPasswordSurvivesTheFileAndIsNeverPrinted() throws IOException {
+    void passwordRoundTripsThroughFileAndIsNeverPrinted() throws IOException {
         RegtestServer node = start(Network.BITCOIN_REGTEST, "me", PASSWORD);
         node.fakeAnswers("getzmqnotifications", 1, """
                 [{"type":"pubrawtx","address":"tcp://127.0.0.1:1"},
@@ -171,7 +171,7 @@ class InitCommandTest {
         assertThat(output()).doesNotContain("odd");
         if (home.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             assertThat(Files.getPosixFilePermissions(file()))
-                    .allMatch(right -> right.name().startsWith("OWNER"));
+                    .allMatch(permission -> permission.name().startsWith("OWNER"));
         }
     }
 
@@ -212,7 +212,7 @@ class InitCommandTest {
         "--backup, --yes --mode shared --backup 127.0.0.1:1",
         "--backup-user, --yes --backup-user farm"
     })
-    void aMissingOrInvalidOptionIsNamedAndNothingIsWritten(String key, String options) throws IOException {
+    void missingOrInvalidOptionIsReportedAndNothingIsWritten(String key, String options) throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
 
         assertRejected(key, () -> init("", options.split(" ", -1)));
@@ -245,7 +245,7 @@ class InitCommandTest {
     }
 
     @Test
-    void aBackupPoolStandsBehindTheOwnNode() throws IOException {
+    void backupPoolHasLowerPriorityThanOwnNode() throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
         try (Otedama hub = hub()) {
             assertThat(init("", "--yes", "--mode", "own", "--address", ADDRESS, "--backup", url(hub)))
@@ -282,7 +282,7 @@ class InitCommandTest {
     }
 
     @Test
-    void aDaemonWithoutRpcGetsTheLineToAdd() throws IOException {
+    void suggestsConfigLineForDaemonWithoutRpc() throws IOException {
         Path directory = Files.createDirectory(home.resolve(".bitcoin"));
         Files.writeString(directory.resolve("bitcoind.pid"), "1");
 
@@ -299,7 +299,7 @@ class InitCommandTest {
 
     /** The hash is HMAC-SHA256 test case 2 of RFC 4231. */
     @Test
-    void withoutACookieThePasswordOfRpcauthIsAskedFor() throws IOException {
+    void promptsForRpcauthPasswordWithoutCookie() throws IOException {
         String password = "what do ya want for nothing?";
         Path directory = configure("bitcoin", start(Network.BITCOIN_REGTEST, "pool", password), """
                 norpccookiefile=1
@@ -319,7 +319,7 @@ class InitCommandTest {
 
     @ParameterizedTest
     @CsvSource({"solo:fee=1", "solo:direct=no", "'solo:donation=1,donation-to=" + ADDRESS + "'", "tides"})
-    void onlySoloWithoutAFeeDoesWithoutAnAddress(String payout) throws IOException {
+    void onlySoloWithoutFeeNeedsNoAddress(String payout) throws IOException {
         Files.writeString(file(), "nodes: http://user:password@127.0.0.1:1\npayout: " + payout);
 
         assertThatThrownBy(this::settings)
@@ -361,13 +361,13 @@ class InitCommandTest {
         PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
         InitCommand command = new InitCommand(
                 new UserAccount("Linux", home, Map.of()), new BufferedReader(new StringReader(answers)));
-        List<String> words = new ArrayList<>(List.of("init", "--config", file().toString()));
-        words.addAll(List.of("--listen", "127.0.0.1:" + FreePort.find(), "--http", "off"));
-        words.addAll(List.of(options));
+        List<String> arguments = new ArrayList<>(List.of("init", "--config", file().toString()));
+        arguments.addAll(List.of("--listen", "127.0.0.1:" + FreePort.find(), "--http", "off"));
+        arguments.addAll(List.of(options));
         new CommandLine(new PoolMain(new CommandOutput(stream, stream, false), new StopSignal()))
                 .addSubcommand(command)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .parseArgs(words.toArray(String[]::new));
+                .parseArgs(arguments.toArray(String[]::new));
         return command.call();
     }
 

@@ -56,7 +56,7 @@ class LocalDaemonTest {
         "node, bells.conf, rpcport=1000, 1000",
         "node, extra.conf, server=1, 8332"
     })
-    void bitcoinsPidFileDecidesLastWhichDaemonADirectoryBelongsTo(String name, String file, String line, int port)
+    void bitcoinPidFileIsLastResortForIdentifyingDaemon(String name, String file, String line, int port)
             throws IOException {
         Path data = Files.createDirectory(directory.resolve(name));
         Files.writeString(data.resolve(file), line);
@@ -114,7 +114,7 @@ class LocalDaemonTest {
     }
 
     @Test
-    void theCookieIsInTheNetworksFolderOfTheMovedDataDirectory() throws IOException {
+    void cookieIsInNetworkFolderOfRelocatedDataDirectory() throws IOException {
         Path moved = directory.resolve("other disk");
         write("litecoin.conf", "datadir=" + moved + ";testnet=1;rpccookiefile=auth/cookie");
 
@@ -122,7 +122,7 @@ class LocalDaemonTest {
     }
 
     @Test
-    void aCookieRevealsANetworkThatTheCommandLineChose() throws IOException {
+    void cookieRevealsNetworkChosenOnCommandLine() throws IOException {
         write("regtest/.cookie", "__cookie__:secret");
 
         assertThat(daemon("bitcoin").url()).contains("http://127.0.0.1:18443");

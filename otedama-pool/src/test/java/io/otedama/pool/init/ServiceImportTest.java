@@ -35,7 +35,7 @@ class ServiceImportTest {
     private Path serviceData;
 
     @BeforeEach
-    void installThePackageBesideAPool() throws IOException {
+    void installPackageNextToPool() throws IOException {
         file = root.resolve("pool.yaml");
         data = root.resolve("otedama-data");
         Files.writeString(Files.createDirectories(DataDirectory.BLOCKS.in(data)).resolve("1.block"), "found");
@@ -68,7 +68,7 @@ class ServiceImportTest {
     }
 
     @Test
-    void aNewerChainDefinitionBesideTheSettingsCarriesOver() throws IOException {
+    void newerChainDefinitionNextToConfigIsImported() throws IOException {
         Files.writeString(file, "data: " + data);
         Files.writeString(root.resolve("bitcoin.txt"), "checked: 2030-01-01");
         Files.writeString(root.resolve("litecoin.txt"), "My notes");
@@ -87,7 +87,7 @@ class ServiceImportTest {
                 "nodes:\n  - url: a\n    cookie: /c\nmerged:\n- nodes:\n  - cookie: /d\n    url: b\nhttp: off\nzmq:\ncoinbaseTag: 010",
                 "nodes: [{url: a, cookie: /c}]\nmerged: [{nodes: [{cookie: /d, url: b}]}]\nhttp: off\nzmq:\ncoinbaseTag: 010"
             })
-    void everyCookieBecomesALoginThatThePrintedLineAccepts(String settings) throws IOException {
+    void everyCookieBecomesLoginThatPrintedRpcauthLineAccepts(String settings) throws IOException {
         Files.writeString(file, settings);
 
         CommandRun run = importPool();
@@ -129,7 +129,8 @@ class ServiceImportTest {
             data: DATA                               | otedama-data.imported | already exists
             data: DATA                               | etc/pool.yaml         | already describes a pool
             """)
-    void nothingChangesIfThePoolCannotMoveWhole(String settings, String obstacle, String problem) throws IOException {
+    void nothingChangesIfPoolCannotBeMovedCompletely(String settings, String obstacle, String problem)
+            throws IOException {
         Files.writeString(
                 file, settings.replace(';', '\n').replace("DATA/", data + "/").replace(": DATA", ": " + data));
         if (obstacle != null) {
@@ -140,7 +141,7 @@ class ServiceImportTest {
     }
 
     @Test
-    void plugInParametersThatNameNoHiddenFileAreKept() throws IOException {
+    void pluginParametersThatNameNoHiddenFileAreKept() throws IOException {
         String login = "login: users:file=/etc/otedama/users,table=src,url=jdbc:postgresql://127.0.0.1/home";
         Files.writeString(file, "data: " + data + "\n" + login);
 

@@ -79,14 +79,14 @@ class ReferenceDeclaratorCheck extends ReferenceRig {
     }
 
     private void start(DeclarationMode mode) throws IOException {
-        pool = closing(poolBuilder()
+        pool = closeAfterTest(poolBuilder()
                 .vardiff(vardiff -> vardiff.max(MAX_DIFFICULTY))
                 .sv2("127.0.0.1:0")
                 .start());
-        provider = closing(new ChainTemplateProvider(minersNode));
+        provider = closeAfterTest(new ChainTemplateProvider(minersNode));
         int port = FreePort.find();
         programs.startJobDeclarator(port, provider, mode, pool, USER, FOREIGN_ADDRESS);
-        miner = closing(Sv2Client.builder()
+        miner = closeAfterTest(Sv2Client.builder()
                 .server("127.0.0.1", port)
                 .authority(programs.authority())
                 .user("rig")

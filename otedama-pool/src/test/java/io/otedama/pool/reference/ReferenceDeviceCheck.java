@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 class ReferenceDeviceCheck extends ReferenceRig {
     private static final String USER = "carol.cpu";
     private static final int BLOCKS = 3;
-    private static final int SHARES_BESIDE_BLOCKS = 10;
+    private static final int NON_BLOCK_SHARES = 10;
 
     @Test
-    void itMinesSharesAndBlocksAtThePool() throws Exception {
+    void referenceDeviceMinesSharesAndBlocksAtPool() throws Exception {
         Otedama pool = startPool();
 
         PoolProcess device = programs.startMiningDevice(
@@ -36,10 +36,10 @@ class ReferenceDeviceCheck extends ReferenceRig {
     }
 
     @Test
-    void itMinesSharesAndBlocksThroughTheJobDeclaratorClient() throws Exception {
+    void referenceDeviceMinesSharesAndBlocksThroughJobDeclaratorClient() throws Exception {
         Otedama pool = startPool();
         int port = FreePort.find();
-        ChainTemplateProvider provider = closing(new ChainTemplateProvider(chain));
+        ChainTemplateProvider provider = closeAfterTest(new ChainTemplateProvider(chain));
         programs.startJobDeclarator(port, provider, DeclarationMode.FULLTEMPLATE, pool, USER, FOREIGN_ADDRESS);
 
         PoolProcess device =
@@ -49,14 +49,14 @@ class ReferenceDeviceCheck extends ReferenceRig {
     }
 
     private Otedama startPool() {
-        return closing(poolBuilder().sv2("127.0.0.1:0").start());
+        return closeAfterTest(poolBuilder().sv2("127.0.0.1:0").start());
     }
 
     private void assertMines(Otedama pool, PoolProcess device) throws InterruptedException {
         await().untilAsserted(() -> {
             List<BlockBook.Entry> blocks = blocksInChain(pool);
             assertThat(blocks).hasSizeGreaterThanOrEqualTo(BLOCKS);
-            assertThat(pool.snapshot().creditedShares()).isGreaterThanOrEqualTo(blocks.size() + SHARES_BESIDE_BLOCKS);
+            assertThat(pool.snapshot().creditedShares()).isGreaterThanOrEqualTo(blocks.size() + NON_BLOCK_SHARES);
         });
         assertThat(pool.snapshot().workers())
                 .filteredOn(WorkerSnapshot::connected)

@@ -50,10 +50,10 @@ class ReferencePoolCheck extends ReferenceRig {
 
     @BeforeEach
     void startTheFarm() throws IOException, InterruptedException {
-        provider = closing(new ChainTemplateProvider(chain));
+        provider = closeAfterTest(new ChainTemplateProvider(chain));
         reference = programs.startPool(referencePort, provider, FOREIGN_ADDRESS);
         reference.awaitLine(line -> line.contains("ready to accept connections"));
-        farm = closing(poolBuilder()
+        farm = closeAfterTest(poolBuilder()
                 .upstream(
                         REFERENCE,
                         upstream -> upstream.url("127.0.0.1:" + referencePort + "/" + programs.authority())
@@ -61,7 +61,7 @@ class ReferencePoolCheck extends ReferenceRig {
                                 .expect(FOREIGN_ADDRESS + ",100%"))
                 .upstream(WorkSource.OWN, upstream -> upstream.priority(2))
                 .start());
-        miner = closing(StratumClient.builder()
+        miner = closeAfterTest(StratumClient.builder()
                 .server(farm.stratumAddress())
                 .user("alice.rig")
                 .password(PASSWORD)
@@ -77,7 +77,7 @@ class ReferencePoolCheck extends ReferenceRig {
     }
 
     @Test
-    void sharesAndBlocksReachItBeforeAndAfterAFailover() throws Exception {
+    void sharesAndBlocksReachReferencePoolBeforeAndAfterFailover() throws Exception {
         mineShares(awaitWork(REFERENCE), ReferencePrograms.SHARE_BATCH);
         awaitAcceptedUpstream(submitted);
 

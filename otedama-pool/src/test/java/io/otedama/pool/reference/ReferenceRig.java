@@ -44,12 +44,12 @@ abstract class ReferenceRig {
     private static final int BITS = 0x1f00ffff;
 
     /** A share takes 256 hashes. */
-    private static final Difficulty START = Difficulty.of("0.000000059604644775390625");
+    private static final Difficulty START_DIFFICULTY = Difficulty.of("0.000000059604644775390625");
 
     /** Just above 2^-32, where every hash is a share. */
-    private static final Difficulty MINIMUM = Difficulty.of("0.00000000024");
+    private static final Difficulty MIN_DIFFICULTY = Difficulty.of("0.00000000024");
 
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
     /** The chain of the pool's node. */
     final RegtestChain chain = newChain();
@@ -68,26 +68,26 @@ abstract class ReferenceRig {
     }
 
     @BeforeEach
-    void prepareThePrograms() {
-        programs = closing(new ReferencePrograms(directory));
+    void preparePrograms() {
+        programs = closeAfterTest(new ReferencePrograms(directory));
     }
 
     @AfterEach
     void closeEverything() throws Exception {
-        for (AutoCloseable part : open) {
-            part.close();
+        for (AutoCloseable resource : resources) {
+            resource.close();
         }
     }
 
     OtedamaBuilder poolBuilder() {
         return Otedama.builder()
-                .node(closing(RegtestServer.start(chain)).url())
+                .node(closeAfterTest(RegtestServer.start(chain)).url())
                 .address(POOL_ADDRESS)
                 .data(directory.resolve("data"))
                 .manualPayments(true)
                 .listen("127.0.0.1:0")
                 .noDashboard()
-                .vardiff(vardiff -> vardiff.start(START).min(MINIMUM));
+                .vardiff(vardiff -> vardiff.start(START_DIFFICULTY).min(MIN_DIFFICULTY));
     }
 
     /** Returns the header with a nonce that meets {@code target} and solves a block, or one that does not. */
@@ -137,8 +137,8 @@ abstract class ReferenceRig {
                 .isEqualTo(ComponentHealth.Status.UP));
     }
 
-    <T extends AutoCloseable> T closing(T part) {
-        open.push(part);
-        return part;
+    <T extends AutoCloseable> T closeAfterTest(T resource) {
+        resources.push(resource);
+        return resource;
     }
 }

@@ -50,12 +50,12 @@ class BlockNotesTest {
     private long extranonce;
 
     @TempDir
-    private Path machines;
+    private Path nodeDirectories;
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aMergedBlockIsSharedOnceByThoseWhoEarnedIt(boolean isOfAnOlderVersion) throws Exception {
-        Path a = machines.resolve("a");
+    void mergedBlockIsCreditedOnceToMinersWhoEarnedIt(boolean isOfAnOlderVersion) throws Exception {
+        Path a = nodeDirectories.resolve("a");
         try (Pool pool = start(a)) {
             for (String miner : List.of(ALICE, ALICE, ALICE, BOB)) {
                 assertThat(submit(miner, false)).isEqualTo(ShareVerdict.ACCEPTED);
@@ -72,7 +72,7 @@ class BlockNotesTest {
         assertThat(notes).singleElement().asString().startsWith("merged 1 ");
 
         journal.failAppend = n -> false;
-        try (Pool b = start(machines.resolve("b"))) {
+        try (Pool b = start(nodeDirectories.resolve("b"))) {
             assertThat(submit(CAROL, false)).isEqualTo(ShareVerdict.ACCEPTED);
             assertThat(BlockNotes.recover(b, notes.get(0).replace("merged 1 ", "merged 98 ")))
                     .as("a chain that is not mined here")
@@ -83,9 +83,9 @@ class BlockNotesTest {
             assertThat(b.snapshot().blocks()).as("of the pool's own chain").isEmpty();
         }
 
-        OfflineLedger books = OfflineLedger.replay(OfflineCoin.of(NAMECOIN).journal(journal), at -> {});
+        OfflineLedger ledger = OfflineLedger.replay(OfflineCoin.of(NAMECOIN).journal(journal), at -> {});
         assertThat(Stream.of(ALICE, BOB, CAROL)
-                        .map(miner -> books.balance(miner).orElseThrow().payable()))
+                        .map(miner -> ledger.balance(miner).orElseThrow().payable()))
                 .containsExactly(750L, 250L, 0L);
     }
 

@@ -17,7 +17,7 @@ class FollowerStoreTest {
     private final InMemoryJournal journal = new InMemoryJournal();
 
     @BeforeEach
-    void losePower() {
+    void simulatePowerLoss() {
         InMemoryJournal before = new InMemoryJournal();
         extendTo(before, 10);
         try (StoreProjector projector = new StoreProjector(before, store)) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class GatewayRunTest {
     @Test
-    void aClosedPortIsNotShown() {
+    void closedPortIsNotAdvertised() {
         AtomicBoolean open = new AtomicBoolean(true);
         List<String> shown = GatewayRun.viewWhile(open::get, List.of("127.0.0.1:3333"));
         assertThat(shown).containsExactly("127.0.0.1:3333");
@@ -19,7 +19,7 @@ class GatewayRunTest {
     }
 
     @Test
-    void minersReadEverythingThatIsTakenFirst() {
+    void payoutDescriptionListsEveryDeduction() {
         assertThat(GatewayRun.describePayout(
                         PayoutTerms.parse("pplns:window=2,fee=100,donation=250,donation-to=charity")))
                 .isEqualTo("PPLNS, window 2, fee 1 %, donation 2.5 %");

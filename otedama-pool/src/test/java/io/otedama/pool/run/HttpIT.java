@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HttpIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern KEY = Pattern.compile("http: admin key, shown this once: (otk_\\S+)");
-    private static final String NETWORK = "203.0.113.0/24";
+    private static final String BANNED_NETWORK = "203.0.113.0/24";
 
     private final HttpClient client =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(20)).build();
@@ -41,17 +41,17 @@ class HttpIT {
     @TempDir
     Path data;
 
-    private CommandThread demo(String... more) {
-        return QuickDemo.start(data, options(more));
+    private CommandThread demo(String... extraOptions) {
+        return QuickDemo.start(data, options(extraOptions));
     }
 
-    private static String[] options(String... more) {
+    private static String[] options(String... extraOptions) {
         List<String> options = new ArrayList<>(List.of("--difficulty", "0.000001"));
-        options.addAll(List.of(more));
+        options.addAll(List.of(extraOptions));
         return options.toArray(String[]::new);
     }
 
-    private static String base(RunningCommand demo) throws InterruptedException {
+    private static String baseUrl(RunningCommand demo) throws InterruptedException {
         return demo.awaitLine(line -> line.startsWith("http: ")).replace("http: listening on ", "http://");
     }
 
@@ -68,55 +68,55 @@ class HttpIT {
     }
 
     @Test
-    void theDemoShowsWhatItMinesAndWhomItOwes() throws Exception {
+    void demoServesMiningStatisticsAndBalances() throws Exception {
         try (CommandThread demo = demo("--http", "127.0.0.1:0", "--payout", "pplns:fee=100")) {
-            String base = base(demo);
-            assertThat(get(base + "/").body()).contains("<!doctype html>", "Otedama");
-            assertThat(get(base + "/health/live").statusCode()).isEqualTo(200);
-            assertThat(get(base + "/health/startup").statusCode()).isEqualTo(200);
+            String baseUrl = baseUrl(demo);
+            assertThat(get(baseUrl + "/").body()).contains("<!doctype html>", "Otedama");
+            assertThat(get(baseUrl + "/health/live").statusCode()).isEqualTo(200);
+            assertThat(get(baseUrl + "/health/startup").statusCode()).isEqualTo(200);
             Awaitility.await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
-                assertThat(json(base + "/api/v1/blocks").get("items")).isNotEmpty();
-                assertThat(json(base + "/api/v1/workers").get("items")).hasSize(2);
-                assertThat(json(base + "/api/v1/pool").get("acceptedShares").asLong())
+                assertThat(json(baseUrl + "/api/v1/blocks").get("items")).isNotEmpty();
+                assertThat(json(baseUrl + "/api/v1/workers").get("items")).hasSize(2);
+                assertThat(json(baseUrl + "/api/v1/pool").get("acceptedShares").asLong())
                         .isPositive();
             });
             Awaitility.await()
                     .atMost(Duration.ofMinutes(5))
-                    .until(() -> get(base + "/health/ready").statusCode()
+                    .until(() -> get(baseUrl + "/health/ready").statusCode()
                             == 200); // The pool is not ready while its disk hangs.
-            knowsWhyAMinerIsOwed(base);
-            assertThat(json(base + "/api/v1/pool").get("stratum"))
+            assertCreditIsExplained(baseUrl);
+            assertThat(json(baseUrl + "/api/v1/pool").get("stratum"))
                     .as("the free port that was taken")
                     .singleElement()
                     .satisfies(port -> assertThat(demo.out()).contains("stratum: listening on " + port.asText()));
-            assertThat(get(base + "/metrics").body()).contains("otedama_stratum_shares_total");
+            assertThat(get(baseUrl + "/metrics").body()).contains("otedama_stratum_shares_total");
 
             String key = adminKey(demo);
-            assertThat(get(base + "/api/v1/admin/bans").statusCode()).isEqualTo(401);
-            assertThat(bans(base, key).statusCode()).isEqualTo(200);
-            assertThat(ban(base, key).statusCode()).isEqualTo(201);
-            assertThat(bans(base, key).body()).contains(NETWORK);
+            assertThat(get(baseUrl + "/api/v1/admin/bans").statusCode()).isEqualTo(401);
+            assertThat(bans(baseUrl, key).statusCode()).isEqualTo(200);
+            assertThat(ban(baseUrl, key).statusCode()).isEqualTo(201);
+            assertThat(bans(baseUrl, key).body()).contains(BANNED_NETWORK);
 
             demo.terminate();
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
         }
     }
 
-    private void knowsWhyAMinerIsOwed(String base) throws Exception {
-        String miner = first(base + "/api/v1/miners").get("account").asText();
+    private void assertCreditIsExplained(String baseUrl) throws Exception {
+        String miner = awaitFirstItem(baseUrl + "/api/v1/miners").get("account").asText();
         Awaitility.await()
                 .atMost(Duration.ofMinutes(5))
-                .until(() -> json(base + "/api/v1/miners/" + miner)
+                .until(() -> json(baseUrl + "/api/v1/miners/" + miner)
                                 .get("balance")
                                 .get("immature")
                                 .asLong()
                         > 0);
-        JsonNode credit = first(base + "/api/v1/miners/" + miner + "/credits");
+        JsonNode credit = awaitFirstItem(baseUrl + "/api/v1/miners/" + miner + "/credits");
         assertThat(credit.get("explanation").asText()).isNotEmpty();
     }
 
     /** Waits until the list has an item and returns the first one. */
-    private JsonNode first(String url) {
+    private JsonNode awaitFirstItem(String url) {
         return Awaitility.await()
                 .atMost(Duration.ofMinutes(5))
                 .until(() -> json(url).path("items").path(0), item -> !item.isMissingNode());
@@ -129,40 +129,40 @@ class HttpIT {
         return key.group(1);
     }
 
-    private HttpResponse<String> bans(String base, String key) throws IOException, InterruptedException {
-        return send(HttpRequest.newBuilder(URI.create(base + "/api/v1/admin/bans"))
+    private HttpResponse<String> bans(String baseUrl, String key) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(baseUrl + "/api/v1/admin/bans"))
                 .header("Authorization", "Bearer " + key));
     }
 
-    private HttpResponse<String> ban(String base, String key) throws IOException, InterruptedException {
-        return send(HttpRequest.newBuilder(URI.create(base + "/api/v1/admin/bans"))
+    private HttpResponse<String> ban(String baseUrl, String key) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(baseUrl + "/api/v1/admin/bans"))
                 .header("Authorization", "Bearer " + key)
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(
-                        "{\"network\":\"" + NETWORK + "\",\"seconds\":3600,\"reason\":\"a test\"}")));
+                        "{\"network\":\"" + BANNED_NETWORK + "\",\"seconds\":3600,\"reason\":\"a test\"}")));
     }
 
     /** An operator's ban survives a crash: at most one write interval of the guard's store is lost. */
     @Test
-    void aBanOutlivesAKill() throws Exception {
+    void banSurvivesKill() throws Exception {
         String key;
         try (PoolProcess first = QuickDemo.startProcess(data, options("--http", "127.0.0.1:0", "--miners", "0"))) {
-            String base = base(first);
+            String baseUrl = baseUrl(first);
             key = adminKey(first);
-            assertThat(ban(base, key).statusCode()).isEqualTo(201);
+            assertThat(ban(baseUrl, key).statusCode()).isEqualTo(201);
             Awaitility.await()
                     .atMost(Duration.ofMinutes(5))
                     .until(() -> CommandRun.of("guard", "list", "--data", data.toString()).out().stream()
-                            .anyMatch(line -> line.contains(NETWORK)));
+                            .anyMatch(line -> line.contains(BANNED_NETWORK)));
             first.kill();
         }
         try (CommandThread second = demo("--http", "127.0.0.1:0", "--miners", "0")) {
-            assertThat(bans(base(second), key).body()).contains(NETWORK, "a test");
+            assertThat(bans(baseUrl(second), key).body()).contains(BANNED_NETWORK, "a test");
         }
     }
 
     @Test
-    void offMeansThatNothingListens() throws Exception {
+    void httpOffOpensNoPort() throws Exception {
         try (CommandThread demo = demo("--http", "off", "--blocks", "1")) {
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
             assertThat(demo.out()).noneMatch(line -> line.startsWith("http: "));
@@ -171,7 +171,7 @@ class HttpIT {
     }
 
     @Test
-    void aBusyPortThatWasAskedForIsARuntimeFailure() throws Exception {
+    void explicitHttpPortInUseIsRuntimeFailure() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 CommandThread demo = demo("--http", "127.0.0.1:" + taken.getLocalPort())) {
             assertThat(demo.awaitExit()).isEqualTo(ExitCode.FAILURE);

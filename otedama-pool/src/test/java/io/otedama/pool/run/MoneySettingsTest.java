@@ -49,12 +49,12 @@ class MoneySettingsTest {
             interval: 60 | interval: 61 | payments.interval
             confirmations: 9 | confirmations: 8 | merged[dogecoin].payments.confirmations
             """)
-    void eachDifferenceHasItsKey(String one, String other, String key) throws IOException {
+    void eachDifferenceIsReportedByKey(String one, String other, String key) throws IOException {
         assertThat(differences(SETTINGS.replace(one, other))).containsExactly(key);
     }
 
     @Test
-    void aCoinOrAWalletThatIsLeftOutIsOneDifference() throws IOException {
+    void omittedCoinOrWalletIsOneDifference() throws IOException {
         assertThat(differences(SETTINGS.substring(0, SETTINGS.indexOf("merged:"))))
                 .containsExactly("merged");
         assertThat(differences(SETTINGS.substring(0, SETTINGS.indexOf("    wallet:"))))
@@ -62,7 +62,7 @@ class MoneySettingsTest {
     }
 
     @Test
-    void whatMeansTheSameIsNoneAndNoSecretIsTold() throws IOException {
+    void equivalentSettingsDoNotDifferAndSecretsAreOmitted() throws IOException {
         String same = SETTINGS.replace("pplns:", "pplns:window=2.0,")
                 .replace("fee=100", "fee=1%")
                 .replace("bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080", "BCRT1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KYGT080")

@@ -38,7 +38,7 @@ class PluginRunIT {
     private final RegtestServer node = RegtestServer.start(chain);
 
     @BeforeEach
-    void forget() {
+    void clearPluginCalls() {
         TestPlugins.CALLS.clear();
     }
 
@@ -59,13 +59,13 @@ class PluginRunIT {
         }
     }
 
-    private static String answerToAStranger(int port) throws IOException {
-        try (Socket stranger = new Socket("127.0.0.1", port)) {
-            stranger.getOutputStream().write("""
+    private static String responseToUnknownUser(int port) throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            socket.getOutputStream().write("""
                     {"id":1,"method":"mining.subscribe","params":[]}
                     {"id":2,"method":"mining.authorize","params":["bob","x"]}
                     """.getBytes(StandardCharsets.UTF_8));
-            return new BufferedReader(new InputStreamReader(stranger.getInputStream(), StandardCharsets.UTF_8))
+            return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
                     .lines()
                     .filter(line -> line.contains("\"id\":2"))
                     .findFirst()
@@ -74,7 +74,7 @@ class PluginRunIT {
     }
 
     @Test
-    void pluginsThatThrowHarmNeitherOthersNorMetricsAndShowNoSecret() throws Exception {
+    void throwingPluginsAreIsolatedAndLeakNoSecret() throws Exception {
         String broken = ":password=" + SECRET + ",fail=use";
         try (CommandThread run = CommandThread.start(command(
                 "run",
@@ -83,7 +83,7 @@ class PluginRunIT {
             try (StepMiner miner = new StepMiner(run.awaitPort(), new Sha256dProofOfWork(), "alice", "test")) {
                 miner.mine(1);
             }
-            assertThat(answerToAStranger(run.awaitPort())).contains("no customer");
+            assertThat(responseToUnknownUser(run.awaitPort())).contains("no customer");
             String http = "http://" + run.awaitLine("http: listening on ");
             await().untilAsserted(() -> assertThat(get(http + "/metrics"))
                     .containsPattern("otedama_shares_\\w+\\{[^}]*accepted[^}]*} 1|otedama_shares_accepted\\S* 1")
@@ -112,14 +112,14 @@ class PluginRunIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"--login customers", "--listener block-table", "--metrics metrics-file"})
-    void oneThatCannotBeOpenedIsAProblemOfCheckAndEndsARun(String option, @TempDir Path data) {
+    void pluginThatCannotOpenFailsCheckAndRun(String option, @TempDir Path data) {
         String options = "--http off --data " + data + " --listener block-table " + option + ":password=" + SECRET
                 + ",fail=open" + (option.contains("login") ? ",url=u" : "");
         Map.of("check", ExitCode.CONFIGURATION, "run", ExitCode.FAILURE).forEach((name, code) -> {
-            forget();
-            CommandRun ended = CommandRun.of(command(name, options));
-            assertThat(ended.exitCode()).as(ended.err()).isEqualTo(code);
-            assertThat(ended.err())
+            clearPluginCalls();
+            CommandRun finished = CommandRun.of(command(name, options));
+            assertThat(finished.exitCode()).as(finished.err()).isEqualTo(code);
+            assertThat(finished.err())
                     .containsPattern("TestPlugins.\\w+ in \\S+ cannot be opened")
                     .doesNotContain(SECRET);
             assertThat(TestPlugins.CALLS).containsOnlyOnce("block-table opens", "block-table closes");
@@ -128,7 +128,7 @@ class PluginRunIT {
     }
 
     @Test
-    void theDemoTakesThemAndALoginWhenItsOwnMinersStayAway() throws Exception {
+    void demoAcceptsLoginPluginOnlyWithoutBuiltInMiners() throws Exception {
         String demo = "demo --listen 127.0.0.1:0 --http off --listener block-table --login customers:url=u";
         assertThat(CommandRun.of(demo.split(" ")).err()).contains("--login: would reject");
         try (CommandThread run = CommandThread.start((demo + " --miners 0").split(" "))) {

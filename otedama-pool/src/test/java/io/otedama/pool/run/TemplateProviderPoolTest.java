@@ -54,7 +54,7 @@ class TemplateProviderPoolTest {
     private final AuthorityKeyPair authority = AuthorityKeyPair.generate(new SecureRandom());
 
     @Test
-    void blocksReachTheChainAsSolutionsAlone() throws Exception {
+    void blocksReachChainThroughProviderSolutionsAlone() throws Exception {
         StratumServer stratum = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .build());
@@ -62,8 +62,8 @@ class TemplateProviderPoolTest {
                 JsonRpcClient client = new JsonRpcClient(NodeEndpoint.parse(daemon.url()), LIMITS);
                 FakeTemplateProvider provider = FakeTemplateProvider.encrypted(authority)) {
             serve(provider, new CoinRpc(client));
-            CoinNode inner =
-                    new Submitless(CoreNode.builder().endpoint(daemon.url()).build());
+            CoinNode inner = new NodeWithoutSubmitters(
+                    CoreNode.builder().endpoint(daemon.url()).build());
             TemplateProviderConfig config =
                     TemplateProviderConfig.encrypted("127.0.0.1", provider.port(), authority.publicKey());
             try (Pool pool = Pool.builder()
@@ -71,7 +71,7 @@ class TemplateProviderPoolTest {
                             .payoutAddress(ADDRESS)
                             .frontEnd(stratum)
                             .build();
-                    Mining mining = Mining.start(pool, stratum)) {
+                    BackgroundMiner mining = BackgroundMiner.start(pool, stratum)) {
                 assertThat(chain.awaitHeight(BLOCKS, Duration.ofSeconds(60))).isTrue();
                 checkChain(provider);
                 await().until(() -> mining.miner().accepted() > 0);
@@ -140,12 +140,12 @@ class TemplateProviderPoolTest {
     }
 
     /** A miner that runs in the background of the test. */
-    private record Mining(TestMiner miner) implements AutoCloseable {
-        static Mining start(Pool pool, StratumServer stratum) {
+    private record BackgroundMiner(TestMiner miner) implements AutoCloseable {
+        static BackgroundMiner start(Pool pool, StratumServer stratum) {
             pool.start();
             TestMiner miner = new TestMiner(stratum.localAddress().getPort(), new Sha256dProofOfWork());
             miner.start();
-            return new Mining(miner);
+            return new BackgroundMiner(miner);
         }
 
         @Override
@@ -155,8 +155,8 @@ class TemplateProviderPoolTest {
     }
 
     /** A node without block submitters. */
-    private static final class Submitless extends NodeDecorator {
-        Submitless(CoinNode node) {
+    private static final class NodeWithoutSubmitters extends NodeDecorator {
+        NodeWithoutSubmitters(CoinNode node) {
             super(node);
         }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class WorkFetchErrorsTest {
     private final WorkFetchErrors errors = new WorkFetchErrors();
 
-    private boolean isSpentAfter(int times, Throwable error) {
+    private boolean isExhaustedAfter(int times, Throwable error) {
         for (int i = 0; i < times; i++) {
             errors.onError("node", error, false);
         }
@@ -17,9 +17,11 @@ class WorkFetchErrorsTest {
     }
 
     @Test
-    void workThatNeverFitsIntoTheMemoryEndsTheProcess() {
-        assertThat(isSpentAfter(100, new NodeException("away"))).isFalse();
-        assertThat(isSpentAfter(3, new OutOfMemoryError())).as("a full moment").isFalse();
-        assertThat(isSpentAfter(10, new OutOfMemoryError())).isTrue();
+    void repeatedOutOfMemoryWhileFetchingWorkStopsProcess() {
+        assertThat(isExhaustedAfter(100, new NodeException("away"))).isFalse();
+        assertThat(isExhaustedAfter(3, new OutOfMemoryError()))
+                .as("a full moment")
+                .isFalse();
+        assertThat(isExhaustedAfter(10, new OutOfMemoryError())).isTrue();
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows a backup offer from the settings of one pool to what a peer pool shows its miners, over a real link. */
 class BackupOfferIT {
-    private static final Duration GENEROUS = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @TempDir
     Path directory;
@@ -53,7 +53,7 @@ class BackupOfferIT {
     }
 
     @Test
-    void aPoolIsShownToTheMinersOfItsMembersUntilItEnds() throws IOException {
+    void poolIsOfferedAsBackupToMinersOfPeersUntilItStops() throws IOException {
         try (RegtestChain chain = RegtestChain.builder().build();
                 RegtestServer node = RegtestServer.start(chain)) {
             PoolAssembly offered = PoolAssembly.of(settings(
@@ -67,7 +67,7 @@ class BackupOfferIT {
                 try (var second = PoolAssembly.of(settings("b", node.url(), "members: [\"" + key("a") + at + "\"]"))
                         .pool()) {
                     second.start();
-                    await().atMost(GENEROUS)
+                    await().atMost(TIMEOUT)
                             .until(() -> second.backupPools().stream().anyMatch(BackupPool::ready));
                     BackupPool shown = second.backupPools().get(0);
                     assertThat(shown.addresses())
@@ -80,7 +80,7 @@ class BackupOfferIT {
                             .as("the other has no publicHost")
                             .isEmpty();
                     first.close();
-                    await().atMost(GENEROUS)
+                    await().atMost(TIMEOUT)
                             .until(() -> second.backupPools().stream().noneMatch(BackupPool::ready));
                     assertThat(second.backupPools()).hasSize(1);
                 }
@@ -91,7 +91,7 @@ class BackupOfferIT {
     }
 
     @Test
-    void relayAndWatchAreOnUntilTheyAreSwitchedOff() throws IOException {
+    void relayAndWatchAreEnabledByDefault() throws IOException {
         String members = "members: [\"" + "a1".repeat(32) + "\"]\n";
         assertThat(settings("a", "http://u:p@127.0.0.1:1", members).federation())
                 .extracting(FederationSettings::relay, FederationSettings::watch)
@@ -103,14 +103,14 @@ class BackupOfferIT {
     }
 
     @Test
-    void aPublicHostIsANameAlone() {
-        ConfigurationException refused = catchThrowableOfType(
+    void publicHostMustBeBareHostName() {
+        ConfigurationException rejected = catchThrowableOfType(
                 ConfigurationException.class,
                 () -> settings(
                         "a",
                         "http://u:p@127.0.0.1:1",
                         "publicHost: \"pool.example:3333\"\nmembers: [\"" + "a1".repeat(32) + "\"]"));
-        assertThat(refused.problems()).singleElement().satisfies(problem -> {
+        assertThat(rejected.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.key()).isEqualTo("federation.publicHost");
             assertThat(problem.remedy()).contains("the name alone");
         });

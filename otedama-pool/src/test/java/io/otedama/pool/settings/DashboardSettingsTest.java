@@ -33,7 +33,7 @@ class DashboardSettingsTest {
         "stratum+tcp://10.0.0.2:3333/, 10.0.0.2, 3333",
         "[2001:db8::1]:3333, [2001:db8::1], 3333"
     })
-    void theStratumHostIsReadAsPeopleWriteIt(String written, String host, @Nullable Integer port) {
+    void stratumHostAcceptsCommonNotations(String written, String host, @Nullable Integer port) {
         DashboardSettings settings = read("stratumHost: '" + written + "'");
         problems.throwIfAny();
         assertThat(settings.stratumHost()).isEqualTo(host);
@@ -70,7 +70,7 @@ class DashboardSettingsTest {
                 "explorers: [{coin: BTX, url: 'https://a.example'}]|dashboard.explorers[0].coin",
                 "explorers: [{coin: BTC, url: 'https://a.example', block: 'https://a.example/b'}]|dashboard.explorers[0].block"
             })
-    void aMistakeNamesItsKey(String yaml, String key) {
+    void invalidValueIsReportedByKey(String yaml, String key) {
         read(yaml);
         assertThat(catchThrowableOfType(ConfigurationException.class, problems::throwIfAny)
                         .problems())

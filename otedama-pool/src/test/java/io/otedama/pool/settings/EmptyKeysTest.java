@@ -32,7 +32,7 @@ class EmptyKeysTest {
     }
 
     @Test
-    void anEmptyKeyCountsAsLeftOutAndIsNamed() throws IOException {
+    void emptyKeyIsTreatedAsAbsentAndLogged() throws IOException {
         Logger log = (Logger) LoggerFactory.getLogger(PoolOptions.class);
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
@@ -53,7 +53,7 @@ class EmptyKeysTest {
     }
 
     @Test
-    void aVariableInQuotesIsNamedToo() throws IOException {
+    void quotedVariableValueIsLogged() throws IOException {
         Path file = Files.writeString(directory.resolve("pool.yaml"), GOOD + "coinbaseTag: ${TAG}\n");
         Logger log = (Logger) LoggerFactory.getLogger(PoolOptions.class);
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
@@ -69,7 +69,7 @@ class EmptyKeysTest {
     }
 
     @Test
-    void aSectionThatIsNotIndentedIsRecognized() {
+    void detectsUnindentedSection() {
         assertThat(problems("data: x\nfederation:\nlisten: 0.0.0.0:3340\nmembers: [x]\n"))
                 .containsExactly("members: is not a setting. Indent it by two spaces if it belongs to federation");
         assertThat(problems("limits.maxWorkers: 5\n"))

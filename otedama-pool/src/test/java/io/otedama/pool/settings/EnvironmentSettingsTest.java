@@ -37,16 +37,17 @@ class EnvironmentSettingsTest {
     Path directory;
 
     private PoolSettings read(Map<String, Object> file, String... options) {
-        EnvironmentSettings own = new EnvironmentSettings(variables, Set.of(options));
-        Problems problems = new Problems(key -> own.sourceOf(key).orElse(key));
-        EnvironmentText texts = new EnvironmentText(name -> null).with(own);
+        EnvironmentSettings environmentSettings = new EnvironmentSettings(variables, Set.of(options));
+        Problems problems =
+                new Problems(key -> environmentSettings.sourceOf(key).orElse(key));
+        EnvironmentText texts = new EnvironmentText(name -> null).with(environmentSettings);
         PoolSettings settings = new SettingsReader(new Section("", file, problems, texts), problems).read();
-        assertThat(own.typoWarnings()).isEmpty();
+        assertThat(environmentSettings.typoWarnings()).isEmpty();
         return settings;
     }
 
     @Test
-    void aContainerNeedsNoFile() {
+    void environmentAloneConfiguresPool() {
         variables.put("OTEDAMA_DATA", directory.toString());
         variables.put("OTEDAMA_PAYOUT", "pplns:window=3,fee=100");
         variables.put("OTEDAMA_WALLET", "http://a:b@127.0.0.1:1/wallet/pool");
@@ -76,7 +77,7 @@ class EnvironmentSettingsTest {
 
     /** Containers mount a password as a separate file. */
     @Test
-    void theFirstSectionOfAListHasAVariableForEachKey() throws Exception {
+    void firstListEntryHasVariableForEachKey() throws Exception {
         variables.remove("OTEDAMA_NODES");
         variables.put("OTEDAMA_NODES_URL", "http://127.0.0.1:1");
         variables.put("OTEDAMA_NODES_USER", "a");
@@ -105,7 +106,7 @@ class EnvironmentSettingsTest {
     }
 
     @Test
-    void aVariableReplacesTheFileAndAnOptionReplacesBoth() {
+    void variableOverridesFileAndOptionOverridesBoth() {
         variables.put("OTEDAMA_COINBASETAG", "/of the ${environment}/");
 
         Map<String, Object> file = Map.of("coinbaseTag", "/of the file/");
@@ -115,7 +116,7 @@ class EnvironmentSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{x9", "[my pool]", "{a: b}", "'[x'"})
-    void aKeyThatTakesATextGetsItWhateverItBeginsWith(String text) throws Exception {
+    void stringKeyKeepsValueWhateverItsFirstCharacter(String text) throws Exception {
         variables.put("OTEDAMA_LISTEN", "[::1]:3333");
         variables.put("OTEDAMA_COINBASETAG", text);
         variables.put("OTEDAMA_NODES", "http://127.0.0.1:1");
@@ -132,7 +133,7 @@ class EnvironmentSettingsTest {
     }
 
     @Test
-    void aSecretStandsInAFileOfItsOwn() throws Exception {
+    void secretIsReadFromFileVariable() throws Exception {
         Path file = Files.writeString(directory.resolve("tag"), "/secret/\r\n");
         variables.put("OTEDAMA_COINBASETAG_FILE", file.toString());
         assertThat(read(Map.of()).engine().coinbaseTag()).isEqualTo("/secret/");
@@ -145,7 +146,7 @@ class EnvironmentSettingsTest {
 
     /** Docker keeps the quotes of an environment file, and Windows starts a file with a byte order mark. */
     @Test
-    void aListIsReadWhateverSurroundsIt() throws Exception {
+    void listIsParsedDespiteQuotesAndByteOrderMark() throws Exception {
         Path file = Files.writeString(
                 directory.resolve("nodes"),
                 "\ufeff[http://a:b@127.0.0.1:1,\r\n http://a:b@127.0.0.1:2]\r\n",
@@ -162,7 +163,7 @@ class EnvironmentSettingsTest {
     }
 
     @Test
-    void aMistakeIsToldByTheNameOfTheVariable() throws Exception {
+    void errorIsReportedByVariableName() throws Exception {
         Path file = Files.writeString(directory.resolve("address"), "nobody");
         variables.remove("OTEDAMA_ADDRESS");
         variables.put("OTEDAMA_ADDRESS_FILE", file.toString());
@@ -180,7 +181,7 @@ class EnvironmentSettingsTest {
     }
 
     @Test
-    void theWordsOfAKeyMayStandApart() throws IOException {
+    void variableMaySeparateWordsOfKeyWithUnderscores() throws IOException {
         variables.put("OTEDAMA_HTTP_ACCESS", "none");
         variables.put(
                 "OTEDAMA_START_TIMEOUT_FILE",
@@ -188,10 +189,10 @@ class EnvironmentSettingsTest {
         variables.put("OTEDAMA_LIMITS_IDLE_MILLIS", "123456");
         variables.put("OTEDAMA_WORK_TIMEOUT", "replaced");
         Map<String, Object> options = Map.of("http", "127.0.0.1:0", "workTimeout", "0");
-        PoolSettings apart = read(options, "http", "workTimeout");
-        assertThat(apart.engine().startTimeout()).hasSeconds(7);
-        assertThat(apart.limits().idleMillis()).isEqualTo(123_456);
-        assertThat(apart.http().access())
+        PoolSettings separated = read(options, "http", "workTimeout");
+        assertThat(separated.engine().startTimeout()).hasSeconds(7);
+        assertThat(separated.limits().idleMillis()).isEqualTo(123_456);
+        assertThat(separated.http().access())
                 .isNotEqualTo(read(Map.of("httpAccess", "miners"), "httpAccess", "workTimeout")
                         .http()
                         .access());
@@ -200,12 +201,12 @@ class EnvironmentSettingsTest {
     }
 
     @Test
-    void aMisspelledVariableIsNamed() {
-        EnvironmentSettings own = new EnvironmentSettings(Map.of("OTEDAMA_ADRESS", ADDRESS), Set.of());
+    void reportsMisspelledVariable() {
+        EnvironmentSettings environmentSettings = new EnvironmentSettings(Map.of("OTEDAMA_ADRESS", ADDRESS), Set.of());
         Problems problems = new Problems(key -> key);
-        Section root = new Section("", Map.of(), problems, new EnvironmentText(name -> null).with(own));
+        Section root = new Section("", Map.of(), problems, new EnvironmentText(name -> null).with(environmentSettings));
         assertThat(catchThrowableOfType(ConfigurationException.class, () -> new SettingsReader(root, problems).read()))
                 .isNotNull();
-        assertThat(own.typoWarnings()).containsExactly("OTEDAMA_ADRESS; did you mean OTEDAMA_ADDRESS?");
+        assertThat(environmentSettings.typoWarnings()).containsExactly("OTEDAMA_ADRESS; did you mean OTEDAMA_ADDRESS?");
     }
 }

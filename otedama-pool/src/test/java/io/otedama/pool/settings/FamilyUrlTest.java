@@ -31,7 +31,7 @@ class FamilyUrlTest {
         http://pool:p%40ss@127.0.0.1:18081      | 127.0.0.1:18081 | pool:p@ss
         http://pool:100%@127.0.0.1:18081        | 127.0.0.1:18081 | pool:100%
         """)
-    void urlsAsPeopleWriteThemAreUnderstood(String url, String name, String login) {
+    void acceptsCommonUrlNotations(String url, String name, String login) {
         URI read = read(Map.of("url", url));
 
         assertThat(FamilySettings.nameOf(read)).isEqualTo(name);

@@ -22,7 +22,7 @@ class FederationLimitsTest {
     }
 
     @Test
-    void whatOtherPoolsCannotBeToldIsRefused() {
+    void rejectsValuesTooLargeToAnnounceToPeers() {
         assertThat(SettingsProbe.accepts("federation.members", pools(64))).isTrue();
         assertThat(SettingsProbe.accepts("federation.members", pools(65))).isFalse();
         assertThat(SettingsProbe.accepts("federation.name", "ä".repeat(127))).isTrue();
@@ -35,7 +35,7 @@ class FederationLimitsTest {
     }
 
     @Test
-    void aKeyThatOthersCanReadIsNotUsed(@TempDir Path data) throws Exception {
+    void rejectsKeyFileReadableByOthers(@TempDir Path data) throws Exception {
         Path file = DataDirectory.FEDERATION_KEY.in(data);
         assertThat(CommandRun.of("federation", "key", "--data", data.toString()).exitCode())
                 .isZero();
@@ -55,9 +55,9 @@ class FederationLimitsTest {
                 {"check", "--config", settings.toString()},
                 {"run", "--config", settings.toString()}
             }) {
-                CommandRun refused = CommandRun.of(command);
-                assertThat(refused.exitCode()).as(command[0]).isEqualTo(ExitCode.CONFIGURATION);
-                assertThat(refused.err()).contains("chmod 600 " + file);
+                CommandRun rejected = CommandRun.of(command);
+                assertThat(rejected.exitCode()).as(command[0]).isEqualTo(ExitCode.CONFIGURATION);
+                assertThat(rejected.err()).contains("chmod 600 " + file);
             }
         }
     }

@@ -41,7 +41,7 @@ class ListenAddressesTest {
     }
 
     @Test
-    void httpThatNobodyAskedForLeavesItsPortToMinersAndMembers() throws IOException {
+    void defaultHttpPortYieldsToStratumAndFederationPorts() throws IOException {
         assertThat(httpPort("")).isEqualTo(8080);
         assertThat(httpPort("listen: 0.0.0.0:8080")).isZero();
         assertThat(httpPort("ports: { listen: 127.0.0.1:8080 }")).isZero();
@@ -53,7 +53,7 @@ class ListenAddressesTest {
     }
 
     @Test
-    void aPortThatIsNamedTwiceIsAMistake() throws IOException {
+    void rejectsPortConfiguredTwice() throws IOException {
         assertThat(problems("listen: 0.0.0.0:3334\nports: { listen: 127.0.0.1:3334 }"))
                 .containsExactly(
                         "ports[0].listen: 127.0.0.1:3334 is taken by listen. Give one of the two another port");

@@ -37,7 +37,7 @@ class MinerThresholdsTest {
     private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String DOGE = "DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr";
     private static final String WALLET = "http://u:p@127.0.0.1:1/wallet/w";
-    private static final String GOOD =
+    private static final String VALID_YAML =
             "nodes: http://u:p@127.0.0.1:1\naddress: " + BOB + "\npayout: pplns\nwallet: " + WALLET + "\n";
     private static final String MERGED = "merged:\n  - { chain: doge, nodes: 'http://u:p@127.0.0.1:1', address: " + DOGE
             + ", wallet: '" + WALLET + "', payments: { thresholds: { %s: 500 } } }\n";
@@ -59,9 +59,9 @@ class MinerThresholdsTest {
     }
 
     @Test
-    void theSettingsNameMinersByAddress() throws IOException {
-        PoolSettings settings = read(GOOD + "payments:\n  threshold: 70\n  thresholds:\n    " + ALICE + ": 5_000\n    "
-                + BOB.toUpperCase(Locale.ROOT) + ": '60'\n" + MERGED.formatted(DOGE));
+    void thresholdsAreKeyedByMinerAddress() throws IOException {
+        PoolSettings settings = read(VALID_YAML + "payments:\n  threshold: 70\n  thresholds:\n    " + ALICE
+                + ": 5_000\n    " + BOB.toUpperCase(Locale.ROOT) + ": '60'\n" + MERGED.formatted(DOGE));
         assertThat(Objects.requireNonNull(settings.wallet()).policy().thresholds())
                 .isEqualTo(Map.of(ALICE, 5_000L, BOB.toUpperCase(Locale.ROOT), 60L));
         assertThat(Objects.requireNonNull(settings.merged().get(0).wallet())
@@ -71,14 +71,14 @@ class MinerThresholdsTest {
     }
 
     @Test
-    void whatNamesNobodyIsRefused() {
-        String own = GOOD + "payments: { thresholds: ";
+    void rejectsInvalidAddressOrThreshold() {
+        String own = VALID_YAML + "payments: { thresholds: ";
         assertThat(problems(own + "{ " + DOGE + ": 5 } }"))
                 .singleElement()
                 .asString()
                 .startsWith("payments.thresholds: address " + DOGE + " belongs to dogecoin")
                 .endsWith("Use addresses of bitcoin-regtest");
-        assertThat(problems(GOOD + MERGED.formatted(ALICE)))
+        assertThat(problems(VALID_YAML + MERGED.formatted(ALICE)))
                 .singleElement()
                 .asString()
                 .startsWith("merged[0].payments.thresholds: address " + ALICE + " belongs to bitcoin-regtest")
@@ -93,7 +93,7 @@ class MinerThresholdsTest {
     }
 
     @Test
-    void aCommandTakesThemAsOptions() throws IOException {
+    void payoutCommandsAcceptThresholdsAsOptions() throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults())) {
             journal.append(new BootRecord().encode(bytes, 0, 1, Network.BITCOIN_REGTEST.genesis(), "rig"));
@@ -117,26 +117,27 @@ class MinerThresholdsTest {
     }
 
     @Test
-    void theChainSaysWhatATransactionMayCostUnlessTheFileDoes() throws IOException {
+    void maxFeeDefaultsToChainValueUnlessConfigured() throws IOException {
         Network dogecoin = Network.named("dogecoin").orElseThrow();
-        WalletSettings usual = Objects.requireNonNull(read(GOOD).wallet());
-        assertThat(usual.policyOn(dogecoin).maxFee()).isEqualTo(1_000_000_000);
-        assertThat(usual.policyOn(dogecoin).dust()).isEqualTo(1_000_000);
-        assertThat(usual.policyOn(Network.named("pepecoin").orElseThrow()).maxFee())
+        WalletSettings defaults = Objects.requireNonNull(read(VALID_YAML).wallet());
+        assertThat(defaults.policyOn(dogecoin).maxFee()).isEqualTo(1_000_000_000);
+        assertThat(defaults.policyOn(dogecoin).dust()).isEqualTo(1_000_000);
+        assertThat(defaults.policyOn(Network.named("pepecoin").orElseThrow()).maxFee())
                 .isEqualTo(1_000_000_000);
         assertThat(Network.known())
                 .filteredOn(chain -> chain.rules().family() == null)
                 .filteredOn(chain ->
                         !chain.name().startsWith("dogecoin") && !chain.name().startsWith("pepecoin"))
-                .allSatisfy(chain -> assertThat(usual.policyOn(chain).maxFee()).isEqualTo(10_000_000));
+                .allSatisfy(
+                        chain -> assertThat(defaults.policyOn(chain).maxFee()).isEqualTo(10_000_000));
 
-        WalletSettings written = Objects.requireNonNull(
-                read(GOOD + "payments: { maxFee: 10000000 }").wallet());
-        assertThat(written.policyOn(dogecoin).maxFee()).isEqualTo(10_000_000);
+        WalletSettings configured = Objects.requireNonNull(
+                read(VALID_YAML + "payments: { maxFee: 10000000 }").wallet());
+        assertThat(configured.policyOn(dogecoin).maxFee()).isEqualTo(10_000_000);
     }
 
     @Test
-    void aPlanListsNoPaymentThatTheChainCallsDust() throws IOException {
+    void planExcludesPaymentsBelowDustLimitOfChain() throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults())) {
             journal.append(new BootRecord()
@@ -150,22 +151,22 @@ class MinerThresholdsTest {
 
     @Test
     void theFeeRateIsFixedOrEstimatedAndMayHaveALimit() throws IOException {
-        PoolSettings fixed = read(GOOD + "payments: { feeRate: 200, maxFeeRate: 50000 }");
+        PoolSettings fixed = read(VALID_YAML + "payments: { feeRate: 200, maxFeeRate: 50000 }");
         assertThat(Objects.requireNonNull(fixed.wallet()).policy().feeRate()).isEqualTo(FeeRate.fixed(200));
         assertThat(Objects.requireNonNull(fixed.wallet()).policy().maxFeeRate()).isEqualTo(50_000);
-        PoolSettings estimated = read(GOOD + "payments: { feeTarget: 24 }");
+        PoolSettings estimated = read(VALID_YAML + "payments: { feeTarget: 24 }");
         assertThat(Objects.requireNonNull(estimated.wallet()).policy().feeRate().targetBlocks())
                 .isEqualTo(24);
 
-        assertThat(problems(GOOD + "payments: { feeTarget: 0 }"))
+        assertThat(problems(VALID_YAML + "payments: { feeTarget: 0 }"))
                 .singleElement()
                 .asString()
                 .contains("payments.feeTarget");
-        assertThat(problems(GOOD + "payments: { feeRate: -1 }"))
+        assertThat(problems(VALID_YAML + "payments: { feeRate: -1 }"))
                 .singleElement()
                 .asString()
                 .contains("payments.feeRate");
-        assertThat(problems(GOOD + "payments: { feeRate: 2000, maxFeeRate: 50 }"))
+        assertThat(problems(VALID_YAML + "payments: { feeRate: 2000, maxFeeRate: 50 }"))
                 .singleElement()
                 .asString()
                 .contains("payments.maxFeeRate");

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PluginSettingsTest {
     private static final String SECRET = "hunter2";
-    private static final String GOOD =
+    private static final String VALID_YAML =
             "nodes: http://u:p@127.0.0.1:1\naddress: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080\n";
 
     @TempDir
@@ -29,7 +29,7 @@ class PluginSettingsTest {
 
     private PoolSettings read(String yaml, Map<String, String> variables) throws IOException {
         TestPlugins.CALLS.clear();
-        Path file = Files.writeString(directory.resolve("pool.yaml"), GOOD + yaml);
+        Path file = Files.writeString(directory.resolve("pool.yaml"), VALID_YAML + yaml);
         return PoolOptions.ofHost(file, Map.of(), variables, PluginSettings.HostObjects.NONE)
                 .load(new EnvironmentText(variables::get));
     }
@@ -44,7 +44,7 @@ class PluginSettingsTest {
                 "listeners: block-table:url=${URL},every=${FIVE}, block-table",
                 "listeners: ['${FIRST}', block-table]"
             })
-    void theWaysToWriteAListMeanTheSame(String yaml) throws IOException {
+    void listNotationsAreEquivalent(String yaml) throws IOException {
         assertThat(read(yaml, Map.of("URL", "a", "FIVE", "5", "FIRST", "block-table:url=a,every=5"))
                         .plugins()
                         .listeners())
@@ -53,7 +53,7 @@ class PluginSettingsTest {
     }
 
     @Test
-    void aValueKeepsItsSignsAndInQuotesOrFromAVariableItsCommas() throws IOException {
+    void valueKeepsSpecialCharactersAndQuotedOrSubstitutedCommas() throws IOException {
         PoolSettings settings =
                 read("login: customers:url='db://h1,h2/x?a=1&b=2',password=${PW}", Map.of("PW", "a,every=3 ${B}"));
         assertThat(TestPlugins.CALLS).containsExactly("customers has db://h1,h2/x?a=1&b=2 a,every=3 ${B} 10");
@@ -64,14 +64,14 @@ class PluginSettingsTest {
     }
 
     @Test
-    void everyMistakeIsListedAtOnceWithItsJar() {
-        ConfigurationException wrong = catchThrowableOfType(
+    void allErrorsAreListedTogetherWithPluginJar() {
+        ConfigurationException error = catchThrowableOfType(
                 ConfigurationException.class,
                 () -> read(
                         "login: customers:every=0,pasword=" + SECRET
                                 + "\nlisteners: blocks\nmetrics: metrics-file:fail=soon,file=a,file=b",
                         Map.of()));
-        assertThat(wrong.problems())
+        assertThat(error.problems())
                 .extracting(ConfigProblem::key)
                 .containsExactly(
                         "login.customers.url",
@@ -80,7 +80,7 @@ class PluginSettingsTest {
                         "listeners",
                         "metrics.metrics-file.file",
                         "metrics.metrics-file.fail");
-        assertThat(wrong)
+        assertThat(error)
                 .hasMessageContaining("no ListenerPlugin is called 'blocks'. There are block-table (")
                 .hasMessageContaining("is missing (" + TestPlugins.Login.class.getName() + " in ")
                 .hasMessageNotContaining(SECRET);
@@ -103,13 +103,13 @@ class PluginSettingsTest {
                 "listeners:\n  - block-table: password=hunter2",
                 "metrics: nothing:password=my,hunter2"
             })
-    void noMistakeShowsASecret(String yaml) {
-        ConfigurationException wrong = catchThrowableOfType(ConfigurationException.class, () -> read(yaml, Map.of()));
-        assertThat(wrong).hasMessageNotContaining(SECRET).hasNoCause();
+    void errorsNeverRevealSecrets(String yaml) {
+        ConfigurationException error = catchThrowableOfType(ConfigurationException.class, () -> read(yaml, Map.of()));
+        assertThat(error).hasMessageNotContaining(SECRET).hasNoCause();
     }
 
     @Test
-    void aVariableThatIsNotSetIsOneMistake() {
+    void unsetVariableCausesSingleError() {
         assertThat(catchThrowableOfType(
                                 ConfigurationException.class, () -> read("login: customers:url=${URL}", Map.of()))
                         .problems())
@@ -119,7 +119,7 @@ class PluginSettingsTest {
     }
 
     @Test
-    void aPasswordInAFileThatEverybodyReadsIsNoticed() throws IOException {
+    void detectsPasswordInWorldReadableFile() throws IOException {
         Path file = Files.createFile(directory.resolve("open.yaml"));
         assertThat(file.toFile().setReadable(true, false)).isTrue();
         assertThat(FileWarnings.exposesSecret(file, Map.of("login", "customers:password=" + SECRET)))
@@ -129,14 +129,14 @@ class PluginSettingsTest {
     }
 
     @Test
-    void offMeansNone() throws IOException {
+    void offDisablesPlugins() throws IOException {
         assertThat(read("login: customers:url=u\nlisteners: none\nmetrics: false", Map.of("OTEDAMA_LOGIN", "off"))
                         .plugins())
                 .isEqualTo(PluginSettings.NONE);
     }
 
     @Test
-    void aCommaThatCutsAValueGetsItsRemedy() {
+    void suggestsQuotesWhenCommaSplitsValue() {
         assertThat(catchThrowableOfType(
                         ConfigurationException.class,
                         () -> read("login: customers:url=jdbc:mysql://(host=a,port=1)/db", Map.of())))
@@ -144,10 +144,10 @@ class PluginSettingsTest {
     }
 
     @Test
-    void aStrangersVariableIsNoLoginBesideThatOfTheHost() throws IOException {
+    void unrelatedVariableDoesNotConflictWithLoginOfHostApplication() throws IOException {
         PluginSettings.HostObjects host =
                 new PluginSettings.HostObjects(MinerAuthenticator.everybody(), List.of(), List.of());
-        Path file = Files.writeString(directory.resolve("pool.yaml"), GOOD);
+        Path file = Files.writeString(directory.resolve("pool.yaml"), VALID_YAML);
         assertThat(PoolOptions.ofHost(file, Map.of(), Map.of("OTEDAMA_LOGIN_URL", "x"), host)
                         .load()
                         .plugins()
@@ -156,10 +156,10 @@ class PluginSettingsTest {
     }
 
     @Test
-    void aCommandThatRunsNoPoolNeedsNeitherTheirJarsNorTheirVariables() throws IOException {
+    void commandsThatRunNoPoolNeedNoPluginJarsOrVariables() throws IOException {
         Path file = Files.writeString(
                 directory.resolve("pool.yaml"),
-                GOOD + "login: absent:url=${NOT_SET}\nlisteners: absent\nmetrics: absent");
+                VALID_YAML + "login: absent:url=${NOT_SET}\nlisteners: absent\nmetrics: absent");
         assertThat(CommandRun.of("notify", "test", "--config", file.toString()).err())
                 .contains("No notification recipients");
         assertThat(CommandRun.of("replica", "status", "--config", file.toString())

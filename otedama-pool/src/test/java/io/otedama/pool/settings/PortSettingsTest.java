@@ -23,27 +23,27 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 class PortSettingsTest {
-    private static final String GOOD =
+    private static final String VALID_YAML =
             "nodes: http://user:pass@127.0.0.1:8332\naddress: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080\n";
 
     @TempDir
     Path directory;
 
     private PoolSettings read(String yaml) throws IOException {
-        Path file = Files.writeString(directory.resolve("pool.yaml"), GOOD + yaml);
+        Path file = Files.writeString(directory.resolve("pool.yaml"), VALID_YAML + yaml);
         Problems problems = new Problems(key -> key);
         Section root = new Section("", YamlFile.read(file), problems, new EnvironmentText(name -> null));
         return new SettingsReader(root, problems).read();
     }
 
-    private List<String> keys(String yaml) {
+    private List<String> problemKeys(String yaml) {
         return catchThrowableOfType(ConfigurationException.class, () -> read(yaml)).problems().stream()
                 .map(ConfigProblem::key)
                 .toList();
     }
 
     @Test
-    void eachPortHasItsTerms() throws IOException {
+    void eachPortHasItsOwnSettings() throws IOException {
         PortSettings ports = read("""
             tls: { certificate: a.pem, key: b.pem }
             proxies: [10.0.0.0/8, "::1/128"]
@@ -69,28 +69,29 @@ class PortSettingsTest {
     }
 
     @Test
-    void everyMistakeIsNamed() {
-        assertThat(keys("tls: { certificate: a.pem }")).containsExactly("tls.key");
-        assertThat(keys("proxies: [somewhere]")).containsExactly("proxies");
-        assertThat(keys("ports: [ { difficulty: 5 }, { listen: x, tls: maybe }, 7 ]"))
+    void everyErrorIsReportedByKey() {
+        assertThat(problemKeys("tls: { certificate: a.pem }")).containsExactly("tls.key");
+        assertThat(problemKeys("proxies: [somewhere]")).containsExactly("proxies");
+        assertThat(problemKeys("ports: [ { difficulty: 5 }, { listen: x, tls: maybe }, 7 ]"))
                 .containsExactlyInAnyOrder("ports[0].listen", "ports[1].listen", "ports[1].tls", "ports[2]");
-        assertThat(keys("ports: { listen: \"127.0.0.1:1\", tls: required }")).containsExactly("ports[0].tls");
-        assertThat(keys("ports: { listen: \"127.0.0.1:1\", difficulty: 0.1 }"))
+        assertThat(problemKeys("ports: { listen: \"127.0.0.1:1\", tls: required }"))
+                .containsExactly("ports[0].tls");
+        assertThat(problemKeys("ports: { listen: \"127.0.0.1:1\", difficulty: 0.1 }"))
                 .as("below the pool's minimum")
                 .containsExactly("ports[0].difficulty");
-        assertThat(keys("ports: { listen: \"127.0.0.1:1\", difficulty: 5, min: 2 }"))
+        assertThat(problemKeys("ports: { listen: \"127.0.0.1:1\", difficulty: 5, min: 2 }"))
                 .containsExactly("ports[0].min");
-        assertThat(keys("difficulty: 16\nports: { listen: \"127.0.0.1:1\", start: 5 }"))
+        assertThat(problemKeys("difficulty: 16\nports: { listen: \"127.0.0.1:1\", start: 5 }"))
                 .as("the pool's is the same for everybody")
                 .containsExactly("ports[0].start");
-        assertThat(keys("ports: { listen: \"127.0.0.1:1\", port: 5 }")).containsExactly("ports[0].port");
+        assertThat(problemKeys("ports: { listen: \"127.0.0.1:1\", port: 5 }")).containsExactly("ports[0].port");
     }
 
     /** An option overrides the file's key for a single run. */
     @Test
-    void anOptionSwitchesHttpOffWhateverTheFileSaysOfIt() throws IOException {
+    void httpOffOptionOverridesAllHttpKeysOfFile() throws IOException {
         Path file = Files.writeString(
-                directory.resolve("pool.yaml"), GOOD + "httpAccess: pool\nhttpOrigins: https://pool.example\n");
+                directory.resolve("pool.yaml"), VALID_YAML + "httpAccess: pool\nhttpOrigins: https://pool.example\n");
         PoolOptions off = CommandLine.populateCommand(new PoolOptions(), "--config=" + file, "--http=off");
         assertThat(off.load(new EnvironmentText(name -> null)).http()).isNull();
         PoolOptions both =

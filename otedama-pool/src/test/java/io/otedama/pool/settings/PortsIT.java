@@ -36,7 +36,7 @@ class PortsIT {
     Path directory;
 
     @Test
-    void eachPortServesOnItsTermsAndBlocksAreFoundInsideTls() throws Exception {
+    void eachPortUsesItsOwnSettingsAndBlocksAreFoundOverTls() throws Exception {
         TestCertificate certificate = TestCertificate.of("EC", "pool", Duration.ofDays(365));
         TlsFiles files = certificate.write(directory);
         RegtestChain chain = RegtestChain.builder().bits(0x2000ffff).build();

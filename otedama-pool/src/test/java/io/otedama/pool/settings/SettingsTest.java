@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SettingsTest {
-    private static final String GOOD =
+    private static final String VALID_YAML =
             "nodes: http://user:pass@127.0.0.1:8332\naddress: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080\n";
 
     @TempDir
@@ -56,13 +56,13 @@ class SettingsTest {
                 .problems();
     }
 
-    private List<String> keys(String yaml) {
+    private List<String> problemKeys(String yaml) {
         return problems(yaml).stream().map(ConfigProblem::key).toList();
     }
 
     @Test
-    void defaultsAreWhatTheyAreSaidToBe() throws IOException {
-        PoolSettings settings = read(GOOD);
+    void defaultsMatchDocumentation() throws IOException {
+        PoolSettings settings = read(VALID_YAML);
 
         assertThat(settings.listen().getPort()).isEqualTo(3333);
         assertThat(settings.engine().algorithm()).isNull();
@@ -76,24 +76,24 @@ class SettingsTest {
     }
 
     @Test
-    void payoutsHaveADirectoryAlsoWhenNoneIsNamed() throws IOException {
-        PoolSettings settings = read(GOOD + "payout: pplns\ndurability: os");
+    void payoutImpliesDefaultDataDirectory() throws IOException {
+        PoolSettings settings = read(VALID_YAML + "payout: pplns\ndurability: os");
         assertThat(settings.data()).isEqualTo(DataDirectory.DEFAULT_PATH);
         assertThat(settings.durability()).isEqualTo(Durability.OPERATING_SYSTEM);
-        assertThat(read(GOOD + "payout: pplns\ndata: x").data()).isEqualTo(Path.of("x"));
+        assertThat(read(VALID_YAML + "payout: pplns\ndata: x").data()).isEqualTo(Path.of("x"));
     }
 
     @Test
-    void durabilityIsThatOfAJournalOnDisk() throws IOException {
-        assertThat(read(GOOD + "data: x\ndurability: interval:250ms").durability())
+    void durabilityRequiresOnDiskJournal() throws IOException {
+        assertThat(read(VALID_YAML + "data: x\ndurability: interval:250ms").durability())
                 .isEqualTo(Durability.every(Duration.ofMillis(250)));
-        assertThat(keys(GOOD + "durability: os")).containsExactly("durability");
-        assertThat(keys(GOOD + "data: x\ndurability: interval:9h")).hasSize(1);
+        assertThat(problemKeys(VALID_YAML + "durability: os")).containsExactly("durability");
+        assertThat(problemKeys(VALID_YAML + "data: x\ndurability: interval:9h")).hasSize(1);
     }
 
     @Test
     void httpListensUnlessItIsOff() throws IOException {
-        assertThat(read(GOOD).http())
+        assertThat(read(VALID_YAML).http())
                 .isEqualTo(new HttpPort(
                         new InetSocketAddress("127.0.0.1", 8080),
                         false,
@@ -102,52 +102,52 @@ class SettingsTest {
                         List.of(),
                         List.of(),
                         List.of()));
-        assertThat(read(GOOD + "http: off").http()).isNull();
+        assertThat(read(VALID_YAML + "http: off").http()).isNull();
         HttpPort own = Objects.requireNonNull(
-                read(GOOD + "http: 127.0.0.1:0\nhttpAccess: pool").http());
+                read(VALID_YAML + "http: 127.0.0.1:0\nhttpAccess: pool").http());
         assertThat(own.explicit()).isTrue();
         assertThat(own.access()).isEqualTo(PublicAccess.POOL);
-        assertThat(keys(GOOD + "http: nowhere")).containsExactly("http");
-        assertThat(keys(GOOD + "httpAccess: all")).containsExactly("httpAccess");
-        assertThat(keys(GOOD + "http: off\nhttpAccess: pool")).containsExactly("httpAccess");
-        assertThat(keys(GOOD + "http: off\nhttpTls: true")).containsExactly("httpTls");
-        assertThat(keys(GOOD + "httpTls: true")).containsExactly("httpTls");
-        assertThat(Objects.requireNonNull(read(GOOD + "httpOrigins: [https://pool.example]")
+        assertThat(problemKeys(VALID_YAML + "http: nowhere")).containsExactly("http");
+        assertThat(problemKeys(VALID_YAML + "httpAccess: all")).containsExactly("httpAccess");
+        assertThat(problemKeys(VALID_YAML + "http: off\nhttpAccess: pool")).containsExactly("httpAccess");
+        assertThat(problemKeys(VALID_YAML + "http: off\nhttpTls: true")).containsExactly("httpTls");
+        assertThat(problemKeys(VALID_YAML + "httpTls: true")).containsExactly("httpTls");
+        assertThat(Objects.requireNonNull(read(VALID_YAML + "httpOrigins: [https://pool.example]")
                                 .http())
                         .origins())
                 .containsExactly("https://pool.example");
-        assertThat(keys(GOOD + "httpTls: maybe")).containsExactly("httpTls");
-        assertThat(Objects.requireNonNull(read(GOOD + "httpTls: true\ntls: { certificate: a.pem, key: b.pem }")
+        assertThat(problemKeys(VALID_YAML + "httpTls: maybe")).containsExactly("httpTls");
+        assertThat(Objects.requireNonNull(read(VALID_YAML + "httpTls: true\ntls: { certificate: a.pem, key: b.pem }")
                                 .http())
                         .tls())
                 .isEqualTo(new TlsFiles(Path.of("a.pem"), Path.of("b.pem")));
     }
 
     @Test
-    void eachPoolOfAFederationIsNamedOnce() throws IOException {
-        String member = "ab".repeat(32);
-        String start = GOOD + "data: x\nfederation:\n  members: ";
-        assertThat(Objects.requireNonNull(read(start + member + "@b.example").federation())
+    void rejectsDuplicateFederationPeer() throws IOException {
+        String peerKey = "ab".repeat(32);
+        String start = VALID_YAML + "data: x\nfederation:\n  members: ";
+        assertThat(Objects.requireNonNull(read(start + peerKey + "@b.example").federation())
                         .members())
                 .hasSize(1);
-        assertThat(problems(start + "[" + member + "@b.example, " + member.toUpperCase(Locale.ROOT) + "]"))
+        assertThat(problems(start + "[" + peerKey + "@b.example, " + peerKey.toUpperCase(Locale.ROOT) + "]"))
                 .singleElement()
                 .asString()
                 .contains("federation.members", "twice", "List each pool once");
     }
 
     @Test
-    void oneMistakeHasOneMessage() {
-        String member = "ab".repeat(32);
-        assertThat(keys(GOOD + "federation: on")).containsExactly("federation");
-        assertThat(keys(GOOD + "data: x\nfederation: { members: [" + member + ": b.example] }"))
+    void oneErrorProducesOneMessage() {
+        String peerKey = "ab".repeat(32);
+        assertThat(problemKeys(VALID_YAML + "federation: on")).containsExactly("federation");
+        assertThat(problemKeys(VALID_YAML + "data: x\nfederation: { members: [" + peerKey + ": b.example] }"))
                 .containsExactly("federation.members[0]");
-        assertThat(keys(GOOD + "tls: a.pem")).containsExactly("tls");
-        String doge = GOOD + "merged: { chain: doge, address: DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr";
-        assertThat(keys(doge + " }")).containsExactly("merged[0].nodes");
+        assertThat(problemKeys(VALID_YAML + "tls: a.pem")).containsExactly("tls");
+        String doge = VALID_YAML + "merged: { chain: doge, address: DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr";
+        assertThat(problemKeys(doge + " }")).containsExactly("merged[0].nodes");
         String paid =
                 ", nodes: 'http://u:p@127.0.0.1:1', wallet: 'http://u:p@127.0.0.1:1', payments: { threshold: 0 } }";
-        assertThat(keys(doge + paid)).containsExactly("merged[0].payments.threshold");
+        assertThat(problemKeys(doge + paid)).containsExactly("merged[0].payments.threshold");
     }
 
     private Path ownChain() throws IOException {
@@ -162,15 +162,15 @@ class SettingsTest {
 
     @Test
     void chainsAreDescribedInAFile() throws IOException {
-        String key = GOOD + "chains: ";
+        String key = VALID_YAML + "chains: ";
         read(key + ownChain());
         read(key + ownChain());
         assertThat(Network.known()).extracting(Network::name).containsOnlyOnce("settingscoin");
-        assertThat(keys(key + "nowhere.txt")).containsExactly("nowhere.txt");
+        assertThat(problemKeys(key + "nowhere.txt")).containsExactly("nowhere.txt");
     }
 
     @Test
-    void theExampleFileIsGoodAsItIsAndWithEveryCommentedKey() throws IOException {
+    void exampleFileIsValidAsIsAndFullyUncommented() throws IOException {
         Path example = Path.of("../examples/pool.yaml");
         Map<String, String> environment =
                 Map.of("OTEDAMA_RPC_PASSWORD", "secret-one", "OTEDAMA_WALLET_PASSPHRASE", "y");
@@ -205,8 +205,9 @@ class SettingsTest {
     }
 
     @Test
-    void theGuardIsReadStrictly() throws IOException {
-        GuardConfig guard = read(GOOD + "guard:\n  exempt: []\n  deny: 203.0.113.0/24\n  address: { connects: 5/2 }\n"
+    void guardSettingsAreValidatedStrictly() throws IOException {
+        GuardConfig guard = read(VALID_YAML
+                        + "guard:\n  exempt: []\n  deny: 203.0.113.0/24\n  address: { connects: 5/2 }\n"
                         + "  ladder: { ban: 200 }\n  points: { staleShare: 0 }\n  firstBan: 60\n")
                 .engine()
                 .guard();
@@ -218,28 +219,30 @@ class SettingsTest {
         assertThat(guard.ladder().ban()).isEqualTo(200);
         assertThat(guard.pointsOf(Misbehaviour.STALE_SHARE)).isZero();
         assertThat(guard.firstBan()).isEqualTo(Duration.ofMinutes(1));
-        assertThat(keys(GOOD + "guard: { exempt: [nowhere], adress: { connects: 5/2 }, subnet: { shares: 5 } }"))
+        assertThat(problemKeys(
+                        VALID_YAML + "guard: { exempt: [nowhere], adress: { connects: 5/2 }, subnet: { shares: 5 } }"))
                 .containsExactly("guard.subnet.shares", "guard.exempt", "guard.adress");
-        assertThat(problems(GOOD + "guard: { adress: {} }"))
+        assertThat(problems(VALID_YAML + "guard: { adress: {} }"))
                 .singleElement()
                 .extracting(ConfigProblem::remedy)
                 .isEqualTo("Did you mean guard.address?");
-        assertThat(keys(GOOD + "guard: { firstBan: 0, points: { staleShare: -1 }, global: { bytes: 0/1 } }"))
+        assertThat(problemKeys(
+                        VALID_YAML + "guard: { firstBan: 0, points: { staleShare: -1 }, global: { bytes: 0/1 } }"))
                 .containsExactly("guard.global.bytes", "guard.points.staleShare", "guard.firstBan");
     }
 
     @Test
-    void paymentsAreReadStrictly() {
-        String wallet = GOOD + "wallet: http://u:p@127.0.0.1:8332/wallet/w\n";
-        assertThat(keys(wallet + "payments: { fee: nobody, approval: later, threshold: 0, intervall: 5 }"))
+    void paymentSettingsAreValidatedStrictly() {
+        String wallet = VALID_YAML + "wallet: http://u:p@127.0.0.1:8332/wallet/w\n";
+        assertThat(problemKeys(wallet + "payments: { fee: nobody, approval: later, threshold: 0, intervall: 5 }"))
                 .containsExactlyInAnyOrder(
                         "payments.fee", "payments.approval", "payments.threshold", "payments.intervall");
-        assertThat(keys(GOOD + "walletPassphrase: x\npayments: { fee: pool }"))
+        assertThat(problemKeys(VALID_YAML + "walletPassphrase: x\npayments: { fee: pool }"))
                 .containsExactlyInAnyOrder("walletPassphrase", "payments");
     }
 
     @Test
-    void onlyAddressesThatSomebodyCanOwnAreTaken() {
+    void rejectsAddressWithUndefinedWitnessVersion() {
         String pegIn = "rltc1fzyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygsxdhr8t";
         assertThat(problems("nodes: http://u:p@127.0.0.1:8332\naddress: " + pegIn
                         + "\npayout: pplns:donation=5,donation-to=" + pegIn))
@@ -250,19 +253,20 @@ class SettingsTest {
     }
 
     @Test
-    void aTemplateProviderIsReadStrictly() throws IOException {
-        assertThat(bitcoinOf(read(GOOD)).templateProvider()).isNull();
-        assertThat(Objects.requireNonNull(bitcoinOf(read(GOOD + "templateProvider: tp.test:8442"))
+    void templateProviderIsValidatedStrictly() throws IOException {
+        assertThat(bitcoinOf(read(VALID_YAML)).templateProvider()).isNull();
+        assertThat(Objects.requireNonNull(bitcoinOf(read(VALID_YAML + "templateProvider: tp.test:8442"))
                                 .templateProvider())
                         .host())
                 .isEqualTo("tp.test");
-        assertThat(keys(GOOD + "templateProvider: tp.test:8442/notAKey")).containsExactly("templateProvider");
-        assertThat(keys(GOOD + "templateProvider: 8442")).containsExactly("templateProvider");
+        assertThat(problemKeys(VALID_YAML + "templateProvider: tp.test:8442/notAKey"))
+                .containsExactly("templateProvider");
+        assertThat(problemKeys(VALID_YAML + "templateProvider: 8442")).containsExactly("templateProvider");
     }
 
     @Test
-    void everyMistakeIsListedWithItsKey() {
-        assertThat(keys("""
+    void everyErrorIsListedWithItsKey() {
+        assertThat(problemKeys("""
             nodes:
               - url: ftp://127.0.0.1
                 user: me
@@ -301,8 +305,8 @@ class SettingsTest {
     }
 
     @Test
-    void anUnknownKeyIsToldTheNearestKnownOne() {
-        assertThat(problems(GOOD + "coinbasetag: x\nlimits: { maxConections: 5 }\nzzzzzzzz: 1\n"))
+    void unknownKeySuggestsNearestKnownKey() {
+        assertThat(problems(VALID_YAML + "coinbasetag: x\nlimits: { maxConections: 5 }\nzzzzzzzz: 1\n"))
                 .extracting(ConfigProblem::remedy)
                 .satisfiesExactlyInAnyOrder(
                         remedy -> assertThat(remedy).isEqualTo("Did you mean limits.maxConnections?"),
@@ -311,37 +315,42 @@ class SettingsTest {
     }
 
     @Test
-    void difficultyIsFixedOrFollowsTheMiner() throws IOException {
-        assertThat(read(GOOD + "difficulty: 0.000001").difficulty().fixed()).isEqualTo(Difficulty.of("0.000001"));
-        assertThat(read(GOOD + "difficulty: 1e-7").difficulty().fixed()).isEqualTo(Difficulty.of("0.0000001"));
-        assertThat(read(GOOD + "difficulty: { fixed: 65536 }").difficulty().fixed())
+    void difficultyIsFixedOrVardiff() throws IOException {
+        assertThat(read(VALID_YAML + "difficulty: 0.000001").difficulty().fixed())
+                .isEqualTo(Difficulty.of("0.000001"));
+        assertThat(read(VALID_YAML + "difficulty: 1e-7").difficulty().fixed()).isEqualTo(Difficulty.of("0.0000001"));
+        assertThat(read(VALID_YAML + "difficulty: { fixed: 65536 }")
+                        .difficulty()
+                        .fixed())
                 .isEqualTo(Difficulty.of(65536));
-        ShareDifficulty follows = read(GOOD + "difficulty: { start: 8, min: 2, max: 64, interval: 10 }")
+        ShareDifficulty vardiff = read(VALID_YAML + "difficulty: { start: 8, min: 2, max: 64, interval: 10 }")
                 .difficulty();
-        assertThat(follows.fixed()).isNull();
-        assertThat(follows.vardiff().interval()).isEqualTo(Duration.ofSeconds(10));
-        assertThat(follows.vardiff().startDifficulty()).isEqualTo(Difficulty.of(8));
-        assertThat(follows.min()).isEqualTo(Difficulty.of(2));
-        assertThat(keys(GOOD + "difficulty: { fixed: 1, start: 8 }")).containsExactly("difficulty.start");
-        assertThat(keys(GOOD + "difficulty: [1]")).containsExactly("difficulty");
-        assertThat(keys(GOOD + "difficulty: .inf")).containsExactly("difficulty");
+        assertThat(vardiff.fixed()).isNull();
+        assertThat(vardiff.vardiff().interval()).isEqualTo(Duration.ofSeconds(10));
+        assertThat(vardiff.vardiff().startDifficulty()).isEqualTo(Difficulty.of(8));
+        assertThat(vardiff.min()).isEqualTo(Difficulty.of(2));
+        assertThat(problemKeys(VALID_YAML + "difficulty: { fixed: 1, start: 8 }"))
+                .containsExactly("difficulty.start");
+        assertThat(problemKeys(VALID_YAML + "difficulty: [1]")).containsExactly("difficulty");
+        assertThat(problemKeys(VALID_YAML + "difficulty: .inf")).containsExactly("difficulty");
     }
 
     @Test
-    void textsAndNumbersMayComeFromTheEnvironment() throws IOException {
-        PoolSettings settings = read(GOOD + "listen: 127.0.0.1:${PORT}\nlimits: { maxConnections: \"${LINES}\" }\n");
+    void stringsAndNumbersMayComeFromEnvironment() throws IOException {
+        PoolSettings settings =
+                read(VALID_YAML + "listen: 127.0.0.1:${PORT}\nlimits: { maxConnections: \"${LINES}\" }\n");
         assertThat(settings.listen().getPort()).isEqualTo(3334);
         assertThat(settings.limits().maxConnections()).isEqualTo(1024);
-        assertThat(problems(GOOD + "data: ${NOWHERE}/x"))
+        assertThat(problems(VALID_YAML + "data: ${NOWHERE}/x"))
                 .singleElement()
                 .satisfies(p -> assertThat(p.toString()).contains("data: ", "${NOWHERE} is not set"));
     }
 
     @Test
-    void aUrlTakesAnyPasswordFromTheEnvironment() throws IOException {
+    void urlAcceptsAnyPasswordFromEnvironment() throws IOException {
         String url = "http://me:${SECRET}@127.0.0.1:8332";
         PoolSettings settings =
-                read(GOOD.replace("http://user:pass@127.0.0.1:8332", url) + "wallet: " + url + "/wallet/w");
+                read(VALID_YAML.replace("http://user:pass@127.0.0.1:8332", url) + "wallet: " + url + "/wallet/w");
         assertThat(bitcoinOf(settings).nodes().get(0).name()).isEqualTo("127.0.0.1:8332");
         assertThat(Objects.requireNonNull(bitcoinOf(settings).wallet())
                         .endpoint()
@@ -350,12 +359,12 @@ class SettingsTest {
     }
 
     @Test
-    void notificationsComeFromAnAddressWithAPort() throws IOException {
-        assertThat(bitcoinOf(read(GOOD + "zmq: ['tcp://[::1]:28332', tcp://my_node:28332]"))
+    void zmqRequiresTcpAddressWithValidPort() throws IOException {
+        assertThat(bitcoinOf(read(VALID_YAML + "zmq: ['tcp://[::1]:28332', tcp://my_node:28332]"))
                         .zmq())
                 .hasSize(2);
-        for (String wrong : List.of("tcp://127.0.0.1:83332", "tcp://[::1:28332", "http://me:geheim@127.0.0.1:8332")) {
-            assertThat(problems(GOOD + "zmq: '" + wrong + "'"))
+        for (String invalid : List.of("tcp://127.0.0.1:83332", "tcp://[::1:28332", "http://me:geheim@127.0.0.1:8332")) {
+            assertThat(problems(VALID_YAML + "zmq: '" + invalid + "'"))
                     .singleElement()
                     .asString()
                     .startsWith("zmq: ")
@@ -381,14 +390,14 @@ class SettingsTest {
     }
 
     @Test
-    void yamlThatIsNoneIsToldWhere() {
-        assertThat(problems(GOOD + "data: a: b"))
+    void invalidYamlIsReportedWithItsLocation() {
+        assertThat(problems(VALID_YAML + "data: a: b"))
                 .singleElement()
                 .satisfies(p -> assertThat(p.problem()).contains("line 3"));
-        assertThat(problems(GOOD + GOOD))
+        assertThat(problems(VALID_YAML + VALID_YAML))
                 .singleElement()
                 .satisfies(p -> assertThat(p.remedy()).contains("duplicate key"));
-        assertThat(problems(GOOD + "listen:0.0.0.0:3333\ndata: x"))
+        assertThat(problems(VALID_YAML + "listen:0.0.0.0:3333\ndata: x"))
                 .singleElement()
                 .asString()
                 .contains("line 3", "a space after the colon");
@@ -396,22 +405,22 @@ class SettingsTest {
                 .singleElement()
                 .satisfies(p -> assertThat(p.problem()).contains("is a list"));
         assertThat(problems("x: !!java.io.File [a]")).hasSize(1);
-        assertThat(keys("")).containsExactly("nodes", "address");
+        assertThat(problemKeys("")).containsExactly("nodes", "address");
     }
 
     @Test
-    void aSettingsFileIsBounded() throws IOException {
-        assertThat(bitcoinOf(read(GOOD + "#".repeat(YamlFile.MAX_BYTES - GOOD.length())))
+    void settingsFileSizeIsLimited() throws IOException {
+        assertThat(bitcoinOf(read(VALID_YAML + "#".repeat(YamlFile.MAX_BYTES - VALID_YAML.length())))
                         .nodes())
                 .hasSize(1);
-        assertThat(problems(GOOD + "#".repeat(YamlFile.MAX_BYTES - GOOD.length() + 1)))
+        assertThat(problems(VALID_YAML + "#".repeat(YamlFile.MAX_BYTES - VALID_YAML.length() + 1)))
                 .singleElement()
                 .satisfies(p -> assertThat(p.problem()).contains("larger"));
     }
 
     @Test
-    void waitModesAreWrittenInSmallLetters() throws IOException {
-        assertThat(read(GOOD + "pipeline: { waitMode: busy-spin }")
+    void waitModesAreWrittenInLowerCase() throws IOException {
+        assertThat(read(VALID_YAML + "pipeline: { waitMode: busy-spin }")
                         .engine()
                         .pipeline()
                         .waitMode())

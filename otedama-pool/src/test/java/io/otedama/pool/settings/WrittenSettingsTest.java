@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Settings as people and their editors write them: a value is read as literal text, and its key determines the type.
  */
 class WrittenSettingsTest {
-    private static final String GOOD =
+    private static final String VALID_YAML =
             "nodes: http://user:pass@127.0.0.1:8332\naddress: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080\n";
     private static final Map<String, String> ENVIRONMENT =
             Map.of("WINDOWS", "secret\r\n", "EMPTY", "", "LOST", "gr\ufffd\ufffdn", "SECRET", "x");
@@ -57,19 +57,19 @@ class WrittenSettingsTest {
     }
 
     private PoolSettings read(String yaml) throws IOException {
-        return new SettingsReader(section(GOOD + yaml), problems).read();
+        return new SettingsReader(section(VALID_YAML + yaml), problems).read();
     }
 
     private ConfigProblem problem(String yaml) {
-        ConfigurationException wrong =
+        ConfigurationException error =
                 catchThrowableOfType(ConfigurationException.class, () -> new WrittenSettingsTest(directory).read(yaml));
-        assertThat(wrong).as(yaml).isNotNull();
-        return wrong.problems().get(0);
+        assertThat(error).as(yaml).isNotNull();
+        return error.problems().get(0);
     }
 
     /** Docker keeps the quotes of an environment file, and some shells keep those of a command line. */
     @Test
-    void quotesAroundAValueThatComesFromElsewhereAreNoneOfIt() throws IOException {
+    void quotesAroundEnvironmentValuesAreStrippedExceptFromPasswords() throws IOException {
         Map<String, String> quoted = Map.of(
                 "ADDRESS",
                 "\"bc1qx\"",
@@ -105,11 +105,11 @@ class WrittenSettingsTest {
         {"bitcoind": {"rpcuser": "u", "rpcurl": "h:1"}}     | is a file of DATUM Gateway. Write a pool.yaml
         [upstream.pool]                                     | is a file of another program, in TOML or INI
         """)
-    void theFileOfAnotherProgramIsCalledThat(String text, String problem) throws IOException {
+    void recognizesConfigFileOfAnotherProgram(String text, String problem) throws IOException {
         Path file = Files.writeString(directory.resolve("other"), "\n" + text + "\n");
         assertThatThrownBy(() -> YamlFile.read(file)).hasMessageContaining(problem);
-        Path noted = Files.writeString(file, "# was: " + text + "\nlisten: 0.0.0.0:3333\n");
-        assertThat(YamlFile.read(noted)).hasSize(1);
+        Path commented = Files.writeString(file, "# was: " + text + "\nlisten: 0.0.0.0:3333\n");
+        assertThat(YamlFile.read(commented)).hasSize(1);
     }
 
     @ParameterizedTest
@@ -123,9 +123,9 @@ class WrittenSettingsTest {
         "rw-r--r--, nodes: http://u:${SECRET}@h:1, false",
         "rw-r--r--, nodes: http://h:1, false"
     })
-    void aPasswordThatEverybodyCanReadIsFound(String rights, String line, boolean found) throws IOException {
+    void detectsWorldReadablePassword(String permissions, String line, boolean found) throws IOException {
         Path file = Files.writeString(directory.resolve("pool.yaml"), "merged:\n  - " + line + "\n");
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(rights));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
         assertThat(FileWarnings.exposesSecret(file, YamlFile.read(file))).isEqualTo(found);
     }
 
@@ -135,12 +135,12 @@ class WrittenSettingsTest {
         "check, nodes: http://u:p@127.0.0.1:1, --node, http://u:${PATH}@127.0.0.1:1, true",
         "gateway, store: postgres://u:p@127.0.0.1:1/d, --http, off, true"
     })
-    void onlyTheFilesOwnPasswordsAreBlamedOnIt(String command, String line, String option, String value, boolean told)
-            throws IOException {
+    void worldReadableWarningAppliesOnlyToPasswordsInFile(
+            String command, String line, String option, String value, boolean warned) throws IOException {
         Path file = Files.writeString(directory.resolve("pool.yaml"), line);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         String log = LoggedLines.of(() -> CommandRun.of(command, "--config", file.toString(), option, value));
-        assertThat(log.contains("world-readable")).as(log).isEqualTo(told);
+        assertThat(log.contains("world-readable")).as(log).isEqualTo(warned);
     }
 
     @ParameterizedTest
@@ -153,12 +153,12 @@ class WrittenSettingsTest {
         password: se  # of the node    | false
         listen: 0.0.0.0:3333 #remark   | false
         """)
-    void aSecretThatACommentCutsOffIsNamed(String line, boolean told) throws IOException {
+    void warnsAboutSecretTruncatedByComment(String line, boolean warned) throws IOException {
         Path file = Files.writeString(directory.resolve("pool.yaml"), "# password: se #cret\n" + line);
         String log = LoggedLines.of(() -> YamlFile.read(file));
         assertThat(log.contains("line 2") && log.contains("single quotes"))
                 .as(log)
-                .isEqualTo(told);
+                .isEqualTo(warned);
         assertThat(log).doesNotContain("line 1", "#cret");
     }
 
@@ -179,14 +179,14 @@ class WrittenSettingsTest {
                 "gr\u00fcn#1",
                 "a%41b+c"
             })
-    void aPasswordIsTheTextThatWasWritten(String password) throws IOException {
+    void passwordIsReadVerbatim(String password) throws IOException {
         assertThat(section("password: " + password).exact("password")).isEqualTo(password);
         assertThat(section("password: '" + password + "'").exact("password")).isEqualTo(password);
         assertThat(section("password: \" " + password + "\"").exact("password")).isEqualTo(" " + password);
     }
 
     @Test
-    void aNumberIsOneWithQuotesAndWithout() throws IOException {
+    void numberIsParsedWithOrWithoutQuotes() throws IOException {
         assertThat(read("startTimeout: '60'").engine().startTimeout()).isEqualTo(Duration.ofMinutes(1));
         assertThat(read("startTimeout: 0060").engine().startTimeout()).isEqualTo(Duration.ofMinutes(1));
         assertThat(read("limits: { maxConnections: 10_000 }").limits().maxConnections())
@@ -215,7 +215,7 @@ class WrittenSettingsTest {
     }
 
     @Test
-    void wordsMayBeginWithACapital() throws IOException {
+    void keywordsMayBeCapitalized() throws IOException {
         assertThat(read("algorithm: SHA256d\nhttpAccess: Pool").engine().algorithm())
                 .isNotNull();
         assertThat(read("http: Off").http()).isNull();
@@ -228,14 +228,14 @@ class WrittenSettingsTest {
     }
 
     @Test
-    void payoutTermsMayHaveBlanksAndCapitals() throws IOException {
+    void payoutTermsMayContainSpacesAndCapitals() throws IOException {
         assertThat(read("payout: \"PPLNS: Window=3, Fee=100,\"").payout())
                 .isEqualTo(read("payout: pplns:window=3,fee=100").payout())
                 .isNotNull();
     }
 
     @Test
-    void anAddressToListenOnSaysWhoMayConnect() {
+    void malformedListenAddressGetsCorrectedSuggestion() {
         assertThat(problem("listen: 3333").remedy())
                 .isEqualTo("Write 0.0.0.0:3333 to accept remote connections, or 127.0.0.1:3333 for local ones only");
         assertThat(problem("http: :8080").remedy()).contains("0.0.0.0:8080");
@@ -244,7 +244,7 @@ class WrittenSettingsTest {
     }
 
     @Test
-    void originsAreWhatBrowsersSend() throws IOException {
+    void originsAreNormalizedAsBrowsersSendThem() throws IOException {
         String origins =
                 "[https://Pool.example:443/, http://pool.example:80, https://pool.example:80, 'http://[::1]:8080']";
         assertThat(Objects.requireNonNull(read("httpOrigins: " + origins).http())
@@ -254,7 +254,7 @@ class WrittenSettingsTest {
     }
 
     @Test
-    void theHomeDirectoryIsMeantWhereNoShellReads() throws IOException {
+    void tildeExpandsToHomeDirectory() throws IOException {
         String home = Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home"));
         assertThat(read("data: ~/pool").data()).isEqualTo(Path.of(home, "pool"));
         assertThat(read("tls: { certificate: ~/a.pem, key: ~/b.pem }").ports().tls())
@@ -269,7 +269,7 @@ class WrittenSettingsTest {
     }
 
     @Test
-    void optionsAreReadAsTheFileIs() {
+    void optionsAreParsedLikeFileValues() {
         assertThat(CommandRun.of("journal", "inspect", "--data=~/no-such-pool").err())
                 .doesNotContain("~")
                 .contains("no-such-pool does not exist");
@@ -280,7 +280,7 @@ class WrittenSettingsTest {
     }
 
     @Test
-    void chainsAreNamedAsPeopleTypeIt() {
+    void chainsPropertyIsParsedLikeOtherPaths() {
         System.setProperty("otedama.chains", "~/no-such-chains.txt");
         try {
             assertThat(CommandRun.of("journal", "inspect", "--data=x").err())
@@ -294,7 +294,7 @@ class WrittenSettingsTest {
     }
 
     @Test
-    void aRemedyShowsWhatTheKeyTakes() {
+    void remedyShowsExpectedFormatOfKey() {
         assertThat(problem("payout: { scheme: pplns }").remedy())
                 .isEqualTo("Write a single string, such as pplns:fee=100");
         assertThat(problem("wallet: http://127.0.0.1:8333/wallet/pool").remedy())
@@ -302,19 +302,19 @@ class WrittenSettingsTest {
     }
 
     @Test
-    void theEnvironmentIsTakenAsItWasMeant() throws IOException {
+    void environmentValuesAreTrimmedAndCommonMistakesReported() throws IOException {
         assertThat(section("x: ${WINDOWS}").exact("x")).isEqualTo("secret");
         assertThat(problem("data: $SECRET/pool").remedy()).isEqualTo("Write ${SECRET}");
         assertThat(problem("data: /srv/$SECRET/pool").remedy()).isEqualTo("Write ${SECRET}");
         assertThat(read("data: /srv/$5/$NOBODY").data()).isEqualTo(Path.of("/srv/$5/$NOBODY"));
-        Path there = Files.createDirectory(directory.resolve("$SECRET"));
-        assertThat(read("data: " + there).data()).as("a pool has made it").isEqualTo(there);
+        Path existing = Files.createDirectory(directory.resolve("$SECRET"));
+        assertThat(read("data: " + existing).data()).as("a pool has made it").isEqualTo(existing);
         assertThat(problem("data: ${EMPTY}").problem()).isEqualTo("the environment variable ${EMPTY} is empty");
         assertThat(problem("data: ${LOST}").remedy()).contains("LC_ALL=C.UTF-8");
     }
 
     @Test
-    void signsThatNobodySeesAreLeftOutOrNamed() throws IOException {
+    void invisibleCharactersAreIgnoredOrReported() throws IOException {
         assertThat(read("data:\u00a0/pool").data()).isEqualTo(Path.of("/pool"));
         assertThat(read("\u00a0\n").data()).isNull();
         assertThat(read("limits:\n\u00a0 maxConnections: 5\u00a0").limits().maxConnections())
@@ -328,7 +328,7 @@ class WrittenSettingsTest {
     }
 
     @Test
-    void aFileMayBeSavedByWindows() throws IOException {
+    void acceptsFileSavedOnWindows() throws IOException {
         String text = "password: gr\u00fcn\r\nuser: me\r\n";
         for (Charset charset :
                 new Charset[] {StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE}) {
@@ -346,14 +346,14 @@ class WrittenSettingsTest {
     }
 
     @Test
-    void theSampleIsTheSameHoweverItWasSaved() throws IOException {
+    void sampleParsesIdenticallyHoweverItWasSaved() throws IOException {
         String sample = Files.readString(Path.of("../examples/pool.yaml"))
                 .replace("# startTimeout: 60", "startTimeout: 90")
                 .replace("${OTEDAMA_RPC_PASSWORD}", "0123");
-        String clean = shown(sample, StandardCharsets.UTF_8);
+        String clean = parseToString(sample, StandardCharsets.UTF_8);
         assertThat(clean).contains("PT1M30S", "otedama:***");
-        assertThat(shown('\ufeff' + sample, StandardCharsets.UTF_8)).isEqualTo(clean);
-        assertThat(shown('\ufeff' + sample, StandardCharsets.UTF_16LE)).isEqualTo(clean);
+        assertThat(parseToString('\ufeff' + sample, StandardCharsets.UTF_8)).isEqualTo(clean);
+        assertThat(parseToString('\ufeff' + sample, StandardCharsets.UTF_16LE)).isEqualTo(clean);
         for (String other : new String[] {
             sample.replace("\n", "\r\n"),
             sample.replace("\n", " \t\n"),
@@ -364,20 +364,20 @@ class WrittenSettingsTest {
             "---\n" + sample + "\n...\n",
             "```yaml\n" + sample + "\n```\n"
         }) {
-            assertThat(shown(other, StandardCharsets.UTF_8)).isEqualTo(clean);
+            assertThat(parseToString(other, StandardCharsets.UTF_8)).isEqualTo(clean);
         }
     }
 
-    private String shown(String text, Charset charset) throws IOException {
+    private String parseToString(String text, Charset charset) throws IOException {
         return new SettingsReader(section(text.getBytes(charset)), problems)
                 .read()
                 .toString();
     }
 
     @Test
-    void aSectionThatIsWrittenOnceAndMeantTwiceIsNamed() {
-        for (String again : new String[] {"guard: *once", "guard: { <<: *once }"}) {
-            assertThat(problem("limits: &once { maxConnections: 5 }\n" + again).toString())
+    void rejectsYamlAliasForSection() {
+        for (String alias : new String[] {"guard: *once", "guard: { <<: *once }"}) {
+            assertThat(problem("limits: &once { maxConnections: 5 }\n" + alias).toString())
                     .endsWith(
                             "pool.yaml: uses a YAML alias (*) for a section or list. Repeat that section in full where it is needed");
         }
@@ -385,7 +385,7 @@ class WrittenSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"!!int geheim", "!!binary geheim?", "!!int [geheim]", "!!map geheim"})
-    void aValueThatDoesNotFitItsTagIsAMistakeAndIsNotShown(String password) {
+    void valueMismatchingItsYamlTagIsRejectedWithoutBeingShown(String password) {
         assertThat(problem("walletPassphrase: " + password).toString())
                 .contains("is not valid YAML", "single quotes")
                 .doesNotContain("geheim");
@@ -393,7 +393,7 @@ class WrittenSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"C:\\Users\\me\"", "\"C:\\pool\"", "\"C:\\users\""})
-    void ofAPathInDoubleQuotesItsBackslashIsNamed(String path) {
+    void backslashInDoubleQuotedPathIsExplained(String path) {
         assertThat(problem("data: " + path).remedy())
                 .contains("single quotes", "a backslash starts an escape sequence");
     }
@@ -407,13 +407,13 @@ class WrittenSettingsTest {
                 "coinbaseTag: 'ours|close the quote",
                 "!remark|single quotes"
             })
-    void aMistakeThatShowsLaterIsNamedWhereItBegins(String line, String advice) {
+    void syntaxErrorIsReportedAtLineWhereItStarts(String line, String advice) {
         assertThat(problem(line + "\nemptyBlocks: false\nlisten: 127.0.0.1:0\n").toString())
                 .contains("line 3", advice);
     }
 
     @Test
-    void noPieceOfAPasswordIsShownThatYamlStumblesOver() {
+    void yamlErrorRevealsNoPartOfPassword() {
         for (String password : new String[] {"*geheim", "!geheim x", "\"ge\\heim\"", "@geheim", "%geheim", "`geheim"}) {
             assertThat(problem("walletPassphrase: " + password).toString())
                     .as(password)
@@ -441,7 +441,7 @@ class WrittenSettingsTest {
     }
 
     @Test
-    void aUserStandsInOnePlace() throws IOException {
+    void rejectsCredentialsGivenInBothUrlAndKeys() throws IOException {
         Problems found = new Problems(key -> key);
         Section root = new Section(
                 "",

@@ -103,7 +103,7 @@ final class Audit {
     }
 
     /** Asserts that no other worker was credited. Call after checking all workers. */
-    void checkNobodyElse() {
+    void checkNoOtherWorkers() {
         assertThat(credits.keySet()).as("workers that never were").isEmpty();
     }
 }

@@ -1,6 +1,6 @@
 package io.otedama.pool.soak;
 
-import io.otedama.pool.soak.HonestMiner.Manner;
+import io.otedama.pool.soak.HonestMiner.Behaviour;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -17,7 +17,7 @@ final class Crowd {
     private static final int HUNTER_HASHES_PER_SECOND = 20_000;
     private static final int BATCH = 48;
 
-    private static final Set<String> EARNING = Set.of(
+    private static final Set<String> CREDITED_KINDS = Set.of(
             "vardiff",
             "vardiff-roll",
             "string",
@@ -46,44 +46,44 @@ final class Crowd {
 
     /** Returns whether the worker finds shares often enough to be credited within seconds. */
     static boolean mustBeCredited(String worker) {
-        return EARNING.contains(worker.substring(0, Math.max(0, worker.indexOf('.'))));
+        return CREDITED_KINDS.contains(worker.substring(0, Math.max(0, worker.indexOf('.'))));
     }
 
     private void addHonest() {
-        Manner vardiff = Manner.paced(VARDIFF, HASHES_PER_SECOND);
-        Manner easy = Manner.paced(EASY, HASHES_PER_SECOND);
-        honest(10, "vardiff", vardiff);
-        honest(4, "vardiff-roll", vardiff.rollingVersion());
-        honest(6, "string", easy.withStringIds());
-        honest(6, "paced", easy);
-        honest(4, "fragment", easy.inFragments());
-        honest(4, "fragment-string", easy.inFragments().withStringIds().rollingVersion());
-        honest(6, "pipeline", easy.pipelined(BATCH));
-        honest(6, "pipeline-string", easy.pipelined(BATCH).withStringIds());
-        honest(2, "hunter", Manner.paced(MinerPeer.NETWORK, HUNTER_HASHES_PER_SECOND));
+        Behaviour vardiff = Behaviour.paced(VARDIFF, HASHES_PER_SECOND);
+        Behaviour easy = Behaviour.paced(EASY, HASHES_PER_SECOND);
+        addHonestMiners(10, "vardiff", vardiff);
+        addHonestMiners(4, "vardiff-roll", vardiff.rollingVersion());
+        addHonestMiners(6, "string", easy.withStringIds());
+        addHonestMiners(6, "paced", easy);
+        addHonestMiners(4, "fragment", easy.inFragments());
+        addHonestMiners(4, "fragment-string", easy.inFragments().withStringIds().rollingVersion());
+        addHonestMiners(6, "pipeline", easy.pipelined(BATCH));
+        addHonestMiners(6, "pipeline-string", easy.pipelined(BATCH).withStringIds());
+        addHonestMiners(2, "hunter", Behaviour.paced(MinerPeer.NETWORK_DIFFICULTY, HUNTER_HASHES_PER_SECOND));
     }
 
     private void addOthers() {
-        add(4, name -> new Flooder(swarm, "flood-low." + name, MinerPeer.NETWORK));
+        add(4, name -> new Flooder(swarm, "flood-low." + name, MinerPeer.NETWORK_DIFFICULTY));
         add(2, name -> new Flooder(swarm, "flood-credited." + name, MinerPeer.EVERY_HASH));
-        add(8, name -> new Cheat(swarm, "cheat." + name, EASY));
+        add(8, name -> new CheatingMiner(swarm, "cheat." + name, EASY));
         add(8, name -> new GarbageSender(swarm, "garbage." + name));
         add(6, name -> new SlowReader(swarm, "slow." + name));
-        add(3, name -> new HalfOpen(swarm, "silent." + name, HalfOpen.Manner.SILENT));
-        add(3, name -> new HalfOpen(swarm, "half." + name, HalfOpen.Manner.HALF_A_LINE));
-        add(2, name -> new HalfOpen(swarm, "drip." + name, HalfOpen.Manner.DRIPPING));
-        add(2, name -> new ShortVisitor(swarm, "idle." + name, ShortVisitor.Manner.IDLE));
-        add(7, name -> new ShortVisitor(swarm, "storm." + name, ShortVisitor.Manner.STORMING));
-        add(7, name -> new ShortVisitor(swarm, "quit." + name, ShortVisitor.Manner.IN_FLIGHT));
+        add(3, name -> new HalfOpen(swarm, "silent." + name, HalfOpen.Behaviour.SILENT));
+        add(3, name -> new HalfOpen(swarm, "half." + name, HalfOpen.Behaviour.HALF_A_LINE));
+        add(2, name -> new HalfOpen(swarm, "drip." + name, HalfOpen.Behaviour.DRIPPING));
+        add(2, name -> new ShortLivedMiner(swarm, "idle." + name, ShortLivedMiner.Behaviour.IDLE));
+        add(7, name -> new ShortLivedMiner(swarm, "storm." + name, ShortLivedMiner.Behaviour.STORMING));
+        add(7, name -> new ShortLivedMiner(swarm, "quit." + name, ShortLivedMiner.Behaviour.IN_FLIGHT));
     }
 
-    private void honest(int peers, String kind, Manner manner) {
-        add(peers, name -> new HonestMiner(swarm, kind + '.' + name, manner));
+    private void addHonestMiners(int peers, String kind, Behaviour behaviour) {
+        add(peers, name -> new HonestMiner(swarm, kind + '.' + name, behaviour));
     }
 
-    private void add(int peers, Function<String, Peer> maker) {
+    private void add(int peers, Function<String, Peer> factory) {
         for (int i = 0; i < peers; i++) {
-            swarm.add(maker.apply(Integer.toString(count++)));
+            swarm.add(factory.apply(Integer.toString(count++)));
         }
     }
 }

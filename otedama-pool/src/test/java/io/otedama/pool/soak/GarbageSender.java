@@ -22,7 +22,7 @@ final class GarbageSender extends Peer {
     }
 
     @Override
-    boolean stays() {
+    boolean mustStayConnected() {
         return false;
     }
 
@@ -34,7 +34,7 @@ final class GarbageSender extends Peer {
     @Override
     void onConnected() {
         if (random.nextBoolean()) {
-            control("mining.subscribe", "[]");
+            sendControlRequest("mining.subscribe", "[]");
         }
     }
 
@@ -51,16 +51,16 @@ final class GarbageSender extends Peer {
             case 0 -> {
                 byte[] noise = new byte[1 + random.nextInt(MAX_RANDOM_BYTES)];
                 random.nextBytes(noise);
-                raw(noise);
+                sendRaw(noise);
             }
-            case 1 -> raw("[" + "7,".repeat(HUGE_LINE_BYTES / 2));
-            case 2 -> raw("GET / HTTP/1.1\r\nHost: pool\r\nUser-Agent: soak\r\n\r\n");
-            case 3 -> raw("{\"method\":\"mining.submit\",\"params\":[\"a\",\n");
-            case 4 -> raw("{\"method\":\"x\",\"params\":" + "[".repeat(NESTING) + "]".repeat(NESTING) + "}\n");
-            case 5 -> raw("\r\n\n\n{\"id\":null,\"method\":\"mining.submit\",\"params\":[1,2,3,4,5]}\n");
-            case 6 -> raw("{\"id\":{\"a\":[]},\"method\":\"mining.subscribe\"}\n");
-            case 7 -> raw("\u0016\u0003\u0001\u0002\u0000\u0001\u0000\u0001\u00fc\u0003\u0003\n");
-            case 8 -> raw("{\"id\":null,\"result\":true,\"error\":null}\n{\"\\u0069d\":null}\n");
+            case 1 -> sendRaw("[" + "7,".repeat(HUGE_LINE_BYTES / 2));
+            case 2 -> sendRaw("GET / HTTP/1.1\r\nHost: pool\r\nUser-Agent: soak\r\n\r\n");
+            case 3 -> sendRaw("{\"method\":\"mining.submit\",\"params\":[\"a\",\n");
+            case 4 -> sendRaw("{\"method\":\"x\",\"params\":" + "[".repeat(NESTING) + "]".repeat(NESTING) + "}\n");
+            case 5 -> sendRaw("\r\n\n\n{\"id\":null,\"method\":\"mining.submit\",\"params\":[1,2,3,4,5]}\n");
+            case 6 -> sendRaw("{\"id\":{\"a\":[]},\"method\":\"mining.subscribe\"}\n");
+            case 7 -> sendRaw("\u0016\u0003\u0001\u0002\u0000\u0001\u0000\u0001\u00fc\u0003\u0003\n");
+            case 8 -> sendRaw("{\"id\":null,\"result\":true,\"error\":null}\n{\"\\u0069d\":null}\n");
             case 9 -> request("mining.configure", "[\"version-rolling\"]", 20);
             case 10 -> request("mining.submit", "[\"a\",\"b\",\"c\"]", 20);
             default -> request("mining." + Integer.toHexString(random.nextInt()), "{}", NO_SUCH_METHOD);

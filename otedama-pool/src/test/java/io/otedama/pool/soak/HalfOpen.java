@@ -7,11 +7,11 @@ final class HalfOpen extends Peer {
     private static final String LINE = "{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"half/";
     private static final long DRIP_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final Manner manner;
+    private final Behaviour behaviour;
     private long lastNs;
 
     /** What the peer does instead of the handshake. */
-    enum Manner {
+    enum Behaviour {
         /** Sends nothing. */
         SILENT,
         /** Sends half a line. */
@@ -20,28 +20,28 @@ final class HalfOpen extends Peer {
         DRIPPING
     }
 
-    HalfOpen(Swarm swarm, String name, Manner manner) {
+    HalfOpen(Swarm swarm, String name, Behaviour behaviour) {
         super(swarm, name);
-        this.manner = manner;
+        this.behaviour = behaviour;
     }
 
     @Override
-    boolean stays() {
+    boolean mustStayConnected() {
         return false;
     }
 
     @Override
     void onConnected() {
-        if (manner == Manner.HALF_A_LINE) {
-            raw(LINE);
+        if (behaviour == Behaviour.HALF_A_LINE) {
+            sendRaw(LINE);
         }
     }
 
     @Override
     void onTick(long nowNs) {
-        if (manner == Manner.DRIPPING && nowNs - lastNs > DRIP_NS) {
+        if (behaviour == Behaviour.DRIPPING && nowNs - lastNs > DRIP_NS) {
             lastNs = nowNs;
-            raw("{");
+            sendRaw("{");
         }
     }
 }

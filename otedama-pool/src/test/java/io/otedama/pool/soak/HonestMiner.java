@@ -10,20 +10,20 @@ import java.util.concurrent.TimeUnit;
  */
 final class HonestMiner extends MinerPeer {
     private static final int STALE = 21;
-    private static final Set<Integer> ANSWERS = Set.of(Requests.OK, STALE);
-    private static final int MAX_WAITING_BYTES = 1 << 14;
+    private static final Set<Integer> EXPECTED_CODES = Set.of(Requests.OK, STALE);
+    private static final int MAX_QUEUED_BYTES = 1 << 14;
     private static final int MAX_FRAGMENT = 60;
 
     /**
      * Small enough for responses to arrive within seconds even if the pool is slow. Otherwise a block would arrive
      * first and every share would be stale.
      */
-    private static final int MAX_UNANSWERED = 100;
+    private static final int MAX_PENDING = 100;
 
-    private final Manner manner;
+    private final Behaviour behaviour;
     private final ArrayDeque<SoakJob.Share> found = new ArrayDeque<>();
     private long lastNs = System.nanoTime();
-    private double credit;
+    private double hashBudget;
 
     /**
      * The current batch size. It is halved when a block arrives before the batch is full, because on a fast host the
@@ -41,60 +41,60 @@ final class HonestMiner extends MinerPeer {
      * @param fragmented whether it writes in many small segments
      * @param rollsVersion whether it uses version rolling
      */
-    record Manner(
+    record Behaviour(
             String password,
             int hashesPerSecond,
             int batch,
             boolean stringIds,
             boolean fragmented,
             boolean rollsVersion) {
-        static Manner paced(String password, int hashesPerSecond) {
-            return new Manner(password, hashesPerSecond, 1, false, false, false);
+        static Behaviour paced(String password, int hashesPerSecond) {
+            return new Behaviour(password, hashesPerSecond, 1, false, false, false);
         }
 
-        Manner pipelined(int shares) {
-            return new Manner(password, hashesPerSecond, shares, stringIds, fragmented, rollsVersion);
+        Behaviour pipelined(int shares) {
+            return new Behaviour(password, hashesPerSecond, shares, stringIds, fragmented, rollsVersion);
         }
 
-        Manner withStringIds() {
-            return new Manner(password, hashesPerSecond, batch, true, fragmented, rollsVersion);
+        Behaviour withStringIds() {
+            return new Behaviour(password, hashesPerSecond, batch, true, fragmented, rollsVersion);
         }
 
-        Manner inFragments() {
-            return new Manner(password, hashesPerSecond, batch, stringIds, true, rollsVersion);
+        Behaviour inFragments() {
+            return new Behaviour(password, hashesPerSecond, batch, stringIds, true, rollsVersion);
         }
 
-        Manner rollingVersion() {
-            return new Manner(password, hashesPerSecond, batch, stringIds, fragmented, true);
+        Behaviour rollingVersion() {
+            return new Behaviour(password, hashesPerSecond, batch, stringIds, fragmented, true);
         }
     }
 
-    HonestMiner(Swarm swarm, String name, Manner manner) {
-        super(swarm, name, manner.password, manner.rollsVersion);
-        this.manner = manner;
-        this.batch = manner.batch;
+    HonestMiner(Swarm swarm, String name, Behaviour behaviour) {
+        super(swarm, name, behaviour.password, behaviour.rollsVersion);
+        this.behaviour = behaviour;
+        this.batch = behaviour.batch;
     }
 
     @Override
-    boolean stays() {
+    boolean mustStayConnected() {
         return true;
     }
 
     @Override
-    int writeBytes() {
-        return manner.fragmented ? 1 + random.nextInt(MAX_FRAGMENT) : Integer.MAX_VALUE;
+    int maxWriteBytes() {
+        return behaviour.fragmented ? 1 + random.nextInt(MAX_FRAGMENT) : Integer.MAX_VALUE;
     }
 
     @Override
     void mine(long nowNs) {
         pingIfQuiet(nowNs);
         search(nowNs);
-        boolean mayAsk = requests.count() < (manner.batch == 1 ? 1 : MAX_UNANSWERED);
-        if (mayAsk && found.size() >= batch && waiting() < MAX_WAITING_BYTES) {
+        boolean maySubmit = requests.count() < (behaviour.batch == 1 ? 1 : MAX_PENDING);
+        if (maySubmit && found.size() >= batch && queuedBytes() < MAX_QUEUED_BYTES) {
             while (!found.isEmpty()) {
-                submit("a good share", found.remove(), manner.stringIds, ANSWERS);
+                submit("a good share", found.remove(), behaviour.stringIds, EXPECTED_CODES);
             }
-            batch = Math.min(manner.batch, 2 * batch);
+            batch = Math.min(behaviour.batch, 2 * batch);
         }
     }
 
@@ -102,13 +102,13 @@ final class HonestMiner extends MinerPeer {
         if (found.removeIf(share -> !share.job().previousBlock.equals(job.previousBlock))) {
             batch = Math.max(1, batch / 2);
         }
-        credit += (nowNs - lastNs) * (double) manner.hashesPerSecond / TimeUnit.SECONDS.toNanos(1);
-        credit = Math.min(credit, manner.hashesPerSecond);
+        hashBudget += (nowNs - lastNs) * (double) behaviour.hashesPerSecond / TimeUnit.SECONDS.toNanos(1);
+        hashBudget = Math.min(hashBudget, behaviour.hashesPerSecond);
         lastNs = nowNs;
         // Finding a share ends the search early. The remaining hashes are dropped, which is harmless.
-        while (credit >= 1 && found.size() < manner.batch) {
-            int hashes = (int) Math.min(credit, 16);
-            credit -= hashes;
+        while (hashBudget >= 1 && found.size() < behaviour.batch) {
+            int hashes = (int) Math.min(hashBudget, 16);
+            hashBudget -= hashes;
             SoakJob.Share share = job.search(hashes);
             if (share != null) {
                 found.add(share);

@@ -21,11 +21,11 @@ import org.slf4j.LoggerFactory;
 final class LeakWatch extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private static final int ROUNDS = 5;
     private static final int BUFFERS = 1_000;
-    private static final int MAX_KEPT = 20;
-    private static final long PATIENCE_MS = 60_000;
+    private static final int MAX_ERRORS = 20;
+    private static final long TIMEOUT_MS = 60_000;
 
     private final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-    private final ResourceLeakDetector.Level before = ResourceLeakDetector.getLevel();
+    private final ResourceLeakDetector.Level previousLevel = ResourceLeakDetector.getLevel();
     private final List<String> errors = new CopyOnWriteArrayList<>();
 
     LeakWatch() {
@@ -37,7 +37,7 @@ final class LeakWatch extends AppenderBase<ILoggingEvent> implements AutoCloseab
     @Override
     protected void append(ILoggingEvent event) {
         boolean leak = event.getFormattedMessage().contains("LEAK");
-        if ((leak || event.getLevel().isGreaterOrEqual(Level.ERROR)) && errors.size() < MAX_KEPT) {
+        if ((leak || event.getLevel().isGreaterOrEqual(Level.ERROR)) && errors.size() < MAX_ERRORS) {
             errors.add(event.getLoggerName() + ": " + event.getFormattedMessage());
         }
     }
@@ -45,7 +45,7 @@ final class LeakWatch extends AppenderBase<ILoggingEvent> implements AutoCloseab
     /** Fails if a buffer was garbage-collected without being released, or if an error was logged. */
     void check() throws InterruptedException {
         for (int i = 0; i < ROUNDS; i++) {
-            collect();
+            collectGarbage();
             for (int j = 0; j < BUFFERS; j++) {
                 // Allocating makes the leak detector poll for collected buffers.
                 PooledByteBufAllocator.DEFAULT.directBuffer().release();
@@ -55,17 +55,17 @@ final class LeakWatch extends AppenderBase<ILoggingEvent> implements AutoCloseab
     }
 
     /** Runs the garbage collector and waits until it has enqueued a reference, which it does on a separate thread. */
-    private static void collect() throws InterruptedException {
-        ReferenceQueue<Object> found = new ReferenceQueue<>();
-        WeakReference<Object> garbage = new WeakReference<>(new Object(), found);
+    private static void collectGarbage() throws InterruptedException {
+        ReferenceQueue<Object> queue = new ReferenceQueue<>();
+        WeakReference<Object> garbage = new WeakReference<>(new Object(), queue);
         System.gc();
-        assertThat(found.remove(PATIENCE_MS)).isSameAs(garbage);
+        assertThat(queue.remove(TIMEOUT_MS)).isSameAs(garbage);
     }
 
     @Override
     public void close() {
         root.detachAppender(this);
-        ResourceLeakDetector.setLevel(before);
+        ResourceLeakDetector.setLevel(previousLevel);
         stop();
     }
 }

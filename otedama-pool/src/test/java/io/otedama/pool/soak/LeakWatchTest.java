@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class LeakWatchTest {
     @Test
-    void aBufferThatNobodyReleasesIsFound() {
+    void detectsUnreleasedBuffer() {
         try (LeakWatch watch = new LeakWatch()) {
             leak();
             assertThatThrownBy(watch::check).isInstanceOf(AssertionError.class).hasMessageContaining("LEAK");
@@ -19,7 +19,7 @@ class LeakWatchTest {
     }
 
     @Test
-    void withoutALeakNothingIsFound() throws InterruptedException {
+    void reportsNothingWithoutLeak() throws InterruptedException {
         try (LeakWatch watch = new LeakWatch()) {
             PooledByteBufAllocator.DEFAULT.directBuffer().writeByte(1).release();
             watch.check();

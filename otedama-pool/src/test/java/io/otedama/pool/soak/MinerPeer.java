@@ -15,10 +15,10 @@ abstract class MinerPeer extends Peer {
     static final String EVERY_HASH = "d=1e-18";
 
     /** The password that requests shares as hard as blocks. */
-    static final String NETWORK = "d=1";
+    static final String NETWORK_DIFFICULTY = "d=1";
 
     private static final long PING_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final String WHOLE_MASK = "ffffffff";
+    private static final String FULL_MASK = "ffffffff";
 
     /** The newest job; null before the first. */
     protected SoakJob job;
@@ -49,10 +49,11 @@ abstract class MinerPeer extends Peer {
     @Override
     void onConnected() {
         if (rollsVersion) {
-            control("mining.configure", "[[\"version-rolling\"],{\"version-rolling.mask\":\"" + WHOLE_MASK + "\"}]");
+            sendControlRequest(
+                    "mining.configure", "[[\"version-rolling\"],{\"version-rolling.mask\":\"" + FULL_MASK + "\"}]");
         }
-        control("mining.subscribe", "[\"soak/1\"]");
-        control("mining.authorize", "[\"" + name + "\",\"" + password + "\"]");
+        sendControlRequest("mining.subscribe", "[\"soak/1\"]");
+        sendControlRequest("mining.authorize", "[\"" + name + "\",\"" + password + "\"]");
     }
 
     @Override
@@ -63,7 +64,7 @@ abstract class MinerPeer extends Peer {
     }
 
     @Override
-    void onNotice(String method, JsonNode params) {
+    void onNotification(String method, JsonNode params) {
         switch (method) {
             case "mining.set_difficulty" ->
                 target = ShareTarget.of(Difficulty.of(params.get(0).decimalValue()), 1);
@@ -79,22 +80,22 @@ abstract class MinerPeer extends Peer {
             swarm.violation(this, "got work before its difficulty or extranonce");
             return;
         }
-        SoakJob before = job;
+        SoakJob previousJob = job;
         job = new SoakJob(params, extranonce1, extranonce2Size, target, versionMask, random.nextInt());
-        boolean newBlock = before == null || !before.previousBlock.equals(job.previousBlock);
+        boolean newBlock = previousJob == null || !previousJob.previousBlock.equals(job.previousBlock);
         if (newBlock != params.path(8).asBoolean()) {
             swarm.violation(this, "got clean_jobs " + params.path(8) + " for a job on " + job.previousBlock);
         }
-        if (before == null) {
+        if (previousJob == null) {
             onFirstJob();
         } else if (newBlock) {
-            staleJob = before;
+            staleJob = previousJob;
         }
     }
 
     @Override
-    void onAnswer(Requests.Request request, int code, JsonNode result) {
-        if (request.what().equals("mining.subscribe")) {
+    void onResponse(Requests.Request request, int code, JsonNode result) {
+        if (request.description().equals("mining.subscribe")) {
             extranonce1 = result.get(1).textValue();
             extranonce2Size = result.get(2).intValue();
             swarm.claim(this, extranonce1);
@@ -102,9 +103,9 @@ abstract class MinerPeer extends Peer {
     }
 
     /** Releases this peer's extranonce1, because the pool may close the connection unnoticed and reassign it. */
-    final void forgoClaim() {
+    final void releaseExtranonce() {
         if (extranonce1 != null) {
-            swarm.unclaim(this, extranonce1);
+            swarm.release(this, extranonce1);
         }
     }
 
@@ -114,8 +115,8 @@ abstract class MinerPeer extends Peer {
     }
 
     @Override
-    void onEnd() {
-        forgoClaim();
+    void onDisconnected() {
+        releaseExtranonce();
         extranonce1 = null;
         target = null;
         job = null;
@@ -127,20 +128,21 @@ abstract class MinerPeer extends Peer {
     final void pingIfQuiet(long nowNs) {
         if (nowNs - lastPingNs > PING_NS) {
             lastPingNs = nowNs;
-            control("mining.ping", "[]");
+            sendControlRequest("mining.ping", "[]");
         }
     }
 
-    final void submit(String what, SoakJob.Share share, boolean stringId, Set<Integer> answers) {
-        submit(what, share, name, stringId, answers);
+    final void submit(String description, SoakJob.Share share, boolean stringId, Set<Integer> expectedCodes) {
+        submit(description, share, name, stringId, expectedCodes);
     }
 
-    final void submit(String what, SoakJob.Share share, String worker, boolean stringId, Set<Integer> answers) {
+    final void submit(
+            String description, SoakJob.Share share, String worker, boolean stringId, Set<Integer> expectedCodes) {
         Work work = share.job().target.work();
         String params = "[\"" + worker + "\",\"" + share.job().id + "\",\"" + share.extranonce2() + "\",\""
                 + share.time() + "\",\"" + share.nonce() + '"'
                 + (share.versionBits().isEmpty() ? "" : ",\"" + share.versionBits() + '"') + ']';
-        request(newId(stringId), "mining.submit", params, new Requests.Request(what, answers, work));
+        request(newId(stringId), "mining.submit", params, new Requests.Request(description, expectedCodes, work));
     }
 
     /** Returns the negotiated version mask, or 0 if there is none. */

@@ -35,7 +35,7 @@ abstract class Peer {
     private Wire wire;
     private long reopenNs;
     private long nextId;
-    private boolean quiet;
+    private boolean settling;
 
     Peer(Swarm swarm, String name) {
         this.swarm = swarm;
@@ -51,16 +51,16 @@ abstract class Peer {
     abstract void onTick(long nowNs);
 
     /** Handles a notification from the pool. */
-    void onNotice(String method, JsonNode params) {}
+    void onNotification(String method, JsonNode params) {}
 
     /** Handles the single response to a request; code 0 means success. */
-    void onAnswer(Requests.Request request, int code, JsonNode result) {}
+    void onResponse(Requests.Request request, int code, JsonNode result) {}
 
     /** Called when the connection has closed. */
-    void onEnd() {}
+    void onDisconnected() {}
 
     /** Returns whether the pool must never disconnect this peer. */
-    abstract boolean stays();
+    abstract boolean mustStayConnected();
 
     /** Returns whether this peer sends data to which the pool can respond only without an id. */
     boolean sendsGarbage() {
@@ -72,7 +72,7 @@ abstract class Peer {
     }
 
     /** Returns the maximum number of bytes per write. */
-    int writeBytes() {
+    int maxWriteBytes() {
         return Integer.MAX_VALUE;
     }
 
@@ -85,66 +85,66 @@ abstract class Peer {
 
     final void tick(long nowNs) {
         if (wire == null) {
-            if (!quiet && nowNs - reopenNs >= 0) {
+            if (!settling && nowNs - reopenNs >= 0) {
                 open();
             }
         } else if (wire.isConnected()) {
             try {
-                for (int i = 0; i < WRITES_PER_TICK && wire.waiting() > 0; i++) {
-                    wire.flush(writeBytes());
+                for (int i = 0; i < WRITES_PER_TICK && wire.queuedBytes() > 0; i++) {
+                    wire.flush(maxWriteBytes());
                 }
-                if (!quiet) {
+                if (!settling) {
                     onTick(nowNs);
                 }
             } catch (IOException e) {
-                ended(e);
+                onClosedByPool(e);
             }
         }
     }
 
-    final void ready() {
+    final void onReady() {
         try {
             if (!wire.isConnected()) {
                 wire.finishConnect();
-                connected();
-            } else if (!wire.read(this::line)) {
-                ended(null);
+                startSession();
+            } else if (!wire.read(this::handleLine)) {
+                onClosedByPool(null);
             }
         } catch (IOException e) {
             if (wire != null) {
-                ended(e);
+                onClosedByPool(e);
             }
         }
     }
 
     /** Stops sending new requests at the end of the soak test. Returns false while a response is still pending. */
     final boolean settle() {
-        if (!quiet) {
-            quiet = true;
-            if (!stays()) {
-                hangUp(false);
+        if (!settling) {
+            settling = true;
+            if (!mustStayConnected()) {
+                disconnect(false);
             }
         }
         return wire == null || requests.count() == 0;
     }
 
-    final void end() {
-        quiet = true;
-        if (stays() && wire == null) {
+    final void stop() {
+        settling = true;
+        if (mustStayConnected() && wire == null) {
             swarm.violation(this, "is not connected at the end");
         }
-        hangUp(false);
+        disconnect(false);
     }
 
     // ---- Helpers for subclasses
 
     /** Sends a request and records which response codes are acceptable. */
     final void request(String id, String method, String params, Requests.Request expected) {
-        requests.sent(id, expected);
-        raw("{\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":" + params + "}\n");
+        requests.add(id, expected);
+        sendRaw("{\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":" + params + "}\n");
     }
 
-    final void control(String method, String params) {
+    final void sendControlRequest(String method, String params) {
         request(newId(false), method, params, new Requests.Request(method, Set.of(Requests.OK), Work.ZERO));
     }
 
@@ -153,18 +153,18 @@ abstract class Peer {
         return string ? "\"s-" + id + '"' : Long.toString(id);
     }
 
-    final void raw(String text) {
-        raw(text.getBytes(StandardCharsets.ISO_8859_1));
+    final void sendRaw(String text) {
+        sendRaw(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    final void raw(byte[] bytes) {
+    final void sendRaw(byte[] bytes) {
         if (wire != null) {
             wire.send(bytes);
         }
     }
 
-    final int waiting() {
-        return wire == null ? 0 : wire.waiting();
+    final int queuedBytes() {
+        return wire == null ? 0 : wire.queuedBytes();
     }
 
     final void stopReading() {
@@ -172,15 +172,15 @@ abstract class Peer {
     }
 
     /** Writes all queued bytes at once, then closes the connection from this side. */
-    final void sendAndHangUp(boolean reset) {
+    final void flushAndDisconnect(boolean reset) {
         try {
             if (wire != null) {
                 wire.flush(Integer.MAX_VALUE);
             }
         } catch (IOException e) {
-            ended(e);
+            onClosedByPool(e);
         }
-        hangUp(reset);
+        disconnect(reset);
     }
 
     // ---- Internals
@@ -190,30 +190,30 @@ abstract class Peer {
         try {
             wire = swarm.connect(this, receiveBufferBytes());
             if (wire.isConnected()) {
-                connected();
+                startSession();
             }
         } catch (IOException e) {
-            ended(e);
+            onClosedByPool(e);
         }
     }
 
-    private void connected() throws IOException {
+    private void startSession() throws IOException {
         onConnected();
         if (wire != null) {
-            wire.flush(writeBytes());
+            wire.flush(maxWriteBytes());
         }
     }
 
-    private void line(String text) {
+    private void handleLine(String text) {
         if (wire == null) {
             return; // An earlier line of the same read closed the connection.
         }
         try {
             JsonNode node = JSON.readTree(text);
             if (node.has("method")) {
-                onNotice(node.get("method").asText(), node.path("params"));
+                onNotification(node.get("method").asText(), node.path("params"));
             } else {
-                answer(node);
+                handleResponse(node);
             }
         } catch (JsonProcessingException e) {
             if (sendsGarbage() && !text.startsWith("{")) {
@@ -223,23 +223,23 @@ abstract class Peer {
         }
     }
 
-    private void answer(JsonNode node) {
+    private void handleResponse(JsonNode node) {
         String id = String.valueOf(node.get("id"));
         if (id.equals("null") && sendsGarbage()) {
             return;
         }
-        Requests.Request request = requests.answered(id);
+        Requests.Request request = requests.complete(id);
         if (request == null) {
             swarm.violation(this, "got an answer to nothing, or a second one: " + node);
             return;
         }
         JsonNode error = node.path("error");
         int code = error.isArray() ? error.path(0).asInt() : Requests.OK;
-        if (!request.answers().contains(code)) {
+        if (!request.expectedCodes().contains(code)) {
             swarm.violation(this, request + " was answered " + node);
         }
-        tally.answered(request, code);
-        onAnswer(request, code, node.path("result"));
+        tally.recordResponse(request, code);
+        onResponse(request, code, node.path("result"));
     }
 
     /** Returns whether this connection has received a job. */
@@ -248,26 +248,26 @@ abstract class Peer {
     }
 
     /** Handles a connection that the pool closed. */
-    private void ended(IOException cause) {
+    private void onClosedByPool(IOException cause) {
         tally.closedByPool++;
         tally.closedWithWork += hasWork() ? 1 : 0;
         swarm.closedByPool(this);
-        if (stays()) {
+        if (mustStayConnected()) {
             swarm.violation(this, "was disconnected" + (cause == null ? "" : ": " + cause));
         }
-        hangUp(false);
+        disconnect(false);
     }
 
-    private void hangUp(boolean reset) {
+    private void disconnect(boolean reset) {
         Wire last = wire;
         if (last == null) {
             reopenNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MIN_PAUSE_MS + random.nextInt(MAX_PAUSE_MS));
             return;
         }
         wire = null;
-        onEnd();
+        onDisconnected();
         last.close(reset);
-        requests.abandon().forEach(tally::abandoned);
+        requests.abandon().forEach(tally::recordAbandoned);
         reopenNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MIN_PAUSE_MS + random.nextInt(MAX_PAUSE_MS));
     }
 }

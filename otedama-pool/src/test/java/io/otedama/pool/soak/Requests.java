@@ -15,22 +15,22 @@ final class Requests {
     /** The code of a successful response, as opposed to the protocol's error codes. */
     static final int OK = 0;
 
-    private final Map<String, Request> open = new LinkedHashMap<>();
+    private final Map<String, Request> pending = new LinkedHashMap<>();
 
     /**
      * A pending request.
      *
-     * @param answers the acceptable response codes
+     * @param expectedCodes the acceptable response codes
      * @param work the work credited on success; zero if the request is not a share
      */
-    record Request(String what, Set<Integer> answers, Work work) {
+    record Request(String description, Set<Integer> expectedCodes, Work work) {
         boolean mayBeCredited() {
-            return !work.equals(Work.ZERO) && answers.contains(OK);
+            return !work.equals(Work.ZERO) && expectedCodes.contains(OK);
         }
     }
 
-    void sent(String id, Request request) {
-        if (open.put(id, request) != null) {
+    void add(String id, Request request) {
+        if (pending.put(id, request) != null) {
             throw new IllegalStateException("id " + id + " is used twice by the test itself");
         }
     }
@@ -39,22 +39,22 @@ final class Requests {
      * Removes and returns the request with this id, or null if none is pending, which means that the response is
      * unexpected.
      */
-    Request answered(String id) {
-        return open.remove(id);
+    Request complete(String id) {
+        return pending.remove(id);
     }
 
     int count() {
-        return open.size();
+        return pending.size();
     }
 
     Set<String> ids() {
-        return open.keySet();
+        return pending.keySet();
     }
 
     /** Removes and returns the requests that were in flight when the connection closed; their outcome is unknown. */
     Collection<Request> abandon() {
-        List<Request> left = List.copyOf(open.values());
-        open.clear();
-        return left;
+        List<Request> abandoned = List.copyOf(pending.values());
+        pending.clear();
+        return abandoned;
     }
 }

@@ -23,7 +23,7 @@ record Resources(long files, long heapBytes, Set<String> threads) {
     /** Jars and other files that the JVM itself opens once and keeps. */
     private static final long FILE_SLACK = 4;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     static Resources now() {
         System.gc();
@@ -42,8 +42,8 @@ record Resources(long files, long heapBytes, Set<String> threads) {
     }
 
     /** Fails unless all resources return to their levels in {@code before} within the timeout. */
-    static void awaitBackAt(Resources before) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
+    static void awaitReturnTo(Resources before) {
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
             Resources now = now();
             // A thread may have been terminating when the baseline was taken.
             assertThat(now.threads).as("threads").isSubsetOf(before.threads);

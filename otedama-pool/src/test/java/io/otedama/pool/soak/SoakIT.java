@@ -76,7 +76,7 @@ class SoakIT {
      * The counters that every run must increment: the limits, and each share rejection reason that the cheating miners
      * provoke.
      */
-    private static final Set<String> MOVING = Set.of(
+    private static final Set<String> EXPECTED_COUNTERS = Set.of(
             "stratum.connections.slow",
             "stratum.requests.malformed",
             "stratum.connections.timeout",
@@ -94,14 +94,14 @@ class SoakIT {
      * The kinds of peer that the pool disconnects. Slow readers do not notice a disconnect, so the pool's own counter
      * covers them.
      */
-    private static final List<String> CLOSED = List.of("garbage", "silent", "half", "drip");
+    private static final List<String> DISCONNECTED_KINDS = List.of("garbage", "silent", "half", "drip");
 
     private static final AuthorityKeyPair AUTHORITY = AuthorityKeyPair.generate(new SecureRandom());
 
     private final List<String> poolErrors = new CopyOnWriteArrayList<>();
 
     @Test
-    void everythingIsAnsweredCreditedAndReleased() throws Exception {
+    void everyRequestGetsResponseSharesAreCreditedAndNothingLeaks() throws Exception {
         System.err.printf("soak of %d s, seed %d%n", SECONDS, SEED);
         soak(1, false); // This warm-up run loads classes and fills caches.
         Resources before = Resources.now();
@@ -110,7 +110,7 @@ class SoakIT {
             leaks.check();
         }
         System.err.printf("before: %s%n", before);
-        Resources.awaitBackAt(before);
+        Resources.awaitReturnTo(before);
         System.err.printf("after:  %s%n", Resources.now());
     }
 
@@ -156,24 +156,24 @@ class SoakIT {
     private void soak(Pool pool, StratumServer stratum, InMemoryJournal journal, int seconds, boolean checked)
             throws Exception {
         int port = stratum.localAddress().getPort();
-        long most = seconds + EXTRA_SECONDS + 4L * SETTLE_SECONDS;
-        Swarm swarm = new Swarm(stratum.localAddress(), SEED, most, TimeUnit.SECONDS);
+        long maxSeconds = seconds + EXTRA_SECONDS + 4L * SETTLE_SECONDS;
+        Swarm swarm = new Swarm(stratum.localAddress(), SEED, maxSeconds, TimeUnit.SECONDS);
         Tally fresh;
-        V2Team team = new V2Team();
+        V2Miners v2Miners = new V2Miners();
         try (swarm) {
             // These start first because their handshakes take many steps, each of which is slower under load.
-            team.start(port, AUTHORITY.publicKey());
+            v2Miners.start(port, AUTHORITY.publicKey());
             Crowd.join(swarm);
             swarm.start();
             assertThat(swarm.awaitSettled(seconds, TimeUnit.SECONDS)).isFalse();
             if (checked) {
                 await().atMost(Duration.ofSeconds(EXTRA_SECONDS))
                         .pollInterval(Duration.ofMillis(500))
-                        .untilAsserted(() -> assertThat(notSeen(pool.snapshot(), swarm, team))
+                        .untilAsserted(() -> assertThat(missingEvents(pool.snapshot(), swarm, v2Miners))
                                 .as("not seen yet")
                                 .isEmpty());
             }
-            team.settle();
+            v2Miners.settle();
             swarm.settle();
             boolean settled = swarm.awaitSettled(SETTLE_SECONDS, TimeUnit.SECONDS);
             assertThat(pool.state()).isEqualTo(PoolState.RUNNING);
@@ -187,14 +187,14 @@ class SoakIT {
         report(swarm, pool.snapshot());
         assertThat(swarm.violations()).isEmpty();
         if (checked) {
-            checkLedger(swarm, team, fresh, journal, pool.snapshot());
+            checkLedger(swarm, v2Miners, fresh, journal, pool.snapshot());
             checkLimits(swarm, pool.snapshot());
         }
     }
 
     /** Returns the names of the expected events that have not occurred yet. */
-    private static List<String> notSeen(PoolSnapshot snapshot, Swarm swarm, V2Team team) {
-        List<String> missing = new ArrayList<>(MOVING);
+    private static List<String> missingEvents(PoolSnapshot snapshot, Swarm swarm, V2Miners v2Miners) {
+        List<String> missing = new ArrayList<>(EXPECTED_COUNTERS);
         missing.removeIf(name -> snapshot.counters().get(name) > 0);
         if (snapshot.blocks().isEmpty()) {
             missing.add("a block");
@@ -202,21 +202,21 @@ class SoakIT {
         snapshot.workers().stream()
                 .filter(worker -> worker.acceptedShares() == 0 && Crowd.mustBeCredited(worker.name()))
                 .forEach(worker -> missing.add("a share of " + worker.name()));
-        team.waiting().forEach(name -> missing.add("a share of " + name));
-        CLOSED.stream()
+        v2Miners.minersWithoutShare().forEach(name -> missing.add("a share of " + name));
+        DISCONNECTED_KINDS.stream()
                 .filter(kind -> !swarm.hasClosed(kind))
                 .forEach(kind -> missing.add("the end of a connection of " + kind));
         return missing;
     }
 
     private static void checkLedger(
-            Swarm swarm, V2Team team, Tally fresh, InMemoryJournal journal, PoolSnapshot snapshot) {
+            Swarm swarm, V2Miners v2Miners, Tally fresh, InMemoryJournal journal, PoolSnapshot snapshot) {
         Audit audit = Audit.of(journal);
         audit.check(snapshot);
         audit.check(FreshMiner.name(), fresh);
         for (Peer peer : swarm.peers()) {
             audit.check(peer.name, peer.tally);
-            if (peer.stays()) {
+            if (peer.mustStayConnected()) {
                 assertThat(peer.tally.uncertain).as(peer.name).isZero();
                 assertThat(peer.tally.opened).as(peer.name).isOne();
             }
@@ -224,18 +224,19 @@ class SoakIT {
                 assertThat(peer.tally.accepted).as("shares of %s", peer.name).isPositive();
             }
         }
-        team.check(audit);
-        audit.checkNobodyElse();
+        v2Miners.check(audit);
+        audit.checkNoOtherWorkers();
         assertThat(snapshot.blocks()).as("blocks of the pool").isNotEmpty();
     }
 
     private static void checkLimits(Swarm swarm, PoolSnapshot snapshot) {
         Map<String, Long> counters = snapshot.counters();
-        assertThat(MOVING).allSatisfy(name -> assertThat(counters.get(name)).isPositive());
+        assertThat(EXPECTED_COUNTERS)
+                .allSatisfy(name -> assertThat(counters.get(name)).isPositive());
         assertThat(counters.get("stratum.connections.refused")).isZero();
         assertThat(counters.get("stratum.connections.opened")).isEqualTo(counters.get("stratum.connections.closed"));
         Map<String, Tally> kinds = byKind(swarm);
-        for (String kind : CLOSED) {
+        for (String kind : DISCONNECTED_KINDS) {
             assertThat(kinds.get(kind).closedByPool)
                     .as("%s closed by the pool", kind)
                     .isPositive();

@@ -31,7 +31,7 @@ final class SoakJob {
     private final byte[] header = new byte[BlockHeader.BYTES];
     private final ByteBuffer fields = ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN);
     private final byte[] hash = new byte[Hash256.BYTES];
-    private final boolean rolls;
+    private final boolean rollsVersion;
     private final int versionBits;
     private long extranonce2 = -1;
     private int nonce = NONCES_PER_EXTRANONCE2;
@@ -60,7 +60,7 @@ final class SoakJob {
         this.time = Integer.parseUnsignedInt(params.get(7).textValue(), 16);
         this.extranonce2Digits = 2 * extranonce2Size;
         this.target = target;
-        this.rolls = versionMask != 0;
+        this.rollsVersion = versionMask != 0;
         this.versionBits = versionBits & versionMask;
         int version = Integer.parseUnsignedInt(params.get(5).textValue(), 16);
         fields.putInt(0, (version & ~versionMask) | this.versionBits);
@@ -84,7 +84,7 @@ final class SoakJob {
     }
 
     /** Returns the next share that must be rejected because its hash is above the target, or null if none was found. */
-    Share searchTooEasy(int hashes) {
+    Share searchLowDifficulty(int hashes) {
         for (int i = 0; i < hashes; i++) {
             advance();
             if (!target.target().isMetBy(hash, 0)) {
@@ -98,7 +98,7 @@ final class SoakJob {
         if (nonce == NONCES_PER_EXTRANONCE2) {
             nonce = 0;
             extranonce2++;
-            updateRoot();
+            updateMerkleRoot();
         }
         fields.putInt(BlockHeader.NONCE_OFFSET, nonce++);
         sha.hash(header, 0, header.length, hash, 0);
@@ -111,10 +111,10 @@ final class SoakJob {
                 HexFormat.of().toHexDigits(extranonce2, extranonce2Digits),
                 Hex.encode8(time),
                 Hex.encode8(nonce - 1),
-                rolls ? Hex.encode8(versionBits) : "");
+                rollsVersion ? Hex.encode8(versionBits) : "");
     }
 
-    private void updateRoot() {
+    private void updateMerkleRoot() {
         byte[] coinbase = Hex.decode(prefix + HexFormat.of().toHexDigits(extranonce2, extranonce2Digits) + suffix);
         byte[] pair = new byte[2 * Hash256.BYTES];
         sha.hash(coinbase, 0, coinbase.length, pair, 0);

@@ -37,14 +37,14 @@ final class Swarm implements AutoCloseable {
     private final long deadlineNs;
     private long longestPauseNs;
     private volatile boolean settling;
-    private volatile boolean ending;
+    private volatile boolean stopping;
 
-    /** @param most the maximum lifetime of the thread */
-    Swarm(InetSocketAddress pool, long seed, long most, TimeUnit unit) throws IOException {
+    /** @param maxLifetime the maximum lifetime of the thread */
+    Swarm(InetSocketAddress pool, long seed, long maxLifetime, TimeUnit unit) throws IOException {
         this.pool = pool;
         this.seeds = new Random(seed);
         this.selector = Selector.open();
-        this.deadlineNs = System.nanoTime() + unit.toNanos(most);
+        this.deadlineNs = System.nanoTime() + unit.toNanos(maxLifetime);
     }
 
     Random newRandom() {
@@ -72,7 +72,7 @@ final class Swarm implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        ending = true;
+        stopping = true;
         selector.wakeup();
         try {
             thread.join();
@@ -108,9 +108,9 @@ final class Swarm implements AutoCloseable {
         return new Wire(selector, pool, receiveBufferBytes, peer);
     }
 
-    void violation(Peer peer, String what) {
+    void violation(Peer peer, String description) {
         if (violations.size() < MAX_VIOLATIONS) {
-            violations.add(peer.name + ' ' + what);
+            violations.add(peer.name + ' ' + description);
         }
     }
 
@@ -127,7 +127,7 @@ final class Swarm implements AutoCloseable {
         closedKinds.add(peer.kind());
     }
 
-    void unclaim(Peer peer, String extranonce1) {
+    void release(Peer peer, String extranonce1) {
         extranonces.remove(extranonce1, peer);
     }
 
@@ -136,8 +136,8 @@ final class Swarm implements AutoCloseable {
     private void run() {
         long nextTickNs = System.nanoTime();
         try {
-            while (!ending && System.nanoTime() - deadlineNs < 0) {
-                selector.select(Swarm::ready, TICK_MS);
+            while (!stopping && System.nanoTime() - deadlineNs < 0) {
+                selector.select(Swarm::onReady, TICK_MS);
                 if (System.nanoTime() - nextTickNs >= 0) {
                     longestPauseNs = Math.max(longestPauseNs, System.nanoTime() - nextTickNs);
                     tick();
@@ -147,7 +147,7 @@ final class Swarm implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             violations.add("the swarm failed: " + e);
         } finally {
-            peers.forEach(Peer::end);
+            peers.forEach(Peer::stop);
         }
     }
 
@@ -156,19 +156,19 @@ final class Swarm implements AutoCloseable {
             peer.tick(System.nanoTime());
         }
         if (settling) {
-            boolean all = true;
+            boolean allSettled = true;
             for (Peer peer : peers) {
-                all &= peer.settle();
+                allSettled &= peer.settle();
             }
-            if (all) {
+            if (allSettled) {
                 settled.countDown();
             }
         }
     }
 
-    private static void ready(SelectionKey key) {
+    private static void onReady(SelectionKey key) {
         if (key.isValid()) {
-            ((Peer) key.attachment()).ready();
+            ((Peer) key.attachment()).onReady();
         }
     }
 }

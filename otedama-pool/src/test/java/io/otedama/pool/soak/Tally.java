@@ -15,7 +15,7 @@ final class Tally {
     long uncertain;
 
     Work uncertainWork = Work.ZERO;
-    long answers;
+    long responses;
     long opened;
     long closedByPool;
 
@@ -28,8 +28,8 @@ final class Tally {
     /** The number of responses to submissions, by code. */
     final Map<Integer, Long> codes = new TreeMap<>();
 
-    void answered(Requests.Request request, int code) {
-        answers++;
+    void recordResponse(Requests.Request request, int code) {
+        responses++;
         if (!request.work().equals(Work.ZERO)) {
             codes.merge(code, 1L, Long::sum);
             if (code == Requests.OK) {
@@ -39,7 +39,7 @@ final class Tally {
         }
     }
 
-    void abandoned(Requests.Request request) {
+    void recordAbandoned(Requests.Request request) {
         if (request.mayBeCredited()) {
             uncertain++;
             uncertainWork = uncertainWork.plus(request.work());
@@ -51,7 +51,7 @@ final class Tally {
         acceptedWork = acceptedWork.plus(other.acceptedWork);
         uncertain += other.uncertain;
         uncertainWork = uncertainWork.plus(other.uncertainWork);
-        answers += other.answers;
+        responses += other.responses;
         opened += other.opened;
         closedByPool += other.closedByPool;
         closedWithWork += other.closedWithWork;
@@ -60,7 +60,7 @@ final class Tally {
 
     @Override
     public String toString() {
-        return "connections " + opened + " (closed by the pool " + closedByPool + "), answers " + answers
+        return "connections " + opened + " (closed by the pool " + closedByPool + "), answers " + responses
                 + ", accepted " + accepted + ", uncertain " + uncertain + ", submits by code " + codes;
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /** A non-blocking socket that sends bytes and receives lines. Confined to the swarm's thread. */
 final class Wire {
     private static final int MAX_LINE = 1 << 16;
-    private static final ByteBuffer READ = ByteBuffer.allocate(1 << 16);
+    private static final ByteBuffer READ_BUFFER = ByteBuffer.allocate(1 << 16);
 
     private final SocketChannel channel;
     private final SelectionKey key;
@@ -67,23 +67,23 @@ final class Wire {
     }
 
     /** Returns the number of queued bytes. */
-    int waiting() {
+    int queuedBytes() {
         return to - from;
     }
 
     /** Writes as much as the socket accepts, up to {@code maxBytes}. */
-    void flush(int most) throws IOException {
+    void flush(int maxBytes) throws IOException {
         if (from < to) {
-            from += channel.write(ByteBuffer.wrap(out, from, Math.min(most, to - from)));
+            from += channel.write(ByteBuffer.wrap(out, from, Math.min(maxBytes, to - from)));
         }
     }
 
     /** Reads the available bytes and passes on each complete line. Returns false at the end of the stream. */
     boolean read(Consumer<String> lines) throws IOException {
-        READ.clear();
-        int count = channel.read(READ);
+        READ_BUFFER.clear();
+        int count = channel.read(READ_BUFFER);
         for (int i = 0; i < count; i++) {
-            byte b = READ.get(i);
+            byte b = READ_BUFFER.get(i);
             if (b == '\n') {
                 String text = new String(line, 0, lineLength, StandardCharsets.US_ASCII);
                 lineLength = 0;

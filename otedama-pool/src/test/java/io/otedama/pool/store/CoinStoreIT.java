@@ -27,24 +27,24 @@ class CoinStoreIT {
     Path data;
 
     @Test
-    void inFiles() {
+    void findsMergedCoinStoreInSqliteFiles() {
         check(CoinStore.ofPool(data, null));
     }
 
     @Test
-    void onAServer() throws IOException {
+    void findsMergedCoinStoreOnPostgresServer() throws IOException {
         try (EmbeddedPostgres server = PostgresServer.start()) {
             String url = "jdbc:postgresql://localhost:" + server.getPort() + "/postgres?user=postgres";
             check(CoinStore.ofPool(data, new StoreServer(url)));
         }
     }
 
-    private void check(CoinStore pool) {
-        CoinStore its = pool.ofCoin(COIN);
-        assertThat(its.exists()).isFalse();
+    private void check(CoinStore poolStore) {
+        CoinStore coinStore = poolStore.ofCoin(COIN);
+        assertThat(coinStore.exists()).isFalse();
 
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults());
-                QueryStore own = pool.open();
+                QueryStore own = poolStore.open();
                 QueryStore merged = own.ofCoin(COIN.chain()).orElseThrow()) {
             journal.append(
                     new BootRecord().encode(LittleEndian.bytes(256), 1, 1, Network.BITCOIN_REGTEST.id(), "pool"));
@@ -52,12 +52,12 @@ class CoinStoreIT {
             StoreProjector.rebuild(COIN.journal(journal), merged, sequence -> {});
         }
 
-        assertThat(pool.ofCoin(OfflineCoin.OWN).exists()).isFalse();
-        assertThat(its.exists()).isTrue();
-        assertThat(its.read().sequence()).isEqualTo(1);
-        assertThat(its.removalHint()).contains(COIN.chain());
-        try (QueryStore again = its.open()) {
-            assertThat(again.position().sequence()).isEqualTo(1);
+        assertThat(poolStore.ofCoin(OfflineCoin.OWN).exists()).isFalse();
+        assertThat(coinStore.exists()).isTrue();
+        assertThat(coinStore.read().sequence()).isEqualTo(1);
+        assertThat(coinStore.removalHint()).contains(COIN.chain());
+        try (QueryStore reopened = coinStore.open()) {
+            assertThat(reopened.position().sequence()).isEqualTo(1);
         }
     }
 }

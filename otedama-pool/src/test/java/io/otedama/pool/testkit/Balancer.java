@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
  * are closed.
  */
 public final class Balancer implements AutoCloseable {
-    private final ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final CopyOnWriteArrayList<Integer> ports = new CopyOnWriteArrayList<>();
     private final Map<Integer, Set<Socket>> connections = new ConcurrentHashMap<>();
@@ -27,7 +27,7 @@ public final class Balancer implements AutoCloseable {
     }
 
     public int port() {
-        return door.getLocalPort();
+        return listener.getLocalPort();
     }
 
     public void add(int port) {
@@ -37,48 +37,48 @@ public final class Balancer implements AutoCloseable {
     /** Removes a server and closes its connections, as if its host had failed. */
     public void remove(int port) {
         ports.remove((Integer) port);
-        connections.getOrDefault(port, Set.of()).forEach(Balancer::cut);
+        connections.getOrDefault(port, Set.of()).forEach(Balancer::closeSocket);
     }
 
     private void accept() {
-        while (!door.isClosed()) {
+        while (!listener.isClosed()) {
             try {
-                Socket visitor = door.accept();
-                threads.execute(() -> connect(visitor));
+                Socket client = listener.accept();
+                threads.execute(() -> connect(client));
             } catch (IOException e) {
                 return; // The balancer was closed.
             }
         }
     }
 
-    private void connect(Socket visitor) {
+    private void connect(Socket client) {
         for (int port : ports) {
             try {
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
                 Set<Socket> open = connections.computeIfAbsent(port, p -> ConcurrentHashMap.newKeySet());
-                open.add(visitor);
+                open.add(client);
                 open.add(server);
-                threads.execute(() -> pass(server, visitor));
-                pass(visitor, server);
+                threads.execute(() -> forward(server, client));
+                forward(client, server);
                 return;
             } catch (IOException e) {
                 ports.remove((Integer) port); // The next server may be up.
             }
         }
-        cut(visitor);
+        closeSocket(client);
     }
 
-    private static void pass(Socket from, Socket to) {
+    private static void forward(Socket from, Socket to) {
         try (InputStream in = from.getInputStream()) {
             in.transferTo(to.getOutputStream());
         } catch (IOException e) {
-            cut(from);
+            closeSocket(from);
         } finally {
-            cut(to);
+            closeSocket(to);
         }
     }
 
-    private static void cut(Socket socket) {
+    private static void closeSocket(Socket socket) {
         try {
             socket.close();
         } catch (IOException e) {
@@ -88,8 +88,8 @@ public final class Balancer implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        door.close();
-        connections.values().forEach(open -> open.forEach(Balancer::cut));
+        listener.close();
+        connections.values().forEach(open -> open.forEach(Balancer::closeSocket));
         threads.shutdownNow();
     }
 }

@@ -20,17 +20,17 @@ import java.util.concurrent.TimeUnit;
 
 /** A page in headless Chromium, queried with scripts over its debugging port. Not thread-safe. */
 public final class BrowserTab implements AutoCloseable {
-    private static final String LISTENS = "DevTools listening on ws://";
+    private static final String LISTENING_PREFIX = "DevTools listening on ws://";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final PoolProcess browser;
-    private final WebSocket line;
-    private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+    private final WebSocket webSocket;
+    private final BlockingQueue<String> responses = new LinkedBlockingQueue<>();
 
     private BrowserTab(PoolProcess browser, HttpClient client, URI address) {
         this.browser = browser;
-        this.line = client.newWebSocketBuilder()
-                .buildAsync(address, new Listener(answers))
+        this.webSocket = client.newWebSocketBuilder()
+                .buildAsync(address, new Listener(responses))
                 .join();
     }
 
@@ -61,12 +61,12 @@ public final class BrowserTab implements AutoCloseable {
                 "--remote-debugging-port=0",
                 "--user-data-dir=" + profile,
                 url));
-        browser.awaitErr(LISTENS);
-        String place = browser.err().replaceFirst("(?s).*" + LISTENS + "([^/]+)/.*", "$1");
+        browser.awaitErr(LISTENING_PREFIX);
+        String hostAndPort = browser.err().replaceFirst("(?s).*" + LISTENING_PREFIX + "([^/]+)/.*", "$1");
         HttpClient client = HttpClient.newHttpClient();
         while (true) {
             String tabs = client.send(
-                            HttpRequest.newBuilder(URI.create("http://" + place + "/json/list"))
+                            HttpRequest.newBuilder(URI.create("http://" + hostAndPort + "/json/list"))
                                     .build(),
                             BodyHandlers.ofString())
                     .body();
@@ -84,11 +84,11 @@ public final class BrowserTab implements AutoCloseable {
     /** Evaluates an expression and returns its value as text. */
     public String value(String expression) {
         try {
-            String question = JSON.writeValueAsString(
+            String request = JSON.writeValueAsString(
                     Map.of("id", 1, "method", "Runtime.evaluate", "params", Map.of("expression", expression)));
-            line.sendText(question, true).join();
-            String answer = answers.poll(RunningCommand.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-            return JSON.readTree(answer)
+            webSocket.sendText(request, true).join();
+            String response = responses.poll(RunningCommand.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            return JSON.readTree(response)
                     .path("result")
                     .path("result")
                     .path("value")
@@ -109,20 +109,20 @@ public final class BrowserTab implements AutoCloseable {
         } catch (Exception e) {
             throw new AssertionError(e);
         } finally {
-            line.abort();
+            webSocket.abort();
         }
     }
 
-    private record Listener(BlockingQueue<String> answers, StringBuilder parts) implements WebSocket.Listener {
-        private Listener(BlockingQueue<String> answers) {
-            this(answers, new StringBuilder());
+    private record Listener(BlockingQueue<String> responses, StringBuilder parts) implements WebSocket.Listener {
+        private Listener(BlockingQueue<String> responses) {
+            this(responses, new StringBuilder());
         }
 
         @Override
         public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
             parts.append(text);
             if (last) {
-                answers.add(parts.toString());
+                responses.add(parts.toString());
                 parts.setLength(0);
             }
             socket.request(1);

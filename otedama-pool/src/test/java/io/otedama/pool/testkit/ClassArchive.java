@@ -22,13 +22,13 @@ final class ClassArchive {
     private static final List<String> CLASS_PATH =
             List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
     private static final String JARS = join(CLASS_PATH.stream().filter(ClassArchive::isJar));
-    private static final String ALL =
+    private static final String FULL_CLASS_PATH =
             join(Stream.concat(Stream.of(JARS), CLASS_PATH.stream().filter(entry -> !isJar(entry))));
     private static final Path FILE = Path.of("target", "classes-" + Integer.toHexString(JARS.hashCode()) + ".jsa")
             .toAbsolutePath();
-    private static final int PATIENCE_S = 120;
+    private static final int TIMEOUT_SECONDS = 120;
 
-    private static boolean isMade;
+    private static boolean created;
 
     private ClassArchive() {}
 
@@ -42,26 +42,26 @@ final class ClassArchive {
 
     /** Returns the JVM options for the test class path and the archive. */
     static synchronized List<String> options() {
-        if (!isMade) {
+        if (!created) {
             try {
-                makeOnce();
+                createOnce();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            isMade = true;
+            created = true;
         }
         // If the archive does not match, classes are read from the jars. Logging is disabled so that this prints
         // nothing to standard output.
-        return List.of("-XX:SharedArchiveFile=" + FILE, "-Xlog:disable", "-cp", ALL);
+        return List.of("-XX:SharedArchiveFile=" + FILE, "-Xlog:disable", "-cp", FULL_CLASS_PATH);
     }
 
-    private static void makeOnce() throws IOException {
+    private static void createOnce() throws IOException {
         Files.createDirectories(FILE.getParent());
         Path lock = FILE.resolveSibling(FILE.getFileName() + ".lock"); // Tests run in several JVMs.
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock held = channel.lock()) {
             if (held.isValid() && !isFresh()) {
-                make();
+                create();
             }
         }
     }
@@ -70,17 +70,20 @@ final class ClassArchive {
         if (!Files.exists(FILE)) {
             return false;
         }
-        long made = Files.getLastModifiedTime(FILE).toMillis();
-        return CLASS_PATH.stream().filter(ClassArchive::isJar).noneMatch(jar -> new File(jar).lastModified() > made);
+        long createdMillis = Files.getLastModifiedTime(FILE).toMillis();
+        return CLASS_PATH.stream()
+                .filter(ClassArchive::isJar)
+                .noneMatch(jar -> new File(jar).lastModified() > createdMillis);
     }
 
-    private static void make() throws IOException {
+    private static void create() throws IOException {
         Path data = Files.createTempDirectory(FILE.getParent(), "demo");
         List<String> command = Stream.of(
                         Stream.of(PoolProcess.JAVA),
                         PoolProcess.QUICK_START.stream(),
                         Stream.of("-XX:ArchiveClassesAtExit=" + FILE, "-cp", JARS, PoolMain.class.getName()),
-                        QuickDemo.words(data, "--http", "127.0.0.1:0", "--payout", "pplns", "--blocks", "1").stream())
+                        QuickDemo.arguments(data, "--http", "127.0.0.1:0", "--payout", "pplns", "--blocks", "1")
+                                .stream())
                 .flatMap(part -> part)
                 .toList();
         Files.deleteIfExists(FILE);
@@ -89,7 +92,7 @@ final class ClassArchive {
                 .redirectOutput(data.resolve("output").toFile())
                 .start();
         try {
-            if (!demo.waitFor(PATIENCE_S, TimeUnit.SECONDS)) {
+            if (!demo.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 demo.destroyForcibly();
             }
         } catch (InterruptedException e) {

@@ -22,14 +22,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class CommandThread extends RunningCommand {
     private final StopSignal stop = new StopSignal();
-    private final CompletableFuture<Integer> code;
+    private final CompletableFuture<Integer> exitCode;
 
     private CommandThread(String... args) {
         CommandOutput output = new CommandOutput(lines(out), lines(err), false);
-        this.code = CompletableFuture.supplyAsync(
+        this.exitCode = CompletableFuture.supplyAsync(
                 () -> {
                     try (LogLines logged = new LogLines(err)) {
-                        logged.begin();
+                        logged.attach();
                         return new PoolMain(output, stop).execute(args);
                     }
                 },
@@ -45,19 +45,19 @@ public final class CommandThread extends RunningCommand {
     }
 
     /** Waits for a line that starts with the prefix and returns the rest of that line. */
-    public String awaitLine(String beginning) throws InterruptedException {
-        return awaitLine(line -> line.startsWith(beginning)).substring(beginning.length());
+    public String awaitLine(String prefix) throws InterruptedException {
+        return awaitLine(line -> line.startsWith(prefix)).substring(prefix.length());
     }
 
     /** Stops the command and returns its complete standard output. */
-    public List<String> end() {
+    public List<String> stopAndGetOutput() {
         close();
         return out();
     }
 
     @Override
-    boolean isSilent() {
-        return code.isDone();
+    boolean isFinished() {
+        return exitCode.isDone();
     }
 
     @Override
@@ -67,13 +67,13 @@ public final class CommandThread extends RunningCommand {
 
     @Override
     public int awaitExit() throws Exception {
-        return code.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        return exitCode.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     @Override
     public void close() {
         terminate();
-        code.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        exitCode.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     /** Splits the output into lines. */
@@ -89,7 +89,7 @@ public final class CommandThread extends RunningCommand {
             String text = toString(StandardCharsets.UTF_8);
             int end = text.lastIndexOf('\n') + 1;
             if (end > 0) {
-                text.substring(0, end).lines().forEach(line -> say(lines, line));
+                text.substring(0, end).lines().forEach(line -> appendLine(lines, line));
                 reset();
                 writeBytes(text.substring(end).getBytes(StandardCharsets.UTF_8));
             }
@@ -105,7 +105,7 @@ public final class CommandThread extends RunningCommand {
             this.lines = lines;
         }
 
-        private void begin() {
+        private void attach() {
             setContext(root.getLoggerContext());
             start();
             root.addAppender(this);
@@ -113,9 +113,9 @@ public final class CommandThread extends RunningCommand {
 
         @Override
         protected void append(ILoggingEvent event) {
-            say(lines, event.getLevel() + " " + fields.convert(event));
+            appendLine(lines, event.getLevel() + " " + fields.convert(event));
             if (event.getThrowableProxy() != null) {
-                say(lines, ThrowableProxyUtil.asString(event.getThrowableProxy()));
+                appendLine(lines, ThrowableProxyUtil.asString(event.getThrowableProxy()));
             }
         }
 

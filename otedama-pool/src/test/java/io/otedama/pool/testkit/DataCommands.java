@@ -17,16 +17,16 @@ public record DataCommands(Path data) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Runs a {@code payout} subcommand and returns its JSON output. */
-    public JsonNode payout(String command, String... more) throws IOException {
-        List<String> words = new ArrayList<>(List.of("payout", command, "--json"));
-        words.addAll(Arrays.asList(more));
-        CommandRun run = run(words.toArray(String[]::new));
+    public JsonNode payout(String command, String... options) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("payout", command, "--json"));
+        arguments.addAll(Arrays.asList(options));
+        CommandRun run = run(arguments.toArray(String[]::new));
         assertThat(run.exitCode()).as(run.err()).isZero();
         return JSON.readTree(run.out().get(0));
     }
 
-    public CommandRun run(String... words) {
-        List<String> all = new ArrayList<>(Arrays.asList(words));
+    public CommandRun run(String... arguments) {
+        List<String> all = new ArrayList<>(Arrays.asList(arguments));
         all.addAll(List.of("--data", data.toString()));
         return CommandRun.of(all.toArray(String[]::new));
     }

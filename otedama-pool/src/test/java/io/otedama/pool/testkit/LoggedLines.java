@@ -18,7 +18,7 @@ public final class LoggedLines {
 
     /** Runs the action and returns what threads with the given name log at INFO or above in the meantime. */
     public static String of(String thread, Runnable action) {
-        Logger ours = (Logger) LoggerFactory.getLogger("io.otedama");
+        Logger logger = (Logger) LoggerFactory.getLogger("io.otedama");
         ListAppender<ILoggingEvent> logged = new ListAppender<>() {
             @Override
             protected void append(ILoggingEvent event) {
@@ -27,15 +27,15 @@ public final class LoggedLines {
                 }
             }
         };
-        Level before = ours.getLevel();
+        Level previousLevel = logger.getLevel();
         logged.start();
-        ours.addAppender(logged);
-        ours.setLevel(Level.INFO);
+        logger.addAppender(logged);
+        logger.setLevel(Level.INFO);
         try {
             action.run();
         } finally {
-            ours.setLevel(before);
-            ours.detachAppender(logged);
+            logger.setLevel(previousLevel);
+            logger.detachAppender(logged);
         }
         return logged.list.stream().map(ILoggingEvent::getFormattedMessage).collect(Collectors.joining("\n"));
     }

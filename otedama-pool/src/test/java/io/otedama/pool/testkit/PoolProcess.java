@@ -26,7 +26,7 @@ public final class PoolProcess extends RunningCommand {
             "-XX:-BytecodeVerificationRemote");
 
     /** The build sets this property so that the chain definitions do not expire in tests. */
-    private static final String LAST_DAY = "otedama.lastDay";
+    private static final String LAST_DAY_PROPERTY = "otedama.lastDay";
 
     private final Process process;
     private final List<CompletableFuture<Void>> readers;
@@ -34,13 +34,13 @@ public final class PoolProcess extends RunningCommand {
     private PoolProcess(Process process) {
         this.process = process;
         this.readers = List.of(
-                reader(() -> read(process.inputReader(StandardCharsets.UTF_8), out)),
-                reader(() -> read(process.errorReader(StandardCharsets.UTF_8), err)));
+                startReader(() -> read(process.inputReader(StandardCharsets.UTF_8), out)),
+                startReader(() -> read(process.errorReader(StandardCharsets.UTF_8), err)));
     }
 
     /** Runs the reader on its own thread, because it blocks constantly and the common pool has few threads. */
-    private static CompletableFuture<Void> reader(Runnable reading) {
-        return CompletableFuture.runAsync(reading, task -> new Thread(task, "process-output").start());
+    private static CompletableFuture<Void> startReader(Runnable readTask) {
+        return CompletableFuture.runAsync(readTask, task -> new Thread(task, "process-output").start());
     }
 
     public static PoolProcess start(Class<?> program, String... args) {
@@ -64,7 +64,8 @@ public final class PoolProcess extends RunningCommand {
     private static List<String> quickJava() {
         List<String> command = new ArrayList<>(List.of(JAVA));
         command.addAll(QUICK_START);
-        Optional.ofNullable(System.getProperty(LAST_DAY)).ifPresent(day -> command.add("-D" + LAST_DAY + "=" + day));
+        Optional.ofNullable(System.getProperty(LAST_DAY_PROPERTY))
+                .ifPresent(day -> command.add("-D" + LAST_DAY_PROPERTY + "=" + day));
         return command;
     }
 
@@ -102,7 +103,7 @@ public final class PoolProcess extends RunningCommand {
     private static void read(BufferedReader reader, List<String> lines) {
         try (reader) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                say(lines, line);
+                appendLine(lines, line);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -114,7 +115,7 @@ public final class PoolProcess extends RunningCommand {
     }
 
     @Override
-    boolean isSilent() {
+    boolean isFinished() {
         return !process.isAlive() && readers.get(0).isDone();
     }
 
@@ -136,11 +137,11 @@ public final class PoolProcess extends RunningCommand {
 
     @Override
     public int awaitExit() throws Exception {
-        if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("still running; out: " + out() + ", err: " + err());
         }
         for (CompletableFuture<Void> reader : readers) {
-            reader.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            reader.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
         return process.exitValue();
     }

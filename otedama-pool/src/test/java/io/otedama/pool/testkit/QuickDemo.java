@@ -25,28 +25,28 @@ public final class QuickDemo {
      *
      * @param data the directory that holds, or will hold, the demo's chain
      */
-    public static List<String> words(Path data, String... options) {
-        List<String> words = new ArrayList<>(List.of("demo", "--listen", "127.0.0.1:0", "--data", data.toString()));
-        words.addAll(Arrays.asList(options));
-        makeChain(data, words);
-        return words;
+    public static List<String> arguments(Path data, String... options) {
+        List<String> arguments = new ArrayList<>(List.of("demo", "--listen", "127.0.0.1:0", "--data", data.toString()));
+        arguments.addAll(Arrays.asList(options));
+        createChain(data, arguments);
+        return arguments;
     }
 
     /** Starts the demo in this process. */
     public static CommandThread start(Path data, String... options) {
-        return CommandThread.start(words(data, options).toArray(String[]::new));
+        return CommandThread.start(arguments(data, options).toArray(String[]::new));
     }
 
     /** Starts the demo in a separate process, for tests that kill it or depend on process-level behaviour. */
     public static PoolProcess startProcess(Path data, String... options) {
-        return PoolProcess.start(PoolMain.class, words(data, options).toArray(String[]::new));
+        return PoolProcess.start(PoolMain.class, arguments(data, options).toArray(String[]::new));
     }
 
     /** Creates the chain for a demo with these arguments, unless it already exists. */
-    public static void makeChain(Path data, List<String> words) {
-        int maturity = words.indexOf("--maturity") + 1;
-        long hashes = words.contains("scrypt") ? SCRYPT_HASHES_PER_BLOCK : HASHES_PER_BLOCK;
+    public static void createChain(Path data, List<String> arguments) {
+        int maturity = arguments.indexOf("--maturity") + 1;
+        long hashes = arguments.contains("scrypt") ? SCRYPT_HASHES_PER_BLOCK : HASHES_PER_BLOCK;
         var unused = DemoChainParameters.of(
-                data, maturity == 0 ? null : Integer.valueOf(words.get(maturity)), () -> HashSpeed.bitsFor(hashes));
+                data, maturity == 0 ? null : Integer.valueOf(arguments.get(maturity)), () -> HashSpeed.bitsFor(hashes));
     }
 }

@@ -7,12 +7,12 @@ import java.util.function.Predicate;
 
 /** A running command and its output. It is stopped at the latest when the test ends. */
 public abstract class RunningCommand implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofMinutes(3);
+    static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     final List<String> out = new ArrayList<>();
     final List<String> err = new ArrayList<>();
 
-    static void say(List<String> lines, String line) {
+    static void appendLine(List<String> lines, String line) {
         synchronized (lines) {
             lines.add(line);
             lines.notifyAll();
@@ -20,7 +20,7 @@ public abstract class RunningCommand implements AutoCloseable {
     }
 
     /** Returns whether the command will produce no more output. */
-    abstract boolean isSilent();
+    abstract boolean isFinished();
 
     /** Requests a graceful shutdown. */
     public abstract void terminate();
@@ -32,8 +32,8 @@ public abstract class RunningCommand implements AutoCloseable {
     public abstract void close();
 
     /** Waits for the first matching line of standard output and returns it. */
-    public String awaitLine(Predicate<String> wanted) throws InterruptedException {
-        return await(out, wanted);
+    public String awaitLine(Predicate<String> condition) throws InterruptedException {
+        return await(out, condition);
     }
 
     /** Waits for a line of standard error with this text. */
@@ -41,17 +41,17 @@ public abstract class RunningCommand implements AutoCloseable {
         await(err, line -> line.contains(text));
     }
 
-    private String await(List<String> lines, Predicate<String> wanted) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    private String await(List<String> lines, Predicate<String> condition) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
         synchronized (lines) {
-            while (lines.stream().noneMatch(wanted)) {
-                long leftMs = (end - System.nanoTime()) / 1_000_000;
-                if (leftMs <= 0 || isSilent()) {
+            while (lines.stream().noneMatch(condition)) {
+                long remainingMs = (deadlineNs - System.nanoTime()) / 1_000_000;
+                if (remainingMs <= 0 || isFinished()) {
                     throw new AssertionError("no such line; out: " + out() + ", err: " + err());
                 }
-                lines.wait(Math.min(leftMs, 200));
+                lines.wait(Math.min(remainingMs, 200));
             }
-            return lines.stream().filter(wanted).findFirst().orElseThrow();
+            return lines.stream().filter(condition).findFirst().orElseThrow();
         }
     }
 

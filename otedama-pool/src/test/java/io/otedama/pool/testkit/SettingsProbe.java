@@ -24,15 +24,15 @@ import java.util.regex.Pattern;
  */
 public final class SettingsProbe {
     /** A key that resembles no real key. */
-    private static final String NO_KEY = "qqqqqqqqqqqqqqqqqqqq";
+    private static final String UNKNOWN_KEY = "qqqqqqqqqqqqqqqqqqqq";
 
-    private static final String KNOWN = "Known here: ";
+    private static final String KNOWN_KEYS_PREFIX = "Known here: ";
     private static final Pattern WITH_DEFAULT = Pattern.compile(
             "Write (?:(?:seconds|base units) in )?(?<how>digits alone, such as|BURST/PER_SECOND, default)"
                     + " (?<unset>[^\\s,]+)(?:, or a duration .*)?");
 
     /** Every setting that another key may depend on. It has no node, because each read would open a client for it. */
-    private static final Map<String, Object> WHOLE = Map.of(
+    private static final Map<String, Object> BASE_SETTINGS = Map.of(
             "address", "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080",
             "wallet", "http://user:password@127.0.0.1:8332/wallet/pool",
             "sv2", "127.0.0.1:0",
@@ -47,7 +47,7 @@ public final class SettingsProbe {
     /** Keys meant for tests of the pool; {@code --help} does not show them either. */
     private static final Set<String> HIDDEN = Set.of("sv2Acknowledge");
 
-    private static final SortedMap<String, Leaf> KEYS = Collections.unmodifiableSortedMap(ask());
+    private static final SortedMap<String, Leaf> KEYS = Collections.unmodifiableSortedMap(discoverKeys());
 
     private final SortedMap<String, Leaf> found = new TreeMap<>();
 
@@ -57,35 +57,35 @@ public final class SettingsProbe {
      * The type and default of one key.
      *
      * @param kind the type, as the reader names it
-     * @param unset the default value; empty if the reader does not report one
+     * @param defaultValue the default value; empty if the reader does not report one
      */
-    public record Leaf(String kind, String unset) {}
+    public record Leaf(String kind, String defaultValue) {}
 
     /** Returns every key, such as {@code limits.idleMillis} or {@code ports[].tls}. */
     public static SortedMap<String, Leaf> keys() {
         return KEYS;
     }
 
-    private static SortedMap<String, Leaf> ask() {
+    private static SortedMap<String, Leaf> discoverKeys() {
         SettingsProbe probe = new SettingsProbe();
-        probe.section("", value -> value);
+        probe.probeSection("", value -> value);
         probe.found.keySet().removeAll(HIDDEN);
         return probe.found;
     }
 
     /** Returns whether the reader accepts the value for the key. */
     public static boolean accepts(String key, Object value) {
-        String place = key.replace("[]", "[0]");
-        return problems(under(key).apply(value)).stream()
+        String indexedKey = key.replace("[]", "[0]");
+        return problems(documentAt(key).apply(value)).stream()
                 .map(ConfigProblem::key)
-                .noneMatch(wrong -> wrong.equals(place)
-                        || wrong.startsWith(place + ".")
-                        || wrong.startsWith(place + "[")
-                        || place.startsWith(wrong + "."));
+                .noneMatch(problemKey -> problemKey.equals(indexedKey)
+                        || problemKey.startsWith(indexedKey + ".")
+                        || problemKey.startsWith(indexedKey + "[")
+                        || indexedKey.startsWith(problemKey + "."));
     }
 
     /** Returns a function that builds a document with its argument at the key. */
-    private static UnaryOperator<Object> under(String key) {
+    private static UnaryOperator<Object> documentAt(String key) {
         UnaryOperator<Object> wrapped = value -> value;
         for (String part : key.split("\\.")) {
             UnaryOperator<Object> outer = wrapped;
@@ -101,30 +101,30 @@ public final class SettingsProbe {
      * @param path the section's path, ending with a dot
      * @param place puts a section at its position in the document
      */
-    private void section(String path, UnaryOperator<Object> place) {
-        for (String name : known(path, place).orElseThrow()) {
+    private void probeSection(String path, UnaryOperator<Object> place) {
+        for (String name : knownKeys(path, place).orElseThrow()) {
             String key = path + name;
             UnaryOperator<Object> one = value -> place.apply(Map.of(name, value));
-            UnaryOperator<Object> several = value -> place.apply(Map.of(name, List.of(value)));
-            boolean isSection = known(key + ".", one).isPresent();
-            boolean isList = !isSection && known(key + "[].", several).isPresent();
+            UnaryOperator<Object> asList = value -> place.apply(Map.of(name, List.of(value)));
+            boolean isSection = knownKeys(key + ".", one).isPresent();
+            boolean isList = !isSection && knownKeys(key + "[].", asList).isPresent();
             if (isSection) {
-                section(key + ".", one);
+                probeSection(key + ".", one);
             } else if (isList) {
-                section(key + "[].", several);
+                probeSection(key + "[].", asList);
             }
             leaf(key, one, isSection || isList);
         }
     }
 
     /** Returns the keys of the section at the path, or empty if it is not a section. */
-    private static Optional<List<String>> known(String path, UnaryOperator<Object> place) {
-        String wrong = path.replace("[]", "[0]") + NO_KEY;
-        return problems(place.apply(Map.of(NO_KEY, 1))).stream()
+    private static Optional<List<String>> knownKeys(String path, UnaryOperator<Object> place) {
+        String problemKey = path.replace("[]", "[0]") + UNKNOWN_KEY;
+        return problems(place.apply(Map.of(UNKNOWN_KEY, 1))).stream()
                 .filter(problem ->
-                        problem.key().equals(wrong) && problem.remedy().startsWith(KNOWN))
-                .map(problem ->
-                        List.of(problem.remedy().substring(KNOWN.length()).split(", ")))
+                        problem.key().equals(problemKey) && problem.remedy().startsWith(KNOWN_KEYS_PREFIX))
+                .map(problem -> List.of(
+                        problem.remedy().substring(KNOWN_KEYS_PREFIX.length()).split(", ")))
                 .findFirst();
     }
 
@@ -144,11 +144,11 @@ public final class SettingsProbe {
         if (!remedy(key + "[0]", place.apply(List.of(List.of()))).isEmpty()) {
             return new Leaf("a list of texts", "");
         }
-        String remedy = remedy(key, place.apply(NO_KEY));
-        Matcher told = WITH_DEFAULT.matcher(remedy);
-        if (told.matches()) {
-            boolean isRate = told.group("how").startsWith("BURST");
-            return new Leaf(isRate ? "BURST/PER_SECOND" : "a whole number", told.group("unset"));
+        String remedy = remedy(key, place.apply(UNKNOWN_KEY));
+        Matcher matcher = WITH_DEFAULT.matcher(remedy);
+        if (matcher.matches()) {
+            boolean isRate = matcher.group("how").startsWith("BURST");
+            return new Leaf(isRate ? "BURST/PER_SECOND" : "a whole number", matcher.group("unset"));
         }
         if (remedy.equals("Write true or false")) {
             return new Leaf("true or false", "");
@@ -158,23 +158,23 @@ public final class SettingsProbe {
 
     /** Returns the remedy reported for the key, or an empty string if the key has no problem. */
     private static String remedy(String key, Object document) {
-        String place = key.replace("[]", "[0]");
+        String indexedKey = key.replace("[]", "[0]");
         return problems(document).stream()
-                .filter(problem -> problem.key().equals(place))
+                .filter(problem -> problem.key().equals(indexedKey))
                 .map(ConfigProblem::remedy)
                 .findFirst()
                 .orElse("");
     }
 
     /** Converts every value to a string, which is how the reader receives values from a file. */
-    private static Object written(Object value) {
+    private static Object asStrings(Object value) {
         if (value instanceof Map<?, ?> map) {
             Map<Object, Object> all = new HashMap<>();
-            map.forEach((key, one) -> all.put(key, written(one)));
+            map.forEach((key, one) -> all.put(key, asStrings(one)));
             return all;
         }
         return value instanceof List<?> list
-                ? list.stream().map(SettingsProbe::written).toList()
+                ? list.stream().map(SettingsProbe::asStrings).toList()
                 : value.toString();
     }
 
@@ -182,22 +182,22 @@ public final class SettingsProbe {
     private static Object withWallet(List<?> coins) {
         return coins.stream()
                 .map(coin -> {
-                    if (!(coin instanceof Map<?, ?> terms) || terms.containsKey(NO_KEY)) {
+                    if (!(coin instanceof Map<?, ?> terms) || terms.containsKey(UNKNOWN_KEY)) {
                         return coin;
                     }
-                    Map<Object, Object> paid = new HashMap<>(terms);
-                    paid.putIfAbsent("wallet", WHOLE.get("wallet"));
-                    return paid;
+                    Map<Object, Object> coinWithWallet = new HashMap<>(terms);
+                    coinWithWallet.putIfAbsent("wallet", BASE_SETTINGS.get("wallet"));
+                    return coinWithWallet;
                 })
                 .toList();
     }
 
     private static List<ConfigProblem> problems(Object document) {
-        Map<Object, Object> whole = new HashMap<>(WHOLE);
-        whole.putAll((Map<?, ?>) written(document));
-        whole.computeIfPresent("merged", (key, coins) -> coins instanceof List<?> list ? withWallet(list) : coins);
+        Map<Object, Object> settings = new HashMap<>(BASE_SETTINGS);
+        settings.putAll((Map<?, ?>) asStrings(document));
+        settings.computeIfPresent("merged", (key, coins) -> coins instanceof List<?> list ? withWallet(list) : coins);
         Problems problems = new Problems(key -> key);
-        Section root = new Section("", whole, problems, new EnvironmentText(name -> "of the environment"));
+        Section root = new Section("", settings, problems, new EnvironmentText(name -> "of the environment"));
         try {
             new SettingsReader(root, problems).read();
             return List.of();

@@ -37,9 +37,9 @@ public final class SmallDisk {
             """;
 
     private final Path data;
-    private final Path stalled;
+    private final Path stallMarker;
     private final Path library;
-    private final boolean isOwn;
+    private final boolean hasPrivateFileSystem;
 
     /**
      * Creates the disk. Without a C compiler the calling test is skipped, or fails if the environment has
@@ -49,16 +49,16 @@ public final class SmallDisk {
      */
     public SmallDisk(Path data) throws IOException, InterruptedException {
         this.data = data;
-        this.stalled = Path.of(data + ".stalled");
+        this.stallMarker = Path.of(data + ".stalled");
         this.library = Path.of(data + ".so");
         Path source = Files.writeString(Path.of(data + ".c"), "#define DATA \"" + data + "\"\n" + LIBRARY);
-        if (!works("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl")) {
+        if (!succeeds("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl")) {
             MissingTool.skipOrFail("no C compiler works as cc (Debian: apt-get install gcc libc6-dev)");
         }
-        this.isOwn = works("unshare", "-rm", "mount", "-t", "tmpfs", "t", data.toString());
+        this.hasPrivateFileSystem = succeeds("unshare", "-rm", "mount", "-t", "tmpfs", "t", data.toString());
     }
 
-    private static boolean works(String... command) throws InterruptedException {
+    private static boolean succeeds(String... command) throws InterruptedException {
         try {
             return new ProcessBuilder(command).start().waitFor() == 0;
         } catch (IOException e) {
@@ -70,8 +70,8 @@ public final class SmallDisk {
     public PoolProcess start(Class<?> program, String... args) {
         String mount = "cp -a \"$0\" \"$0.before\" && mount -t tmpfs -o size=1250m,mode=700 t \"$0\""
                 + " && cp -a \"$0.before/.\" \"$0\" && exec \"$@\"";
-        List<String> command =
-                new ArrayList<>(isOwn ? List.of("unshare", "-rm", "sh", "-c", mount, data.toString()) : List.of());
+        List<String> command = new ArrayList<>(
+                hasPrivateFileSystem ? List.of("unshare", "-rm", "sh", "-c", mount, data.toString()) : List.of());
         command.addAll(List.of("env", "LD_PRELOAD=" + library));
         command.addAll(PoolProcess.java());
         command.add(program.getName());
@@ -81,7 +81,7 @@ public final class SmallDisk {
 
     /** Fills the disk until less than one GiB is free. */
     public void fill(PoolProcess owner, long freeBytes) throws IOException {
-        if (!isOwn) {
+        if (!hasPrivateFileSystem) {
             Files.createFile(Path.of(data + ".full"));
             return;
         }
@@ -94,10 +94,10 @@ public final class SmallDisk {
     }
 
     public void hang() throws IOException {
-        Files.createFile(stalled);
+        Files.createFile(stallMarker);
     }
 
-    public void goOn() throws IOException {
-        Files.delete(stalled);
+    public void resume() throws IOException {
+        Files.delete(stallMarker);
     }
 }

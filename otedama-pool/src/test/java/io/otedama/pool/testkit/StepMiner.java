@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
  * a new tip. Every block that it finds therefore extends the tip and must be accepted.
  */
 public final class StepMiner implements AutoCloseable {
-    private static final long WAIT_S = 120;
+    private static final long TIMEOUT_SECONDS = 120;
 
     private final StratumClient client;
     private final PowHasher hasher;
@@ -54,7 +54,7 @@ public final class StepMiner implements AutoCloseable {
                     }
                 })
                 .build();
-        client.start().get(WAIT_S, TimeUnit.SECONDS);
+        client.start().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /**
@@ -62,7 +62,7 @@ public final class StepMiner implements AutoCloseable {
      * one.
      */
     public static void awaitWorkOn(Pool pool, Hash256 block) {
-        await().atMost(Duration.ofSeconds(WAIT_S)).until(() -> block.equals(newestTip(pool)));
+        await().atMost(Duration.ofSeconds(TIMEOUT_SECONDS)).until(() -> block.equals(newestTip(pool)));
     }
 
     private static Hash256 newestTip(Pool pool) {
@@ -82,12 +82,12 @@ public final class StepMiner implements AutoCloseable {
     }
 
     private void mineOne() throws Exception {
-        StratumJob job = jobs.poll(WAIT_S, TimeUnit.SECONDS);
+        StratumJob job = jobs.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         while (job != null && (job.previousBlock().equals(lastSolved) || !jobs.isEmpty())) {
-            StratumJob next = jobs.poll(jobs.isEmpty() ? WAIT_S : 0, TimeUnit.SECONDS);
+            StratumJob next = jobs.poll(jobs.isEmpty() ? TIMEOUT_SECONDS : 0, TimeUnit.SECONDS);
             job = next == null ? job : next;
         }
-        assertThat(job).as("a job on a new block within %s s", WAIT_S).isNotNull();
+        assertThat(job).as("a job on a new block within %s s", TIMEOUT_SECONDS).isNotNull();
         WorkUnit unit = new WorkUnit(job);
         unit.extranonce2(++extranonce2);
         int nonce = 0;
@@ -100,7 +100,7 @@ public final class StepMiner implements AutoCloseable {
             nonce++;
         }
         SubmitReply reply =
-                client.submit(job, unit.extranonce2(), unit.time(), nonce, 0).get(WAIT_S, TimeUnit.SECONDS);
+                client.submit(job, unit.extranonce2(), unit.time(), nonce, 0).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(reply.accepted()).as("reply %s on %s", reply, job).isTrue();
         found.add(BlockHeader.parse(unit.header(), 0).hash());
         lastSolved = job.previousBlock();

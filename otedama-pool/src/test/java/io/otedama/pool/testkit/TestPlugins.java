@@ -41,8 +41,8 @@ public final class TestPlugins {
 
         @Override
         public Opener configure(PluginParameters parameters) {
-            Told told = new Told(name(), parameters.text("url"), parameters);
-            return chain -> new Part(told, " on " + chain.name());
+            Config config = new Config(name(), parameters.text("url"), parameters);
+            return chain -> new Instance(config, " on " + chain.name());
         }
     }
 
@@ -54,8 +54,8 @@ public final class TestPlugins {
 
         @Override
         public Callable<PoolListener> configure(PluginParameters parameters) {
-            Told told = new Told(name(), parameters.text("url", ""), parameters);
-            return () -> new Part(told, "");
+            Config config = new Config(name(), parameters.text("url", ""), parameters);
+            return () -> new Instance(config, "");
         }
     }
 
@@ -67,13 +67,13 @@ public final class TestPlugins {
 
         @Override
         public Callable<MetricsSink> configure(PluginParameters parameters) {
-            Told told = new Told(name(), parameters.text("file", ""), parameters);
-            return () -> new Part(told, "");
+            Config config = new Config(name(), parameters.text("file", ""), parameters);
+            return () -> new Instance(config, "");
         }
     }
 
-    private record Told(String name, String url, String password, long every, String fail) {
-        Told(String name, String url, PluginParameters parameters) {
+    private record Config(String name, String url, String password, long every, String fail) {
+        Config(String name, String url, PluginParameters parameters) {
             this(
                     name,
                     url,
@@ -84,50 +84,50 @@ public final class TestPlugins {
             failAt("configure");
         }
 
-        void failAt(String place) {
-            if (fail.equals("hang-" + place)) {
+        void failAt(String stage) {
+            if (fail.equals("hang-" + stage)) {
                 CALLS.add(name + " hangs");
                 RELEASE.acquireUninterruptibly();
             }
-            if (fail.equals("error") && place.equals("open")) {
+            if (fail.equals("error") && stage.equals("open")) {
                 throw new AssertionError("wrong password " + password);
             }
-            if (fail.equals(place)) {
+            if (fail.equals(stage)) {
                 throw new IllegalStateException("no way to " + url, new IOException("wrong password " + password));
             }
         }
     }
 
-    private static final class Part implements MinerAuthenticator, PoolListener, MetricsSink, PoolComponent {
-        private final Told told;
+    private static final class Instance implements MinerAuthenticator, PoolListener, MetricsSink, PoolComponent {
+        private final Config config;
 
-        Part(Told told, String where) {
-            this.told = told;
-            told.failAt("open");
-            CALLS.add(name() + " opens" + where);
+        Instance(Config config, String suffix) {
+            this.config = config;
+            config.failAt("open");
+            CALLS.add(name() + " opens" + suffix);
         }
 
         @Override
         public Admission admit(String user, String password) {
-            told.failAt("use");
-            return user.equals("alice") && password.equals(told.password)
+            config.failAt("use");
+            return user.equals("alice") && password.equals(config.password)
                     ? Admission.admitted(Owner.of(user))
                     : Admission.refused("no customer");
         }
 
         @Override
         public void onEvent(PoolEvent event) {
-            told.failAt("use");
+            config.failAt("use");
             CALLS.add(name() + " hears "
-                    + (event instanceof PoolEvent.StateChanged now
-                            ? now.state()
+                    + (event instanceof PoolEvent.StateChanged changed
+                            ? changed.state()
                             : event.getClass().getSimpleName()));
         }
 
         @Override
         public Counter counter(String name, String description) {
             return amount -> {
-                told.failAt("use");
+                config.failAt("use");
                 CALLS.add(name() + " counts " + name);
             };
         }
@@ -144,7 +144,7 @@ public final class TestPlugins {
 
         @Override
         public String name() {
-            return told.name;
+            return config.name;
         }
 
         @Override
@@ -152,12 +152,12 @@ public final class TestPlugins {
 
         @Override
         public ComponentHealth health() {
-            return ComponentHealth.up(name(), "reads " + told.url);
+            return ComponentHealth.up(name(), "reads " + config.url);
         }
 
         @Override
         public void close() {
-            told.failAt("close");
+            config.failAt("close");
             CALLS.add(name() + " closes");
         }
     }

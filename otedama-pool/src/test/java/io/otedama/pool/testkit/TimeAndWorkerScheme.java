@@ -41,14 +41,14 @@ public final class TimeAndWorkerScheme implements PayoutScheme {
     }
 
     /** The fields of a share as the scheme received them. */
-    public record Seen(long sequence, int account, String worker, long millis) {
-        private static Seen of(CreditedShare share) {
-            return new Seen(share.sequence(), share.account(), share.worker(), share.epochMillis());
+    public record ReceivedShare(long sequence, int account, String worker, long millis) {
+        private static ReceivedShare of(CreditedShare share) {
+            return new ReceivedShare(share.sequence(), share.account(), share.worker(), share.epochMillis());
         }
     }
 
-    /** @param last the most recent shares, oldest first */
-    public record Book(long shares, ShareTail tail, List<Seen> last) implements PayoutBook {
+    /** @param recentShares the most recent shares, oldest first */
+    public record Book(long shares, ShareTail tail, List<ReceivedShare> recentShares) implements PayoutBook {
         @Override
         public void onShare(CreditedShare share) {
             if (share.account() == AccountTable.CHAIN) {
@@ -56,39 +56,39 @@ public final class TimeAndWorkerScheme implements PayoutScheme {
                         .as("worker of a share behind a change of scheme")
                         .isEmpty();
             }
-            if (last.isEmpty()) {
+            if (recentShares.isEmpty()) {
                 tail.seek(share.sequence());
             }
-            last.add(Seen.of(share));
-            if (last.size() > shares) {
-                assertThat(Seen.of(tail.next())).isEqualTo(last.remove(0));
+            recentShares.add(ReceivedShare.of(share));
+            if (recentShares.size() > shares) {
+                assertThat(ReceivedShare.of(tail.next())).isEqualTo(recentShares.remove(0));
             }
         }
 
         @Override
         public BlockWeights weigh(int finder) {
             Map<Integer, BigInteger> weights = new TreeMap<>();
-            last.forEach(share -> weights.merge(
+            recentShares.forEach(share -> weights.merge(
                     share.account,
                     BigInteger.valueOf(1 + Math.floorMod(share.millis + share.worker.hashCode(), 997)),
                     BigInteger::add));
-            return last.isEmpty() ? BlockWeights.single(finder) : BlockWeights.of(weights, BigInteger.ZERO);
+            return recentShares.isEmpty() ? BlockWeights.single(finder) : BlockWeights.of(weights, BigInteger.ZERO);
         }
 
         @Override
         public long firstShare() {
-            return last.isEmpty() ? 0 : last.get(0).sequence;
+            return recentShares.isEmpty() ? 0 : recentShares.get(0).sequence;
         }
 
         @Override
         public long retainFrom() {
-            return last.isEmpty() ? Long.MAX_VALUE : firstShare();
+            return recentShares.isEmpty() ? Long.MAX_VALUE : firstShare();
         }
 
         @Override
         public void write(StateWriter out) {
-            out.putInt(last.size());
-            last.forEach(share -> out.putLong(share.sequence)
+            out.putInt(recentShares.size());
+            recentShares.forEach(share -> out.putLong(share.sequence)
                     .putInt(share.account)
                     .putText(share.worker)
                     .putLong(share.millis));
@@ -97,9 +97,9 @@ public final class TimeAndWorkerScheme implements PayoutScheme {
         @Override
         public void read(StateReader in) {
             for (int i = in.getInt(); i > 0; i--) {
-                last.add(new Seen(in.getLong(), in.getInt(), in.getText(), in.getLong()));
+                recentShares.add(new ReceivedShare(in.getLong(), in.getInt(), in.getText(), in.getLong()));
             }
-            if (!last.isEmpty()) {
+            if (!recentShares.isEmpty()) {
                 tail.seek(firstShare());
             }
         }

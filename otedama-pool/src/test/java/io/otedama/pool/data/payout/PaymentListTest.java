@@ -54,7 +54,7 @@ class PaymentListTest {
                 "ALICE,1234.5\nbcrt1qnobodyispaidanythinghere,0.00\nBOB,0.5",
                 "account payable now\nALICE  1234.50000000  to be paid\nBOB  0.50000000  to be paid\nfarm 1  3.0  not an address"
             })
-    void anOrdinaryListIsTaken(String text) throws IOException {
+    void acceptsOrdinaryList(String text) throws IOException {
         assertThat(read(text)).isEqualTo(Map.of(ALICE, 123_450_000_000L, BOB, 50_000_000L));
     }
 
@@ -81,7 +81,7 @@ class PaymentListTest {
                 "ALICE,1/Total,1.5 -> line 2 -> missing",
                 "rig 1,ALICE,1/rig #2,BOB,0.5 -> line 2 -> double quotes"
             })
-    void whatIsNotClearIsRefusedWithLineAndRemedy(String text, String where, String remedy) {
+    void rejectsAmbiguousListWithLineAndRemedy(String text, String where, String remedy) {
         assertThatThrownBy(() -> read(text.replace('/', '\n')))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(where)
@@ -90,7 +90,7 @@ class PaymentListTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ",,,", ";;", "\t\t", "\"\",\"\""})
-    void emptyRowsAreNotKept(String empty) {
+    void dropsEmptyRows(String empty) {
         char delimiter = empty.length() == 2 ? empty.charAt(0) : ',';
         for (String first : List.of("a,1", "a,1,\"paid,\n\nlate\"")) {
             String rows = first.replace(',', delimiter) + "\n" + (empty + "\r\n").repeat(20_000) + "b,2\n";
@@ -102,7 +102,7 @@ class PaymentListTest {
     }
 
     @Test
-    void anAmountIsJudgedByTheDecimalsOfItsCoin() throws IOException {
+    void amountIsValidatedAgainstDecimalsOfItsCoin() throws IOException {
         CoinFamilies.load();
         assertThat(PaidAmounts.parse(List.of(ALICE + "=0.000000000001"), "XMR")).containsEntry(ALICE, 1L);
         Path list = Files.writeString(folder.resolve("list"), ALICE + ",0.0000000000001");

@@ -27,7 +27,7 @@ class PayoutCommandIT {
     Path data;
 
     @Test
-    void aStoppedDemoPaysWhatItOwesAndOnce() throws Exception {
+    void stoppedDemoPaysItsDebtsExactlyOnce() throws Exception {
         long owed = 0;
         for (int demos = 0; demos < MAX_DEMOS && owed == 0; demos++) {
             demo(8); // The demo may have paid everything itself.
@@ -39,12 +39,12 @@ class PayoutCommandIT {
         assertThat(run.path("state").asText()).isEqualTo("idle");
         assertThat(run.path("amount").asLong()).isEqualTo(owed);
         assertThat(payout("plan", "--threshold", "1").path("total").asLong()).isZero();
-        long underWay = 0;
+        long pending = 0;
         for (JsonNode payment : payout("status").path("open")) {
-            underWay += payment.path("amount").asLong();
+            pending += payment.path("amount").asLong();
         }
         assertThat(command("payout", "plan").err())
-                .contains("not listed: " + Amount.toCoins(underWay) + " in pending payments");
+                .contains("not listed: " + Amount.toCoins(pending) + " in pending payments");
         JsonNode again = payout("run", "--threshold", "1");
         assertThat(again.path("payments").asInt()).isZero();
         assertThat(again.path("open").asInt()).isPositive();
@@ -66,7 +66,7 @@ class PayoutCommandIT {
 
     private void demo(String payout, int blocks) {
         CommandRun run = CommandRun.of(
-                QuickDemo.words(data, "--payout", payout, "--maturity", "2", "--blocks", Integer.toString(blocks))
+                QuickDemo.arguments(data, "--payout", payout, "--maturity", "2", "--blocks", Integer.toString(blocks))
                         .toArray(String[]::new));
         assertThat(run.exitCode()).as(run.err()).isZero();
     }
@@ -75,24 +75,24 @@ class PayoutCommandIT {
         return new DataCommands(data).payout(command, more);
     }
 
-    private CommandRun command(String... words) {
-        return new DataCommands(data).run(words);
+    private CommandRun command(String... arguments) {
+        return new DataCommands(data).run(arguments);
     }
 
     @Test
-    void whatAForgottenCoinbaseMayHavePaidIsNotPaidByTheWallet() throws Exception {
+    void walletDoesNotPayWhileUnrecordedCoinbaseMayHavePaid() throws Exception {
         demo("solo:fee=100", 2);
-        Path left = DataDirectory.BLOCKS.in(data).resolve("9-" + "ab".repeat(32) + ".block.claim");
-        Files.writeString(left, "");
+        Path claimFile = DataDirectory.BLOCKS.in(data).resolve("9-" + "ab".repeat(32) + ".block.claim");
+        Files.writeString(claimFile, "");
         CommandRun run = command("payout", "run");
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILURE);
         assertThat(run.err()).contains("Start the pool once");
-        Files.delete(left);
+        Files.delete(claimFile);
         assertThat(command("payout", "run").exitCode()).isZero();
     }
 
     @Test
-    void aPoolThatRunsPaysByItself() throws Exception {
+    void payoutRunIsRejectedWhilePoolIsRunning() throws Exception {
         try (FileJournal running = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             CommandRun run = command("payout", "run");
             assertThat(run.exitCode()).isEqualTo(ExitCode.UNREADABLE);
@@ -102,7 +102,7 @@ class PayoutCommandIT {
     }
 
     @Test
-    void mistakesAreNamed() throws Exception {
+    void reportsInvalidArgumentsAndMissingJournal() throws Exception {
         assertThat(command("payout", "run").err()).contains("--data", "there is no journal");
         Files.createDirectories(DataDirectory.JOURNAL.in(data));
         CommandRun run = command("payout", "run", "--threshold", "0");
@@ -116,7 +116,7 @@ class PayoutCommandIT {
     }
 
     @Test
-    void aPaymentThatDoesNotExistCannotBeCancelled() {
+    void cannotCancelUnknownPayment() {
         demo(2);
         CommandRun run = command("payout", "cancel", "7");
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILURE);

@@ -40,9 +40,9 @@ class PayoutPaidCommandTest {
 
     /** Credits Alice and Bob with 1.5 coins each, in both the pool's own coin and a merge-mined one. */
     @BeforeEach
-    void owe() {
+    void creditMiners() {
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
-        try (FileJournal journal = journal()) {
+        try (FileJournal journal = openJournal()) {
             journal.append(new BootRecord().encode(bytes, 0, 1, Network.BITCOIN_REGTEST.genesis(), "rig"));
             for (String miner : List.of(ALICE, BOB)) {
                 CorrectionRecord debt = new CorrectionRecord().encode(bytes, 0, 150_000_000, "chain", miner, "test");
@@ -53,12 +53,12 @@ class PayoutPaidCommandTest {
         }
     }
 
-    private FileJournal journal() {
+    private FileJournal openJournal() {
         return FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults());
     }
 
-    private CommandRun run(String... words) {
-        return new DataCommands(data).run(words);
+    private CommandRun run(String... arguments) {
+        return new DataCommands(data).run(arguments);
     }
 
     private String balance(String miner) throws Exception {
@@ -72,7 +72,7 @@ class PayoutPaidCommandTest {
     }
 
     @Test
-    void whatWasPaidIsOwedNoMore() throws Exception {
+    void recordedPaymentReducesPayableBalance() throws Exception {
         Path list = Files.write(
                 data.resolve("list.txt"), List.of("\ufeff" + ALICE.toUpperCase(Locale.ROOT) + "=1.5", BOB + "=.5"));
         CommandRun paid = run("payout", "paid", TRANSACTION, "@" + list);
@@ -110,7 +110,7 @@ class PayoutPaidCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-1", "much", "", "0.000000001", "2000"})
-    void aWrongDeductedFeeBooksNothing(String fee) throws Exception {
+    void invalidDeductedFeeRecordsNothing(String fee) throws Exception {
         CommandRun paid = run("payout", "paid", TRANSACTION, ALICE + "=0.9", "--deducted-fee=" + fee);
 
         assertThat(paid.exitCode()).isNotZero();
@@ -138,7 +138,7 @@ class PayoutPaidCommandTest {
                 "\"Address\",\"Amount\"\n\"%s\",\"1.50000000\"\n\"%s\",\"0.50000000\"\n",
                 "%s=1.5 %s=0.5"
             })
-    void aListIsTakenAsItIsSaved(String text) throws Exception {
+    void acceptsListInUtf8AndUtf16(String text) throws Exception {
         byte[] utf16 = ("\ufeff" + text.formatted(ALICE, BOB)).getBytes(StandardCharsets.UTF_16LE);
         Path plain = Files.writeString(data.resolve("list.csv"), text.formatted(ALICE, BOB));
         Map<String, Long> expected = Map.of(ALICE, 150_000_000L, BOB, 50_000_000L);
@@ -148,7 +148,7 @@ class PayoutPaidCommandTest {
     }
 
     @Test
-    void aListThatIsNotUnderstoodGetsOneMessageWithTheForm() throws Exception {
+    void unparsableListGetsOneMessageWithExpectedFormat() throws Exception {
         Path list = data.resolve("list.txt");
         for (String text : List.of(ALICE + ",1,5\n" + BOB + ",0,5\n", ALICE + " 1\n" + BOB + ";1.5;0.5\n")) {
             Files.writeString(list, text);
@@ -163,7 +163,7 @@ class PayoutPaidCommandTest {
     /** A miner that the plan omits is not recorded as paid. */
     @ParameterizedTest
     @ValueSource(strings = {"--threshold=1000", "--json"})
-    void thePlanIsTakenAsItIsPrinted(String form) throws Exception {
+    void acceptsOutputOfPayoutPlanAsList(String form) throws Exception {
         CommandRun plan = run("payout", "plan", "--thresholds", BOB + "=200000000", form);
         CommandRun paid = run("payout", "paid", TRANSACTION, "@" + Files.write(data.resolve("plan"), plan.out()));
         assertThat(paid.err()).contains("booked 1.50000000 for 1 miners");
@@ -172,7 +172,7 @@ class PayoutPaidCommandTest {
     }
 
     @Test
-    void aListOfAnotherCoinIsNotBookedInThisOne() throws Exception {
+    void listOfAnotherCoinRequiresCoinOption() throws Exception {
         Path list = Files.writeString(data.resolve("list"), ALICE + " 1 NMC");
         assertThat(run("payout", "paid", TRANSACTION, "@" + list).err()).contains("line 1", "--coin");
         assertThat(run("payout", "paid", TRANSACTION, "@" + list, "--coin", "NMC")
@@ -181,7 +181,7 @@ class PayoutPaidCommandTest {
     }
 
     @Test
-    void aCoinThatIsMinedAlongHasBooksOfItsOwn() throws Exception {
+    void mergedCoinHasItsOwnLedger() throws Exception {
         CommandRun paid = run("payout", "paid", TRANSACTION, ALICE + "=0.25", "--coin", "NMC", "--json");
         assertThat(paid.out()).as(paid.err()).containsExactly("{\"paid\":\"" + TRANSACTION + "\"}");
         assertThat(balance(run("ledger", "show", ALICE, "--json", "--coin", "nmc")))
@@ -191,7 +191,7 @@ class PayoutPaidCommandTest {
     }
 
     @Test
-    void whatIsNotOwedOrNotUnderstoodIsRefused() throws Exception {
+    void rejectsOverpaymentInvalidInputAndRunningPool() throws Exception {
         CommandRun tooMuch = run("payout", "paid", TRANSACTION, ALICE + "=1.50000001", BOB + "=1");
         assertThat(tooMuch.exitCode()).isEqualTo(ExitCode.FAILURE);
         assertThat(tooMuch.err()).contains("nothing was booked: " + ALICE + " is owed 1.50000000, not 1.50000001.");
@@ -205,11 +205,12 @@ class PayoutPaidCommandTest {
                 .contains("3 problems", ALICE + ": names no miner", "=0,5: names no miner", "Write their sum once");
         assertThat(run("payout", "paid", TRANSACTION, "@no.txt").err()).contains("@no.txt: cannot be read as a list");
         assertThat(run("payout", "paid", "all", ALICE + "=1").err()).contains("'all' is not a transaction id");
-        try (FileJournal pool = journal()) {
+        try (FileJournal pool = openJournal()) {
             assertThat(pool.durableSequence()).isEqualTo(5);
-            CommandRun refused = run("payout", "paid", TRANSACTION, ALICE + "=1");
-            assertThat(refused.exitCode()).isEqualTo(ExitCode.UNREADABLE);
-            assertThat(refused.err()).contains("is in use: no pool took the request", "POST /api/v1/admin/payout/paid");
+            CommandRun rejected = run("payout", "paid", TRANSACTION, ALICE + "=1");
+            assertThat(rejected.exitCode()).isEqualTo(ExitCode.UNREADABLE);
+            assertThat(rejected.err())
+                    .contains("is in use: no pool took the request", "POST /api/v1/admin/payout/paid");
         }
     }
 
@@ -241,7 +242,7 @@ class PayoutPaidCommandTest {
     }
 
     @Test
-    void aQuoteThatIsNeverClosedBooksNothingAndNamesItsLine() throws Exception {
+    void unclosedQuoteRecordsNothingAndReportsItsLine() throws Exception {
         Path list = Files.writeString(
                 data.resolve("list.csv"),
                 "address,amount,note\n" + ALICE + ",1,\"two\nlines\"\n" + BOB + ",1,\"cut off\n" + CAROL + ",1,\n");

@@ -12,40 +12,40 @@ import java.util.concurrent.TimeUnit;
  *   IDLE       gets work and says nothing more; that is its right
  * </pre>
  */
-final class ShortVisitor extends MinerPeer {
+final class ShortLivedMiner extends MinerPeer {
     private static final int MAX_SHARES = 30;
     private static final int MAX_DELAY_MS = 20;
 
-    private final Manner manner;
+    private final Behaviour behaviour;
     private long leaveNs;
     private boolean leaving;
 
     /** How the peer disconnects. */
-    enum Manner {
+    enum Behaviour {
         STORMING,
         IN_FLIGHT,
         IDLE
     }
 
-    ShortVisitor(Swarm swarm, String name, Manner manner) {
+    ShortLivedMiner(Swarm swarm, String name, Behaviour behaviour) {
         super(swarm, name, EVERY_HASH, false);
-        this.manner = manner;
+        this.behaviour = behaviour;
     }
 
     @Override
-    boolean stays() {
+    boolean mustStayConnected() {
         return false;
     }
 
     @Override
     void mine(long nowNs) {
-        if (manner == Manner.IDLE) {
+        if (behaviour == Behaviour.IDLE) {
             return;
         }
         if (!leaving) {
             leaving = true;
             leaveNs = nowNs;
-            if (manner == Manner.IN_FLIGHT) {
+            if (behaviour == Behaviour.IN_FLIGHT) {
                 int shares = 1 + random.nextInt(MAX_SHARES);
                 for (int i = 0; i < shares; i++) {
                     submit("a last share", job.search(1), random.nextBoolean(), Set.of(Requests.OK, 21));
@@ -54,13 +54,13 @@ final class ShortVisitor extends MinerPeer {
             }
         }
         if (nowNs - leaveNs >= 0) {
-            sendAndHangUp(random.nextBoolean());
+            flushAndDisconnect(random.nextBoolean());
         }
     }
 
     @Override
-    void onEnd() {
-        super.onEnd();
+    void onDisconnected() {
+        super.onDisconnected();
         leaving = false;
     }
 }

@@ -16,23 +16,23 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LongReadingTest {
+class ReplayProgressOutputTest {
     @Test
-    void atATerminalTheAnswerBeginsBelowTheBarOfProgress(@TempDir Path data) {
+    void terminalOutputStartsBelowProgressBar(@TempDir Path data) {
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             new LargeJournal(journal, 10_000).write(6);
         }
-        assertThat(screen(data, "payout status")).contains("%, record 65536 of ", "\npayment ");
-        assertThat(screen(data, "ledger correct --from pool:fee --to pool:reserve --reason test"))
+        assertThat(terminalOutput(data, "payout status")).contains("%, record 65536 of ", "\npayment ");
+        assertThat(terminalOutput(data, "ledger correct --from pool:fee --to pool:reserve --reason test"))
                 .contains("%, record 65536 of ", "\naccount ");
     }
 
-    private static String screen(Path data, String command) {
+    private static String terminalOutput(Path data, String command) {
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
         PrintStream both = new PrintStream(screen, true, StandardCharsets.UTF_8);
-        String[] words = Stream.concat(Stream.of(command.split(" ")), Stream.of("--data", data.toString()))
+        String[] arguments = Stream.concat(Stream.of(command.split(" ")), Stream.of("--data", data.toString()))
                 .toArray(String[]::new);
-        new PoolMain(new CommandOutput(both, both, true), new StopSignal()).execute(words);
+        new PoolMain(new CommandOutput(both, both, true), new StopSignal()).execute(arguments);
         return screen.toString(StandardCharsets.UTF_8);
     }
 }

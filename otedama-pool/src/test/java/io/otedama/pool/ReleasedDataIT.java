@@ -52,13 +52,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  * them.
  */
 @Timeout(300)
-class FirstDataIT extends ReleasedDirectories {
+class ReleasedDataIT extends ReleasedDirectories {
     /** The released record types. Type 12 was dropped before release. */
-    private static final Set<Integer> TYPES = Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 14, 15, 16, 17);
+    private static final Set<Integer> RELEASED_RECORD_TYPES =
+            Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 14, 15, 16, 17);
 
     @ParameterizedTest
     @ValueSource(strings = {WALLET, COINBASE, MERGED, ARCHIVE, KILLED})
-    void theBooksAreEqualToTheUnit(String name) throws IOException {
+    void replayedLedgerMatchesTheReleasedBalancesExactly(String name) throws IOException {
         Path data = unpack(name);
         CommandRun verify = ledger("verify", data);
 
@@ -74,7 +75,7 @@ class FirstDataIT extends ReleasedDirectories {
     }
 
     @Test
-    void everyKindOfRecordOfThenIsThere() throws IOException {
+    void fixturesContainEveryReleasedRecordType() throws IOException {
         Set<RecordType> found = EnumSet.noneOf(RecordType.class);
         for (String name : List.of(WALLET, COINBASE, MERGED, ARCHIVE, KILLED)) {
             try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(unpack(name)));
@@ -84,27 +85,28 @@ class FirstDataIT extends ReleasedDirectories {
                 }
             }
         }
-        assertThat(found).extracting(RecordType::code).containsExactlyInAnyOrderElementsOf(TYPES);
+        assertThat(found).extracting(RecordType::code).containsExactlyInAnyOrderElementsOf(RELEASED_RECORD_TYPES);
     }
 
     /** A file that is no longer read would mean lost data, and an undocumented one would puzzle operators. */
     @ParameterizedTest
-    @ValueSource(strings = {WALLET, COINBASE, MERGED, FEDERATION + "/pool-1", ARCHIVE, GROUP + "/a"})
-    void theManualSaysWhatEachFileIs(String name) throws IOException {
+    @ValueSource(strings = {WALLET, COINBASE, MERGED, FEDERATION + "/pool-1", ARCHIVE, CLUSTER + "/a"})
+    void manualDocumentsEveryFileInTheDataDirectory(String name) throws IOException {
         Path data = unpack(name.replaceFirst("/.*", "")).resolveSibling(name);
         Path manual = SourceTree.ofRepository().root().resolve("docs");
-        String known = Files.readString(manual.resolve("backup.md")) + Files.readString(manual.resolve("storage.md"));
+        String manualText =
+                Files.readString(manual.resolve("backup.md")) + Files.readString(manual.resolve("storage.md"));
         try (Stream<Path> files = Files.list(data)) {
             assertThat(files.map(file -> file.getFileName() + (Files.isDirectory(file) ? "/" : ""))
                             .map(file -> file.replaceFirst("(-wal|-shm|\\.lock)$", "")
                                     .replaceFirst("^store-.*\\.db$", "store-CHAIN.db")
                                     .replaceFirst("^wallet-.*\\.locks$", "wallet-CHAIN.locks")))
-                    .allSatisfy(file -> assertThat(known).containsPattern("[`/]" + Pattern.quote(file) + "[`\"]"));
+                    .allSatisfy(file -> assertThat(manualText).containsPattern("[`/]" + Pattern.quote(file) + "[`\"]"));
         }
     }
 
     @Test
-    void whatIsRememberedOfWorkersAndBansIsRead() throws IOException {
+    void readsSavedWorkerStateAndBans() throws IOException {
         Path data = unpack(WALLET);
         try (FileSessionStore sessions = FileSessionStore.open(data.resolve("sessions.dat"))) {
             assertThat(sessions.damagedFile()).isEmpty();
@@ -125,7 +127,7 @@ class FirstDataIT extends ReleasedDirectories {
             journal.append(new TargetRecord().encode(bytes, 1_790_000_000_000L, 0x207fffff)); // Starts a new segment.
             journal.flush();
             journal.archiveBefore(journal.durableSequence());
-            await().atMost(WAIT)
+            await().atMost(TIMEOUT)
                     .until(() -> Files.exists(directory.resolve("00000000000000000001.archive"))
                             && Files.notExists(directory.resolve("00000000000000000001.seg")));
         }
@@ -148,7 +150,7 @@ class FirstDataIT extends ReleasedDirectories {
 
     @ParameterizedTest
     @ValueSource(strings = {WALLET, COINBASE, MERGED})
-    void anArchiveGivesTheSameBooks(String name) throws IOException {
+    void archivedJournalYieldsTheSameLedger(String name) throws IOException {
         Path data = unpack(name);
         archive(data);
         CommandRun verify = ledger("verify", data);
@@ -158,7 +160,7 @@ class FirstDataIT extends ReleasedDirectories {
     }
 
     /** Backs up the directory and returns the restored copy. Files that are not part of a backup are recreated. */
-    private Path backedUp(Path data) {
+    private Path backUpAndRestore(Path data) {
         String backup = directory.resolve("backups").toString();
         Path restored = directory.resolve("restored");
         CommandRun copied = CommandRun.of("backup", backup, "--data", data.toString());
@@ -172,9 +174,9 @@ class FirstDataIT extends ReleasedDirectories {
     /** A backup taken before an upgrade contains nothing that an older version would reject. */
     @ParameterizedTest
     @ValueSource(strings = {WALLET, COINBASE, MERGED})
-    void theWayBackIsTheBackup(String name) throws IOException {
+    void preUpgradeBackupStaysReadableByOlderVersions(String name) throws IOException {
         Path data = unpack(name);
-        Path restored = backedUp(data);
+        Path restored = backUpAndRestore(data);
         Files.delete(DataDirectory.JOURNAL.in(restored).resolve("RESTORED")); // Older versions ignore this file.
         try (Stream<Path> files = Files.walk(restored)) {
             assertThat(files.filter(Files::isRegularFile)).hasSizeGreaterThan(3).allSatisfy(file -> {
@@ -187,7 +189,7 @@ class FirstDataIT extends ReleasedDirectories {
     }
 
     @Test
-    void aDemoGoesOnFromThere() throws IOException {
+    void demoResumesFromAReleasedDirectory() throws IOException {
         Path data = unpack(WALLET);
         CommandRun demo = CommandRun.of(
                 "demo",
@@ -204,15 +206,15 @@ class FirstDataIT extends ReleasedDirectories {
 
         assertThat(demo.exitCode()).as(demo.err()).isZero();
         assertThat(demo.out().get(1)).endsWith(" authority=" + expected(WALLET).get(2));
-        assertThatTheBooksGoOn(WALLET, data);
+        assertLedgerResumes(WALLET, data);
     }
 
     /** Starts from the backup of an archived journal. */
     @Test
-    void theBooksOfAMergedCoinAreEqualAndGoOn() throws IOException {
+    void mergedCoinLedgerMatchesAndResumes() throws IOException {
         Path old = unpack(MERGED);
         archive(old);
-        Path data = backedUp(old);
+        Path data = backUpAndRestore(old);
         Map<String, List<Long>> before = balances(expected(MERGED).get(2));
         assertThat(balances(data, "--coin", "NMC")).hasSizeGreaterThan(4).isEqualTo(before);
 
@@ -231,14 +233,14 @@ class FirstDataIT extends ReleasedDirectories {
                 data.toString());
 
         assertThat(demo.exitCode()).as(demo.err()).isZero();
-        assertThatTheBooksGoOn(MERGED, data);
+        assertLedgerResumes(MERGED, data);
         CommandRun verify = ledger("verify", data, "--coin", "NMC");
         assertThat(verify.exitCode()).as(verify.err()).isZero();
-        assertThatNobodyLost(before, balances(data, "--coin", "NMC"));
+        assertNoBalanceDecreased(before, balances(data, "--coin", "NMC"));
     }
 
     @Test
-    void poolsOfAFederationStayTheSame() throws IOException {
+    void federatedPoolsKeepTheirIdentity() throws IOException {
         Path data = unpack(FEDERATION);
         CommandRun key = CommandRun.of(
                 "federation", "key", "--data", data.resolve("pool-1").toString());
@@ -261,7 +263,7 @@ class FirstDataIT extends ReleasedDirectories {
     }
 
     @Test
-    void coinbasesGoOnPayingFromThere() throws Exception {
+    void coinbasePayoutsResumeFromAReleasedDirectory() throws Exception {
         Path data = unpack(COINBASE);
         StopSignal stop = new StopSignal();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -271,15 +273,15 @@ class FirstDataIT extends ReleasedDirectories {
                 RegtestServer node = RegtestServer.start(chain)) {
             CompletableFuture<Integer> run = CompletableFuture.supplyAsync(() -> run(data, node.url(), out, stop));
             try {
-                await().atMost(WAIT).until(() -> run.isDone() || lines(out).size() == 2);
+                await().atMost(TIMEOUT).until(() -> run.isDone() || lines(out).size() == 2);
                 assertThat(lines(out)).hasSize(2);
-                goOn(data, port(lines(out).get(0)), port(lines(out).get(1)));
+                assertPoolResumes(data, port(lines(out).get(0)), port(lines(out).get(1)));
             } finally {
                 stop.request();
             }
-            assertThat(run.get(WAIT.toSeconds(), TimeUnit.SECONDS)).isZero();
+            assertThat(run.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isZero();
         }
-        assertThatTheBooksGoOn(COINBASE, data);
+        assertLedgerResumes(COINBASE, data);
     }
 
     private static int run(Path data, String node, ByteArrayOutputStream out, StopSignal stop) {
@@ -293,7 +295,7 @@ class FirstDataIT extends ReleasedDirectories {
     }
 
     /** Checks that the old admin key still works and that a new block reaches the ledger. */
-    private static void goOn(Path data, int stratum, int http) throws Exception {
+    private static void assertPoolResumes(Path data, int stratum, int http) throws Exception {
         assertThat(asOperator(http, "GET", "bans", "").statusCode()).isEqualTo(200);
         String correction = "{\"from\":\"pool:fee\",\"to\":\"" + ALICE + "\",\"reason\":\"a present\"}";
         assertThat(asOperator(http, "POST", "ledger/correct", correction).body())
@@ -302,7 +304,7 @@ class FirstDataIT extends ReleasedDirectories {
         try (StepMiner miner = new StepMiner(stratum, new Sha256dProofOfWork(), ALICE + ".rig", "NiceHash/1.0")) {
             miner.mine(1);
         }
-        await().atMost(WAIT)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(300))
                 .until(() -> !balances(data).equals(before));
     }
@@ -316,6 +318,6 @@ class FirstDataIT extends ReleasedDirectories {
     }
 
     private static HttpResponse<String> asOperator(int port, String method, String path, String body) throws Exception {
-        return ask(port, expected(COINBASE).get(2), method, path, body);
+        return adminRequest(port, expected(COINBASE).get(2), method, path, body);
     }
 }

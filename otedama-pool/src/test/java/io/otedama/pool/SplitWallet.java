@@ -26,31 +26,31 @@ import org.jspecify.annotations.Nullable;
  * Simulates one of two wallets on a daemon that has only one. Each owns the UTXOs of half of all transactions and does
  * not see what the other sends.
  */
-final class PartWallet implements Wallet {
-    private final Wallet whole;
+final class SplitWallet implements Wallet {
+    private final Wallet delegate;
     private final LitecoinRpc rpc;
     private final int part;
 
     /**
      * @param part 0 or 1
      */
-    PartWallet(Wallet whole, LitecoinRpc rpc, int part) {
-        this.whole = whole;
+    SplitWallet(Wallet delegate, LitecoinRpc rpc, int part) {
+        this.delegate = delegate;
         this.rpc = rpc;
         this.part = part;
     }
 
-    private boolean isOwn(TxOutPoint coin) {
-        return (coin.txid().toBytes()[0] & 1) == part;
+    private boolean isOwn(TxOutPoint utxo) {
+        return (utxo.txid().toBytes()[0] & 1) == part;
     }
 
     /** Locks the other wallet's UTXOs so that the daemon does not spend them. */
     private void lockOthers() {
         try {
             List<Map<String, Object>> others = new ArrayList<>();
-            for (JsonNode coin : rpc.call("listunspent", 1)) {
-                Hash256 txid = Hash256.ofDisplay(coin.path("txid").asText());
-                int index = coin.path("vout").asInt();
+            for (JsonNode utxo : rpc.call("listunspent", 1)) {
+                Hash256 txid = Hash256.ofDisplay(utxo.path("txid").asText());
+                int index = utxo.path("vout").asInt();
                 if (!isOwn(new TxOutPoint(txid, index))) {
                     others.add(Map.of("txid", txid.toString(), "vout", index));
                 }
@@ -66,93 +66,93 @@ final class PartWallet implements Wallet {
     @Override
     public long spendable() {
         lockOthers();
-        return whole.spendable();
+        return delegate.spendable();
     }
 
     @Override
     public void lock(List<TxOutPoint> inputs) {
-        whole.lock(inputs.stream().filter(this::isOwn).toList());
+        delegate.lock(inputs.stream().filter(this::isOwn).toList());
     }
 
     @Override
     public void unlock(List<TxOutPoint> inputs) {
-        whole.unlock(inputs.stream().filter(this::isOwn).toList());
+        delegate.unlock(inputs.stream().filter(this::isOwn).toList());
     }
 
     @Override
     public PreparedTransaction prepare(TransactionPlan plan) {
         lockOthers();
-        return whole.prepare(plan);
+        return delegate.prepare(plan);
     }
 
     @Override
     public BroadcastResult broadcast(byte[] raw, Hash256 txid) {
-        return whole.broadcast(raw, txid);
+        return delegate.broadcast(raw, txid);
     }
 
     @Override
     public TransactionState state(Hash256 txid, List<TxOutPoint> inputs) {
-        TransactionState state = whole.state(txid, inputs);
-        boolean knows = inputs.stream().anyMatch(this::isOwn);
-        return knows || state.conflict() == null ? state : TransactionState.conflicted(null);
+        TransactionState state = delegate.state(txid, inputs);
+        boolean ownsAnInput = inputs.stream().anyMatch(this::isOwn);
+        return ownsAnInput || state.conflict() == null ? state : TransactionState.conflicted(null);
     }
 
     @Override
     public PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
         lockOthers();
-        PreparedTransaction dearer = whole.raise(plan, raw, fee);
-        if (!owns(dearer.inputs())) {
+        PreparedTransaction replacement = delegate.raise(plan, raw, fee);
+        if (!owns(replacement.inputs())) {
             throw new PaymentRefusedException("no key for a coin of another wallet");
         }
-        return dearer;
+        return replacement;
     }
 
     @Override
     public Optional<WalletTransaction> find(Hash256 txid) {
-        return whole.find(txid).filter(t -> t.inputs().stream().anyMatch(this::isOwn));
+        return delegate.find(txid).filter(t -> t.inputs().stream().anyMatch(this::isOwn));
     }
 
     @Override
     public List<WalletSend> sentSince(long epochMillis) {
-        return whole.sentSince(epochMillis).stream()
+        return delegate.sentSince(epochMillis).stream()
                 .filter(send -> find(send.txid()).isPresent())
                 .toList();
     }
 
     @Override
     public List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
-        return whole.sentSince(isKnown).stream()
+        return delegate.sentSince(isKnown).stream()
                 .filter(send -> find(send.txid()).isPresent())
                 .toList();
     }
 
     @Override
     public boolean isAbandoned(Hash256 txid) {
-        return whole.isAbandoned(txid);
+        return delegate.isAbandoned(txid);
     }
 
     @Override
     public Optional<String> lag(@Nullable Hash256 newest, int height) {
-        return whole.lag(newest, height);
+        return delegate.lag(newest, height);
     }
 
     @Override
     public boolean isOrphaned(Hash256 block) {
-        return whole.isOrphaned(block);
+        return delegate.isOrphaned(block);
     }
 
     @Override
     public Set<TxOutPoint> lockedByOthers() {
-        return whole.lockedByOthers().stream().filter(this::isOwn).collect(Collectors.toSet());
+        return delegate.lockedByOthers().stream().filter(this::isOwn).collect(Collectors.toSet());
     }
 
     @Override
     public Optional<Hash256> settledBlock() {
-        return whole.settledBlock();
+        return delegate.settledBlock();
     }
 
     @Override
-    public boolean owns(List<TxOutPoint> coins) {
-        return coins.stream().allMatch(this::isOwn);
+    public boolean owns(List<TxOutPoint> utxos) {
+        return utxos.stream().allMatch(this::isOwn);
     }
 }

@@ -39,10 +39,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests archives, backups and cluster files written by a released version, and that a downgrade is rejected. */
 @Timeout(300)
-class FirstFormatsIT extends ReleasedDirectories {
+class ReleasedFormatsIT extends ReleasedDirectories {
     @ParameterizedTest
     @ValueSource(strings = {"plain", "encrypted"})
-    void aBackupOfThenIsRestored(String kind) throws IOException {
+    void restoresBackupOfAReleasedVersion(String kind) throws IOException {
         Path backups = unpack(BACKUPS);
         Path data = directory.resolve("restored");
         List<String> command =
@@ -62,7 +62,7 @@ class FirstFormatsIT extends ReleasedDirectories {
     /** Every released version first reads the header of each segment, and rejects a format version above 2. */
     @ParameterizedTest
     @ValueSource(strings = {WALLET, MERGED, ARCHIVE})
-    void theFirstNewRecordIsInASegmentThatOlderVersionsRefuse(String name) throws IOException {
+    void firstNewRecordGoesIntoASegmentThatOlderVersionsReject(String name) throws IOException {
         Path journal = DataDirectory.JOURNAL.in(unpack(name));
         try (FileJournal writer = FileJournal.open(journal, JournalConfig.defaults())) {
             ByteBuffer bytes = ByteBuffer.allocate(TargetRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -79,7 +79,7 @@ class FirstFormatsIT extends ReleasedDirectories {
     }
 
     @Test
-    void anArchiveGoesOnWithBothCoinsAndItsKeys() throws Exception {
+    void archivedPoolResumesWithBothCoinsAndItsKeys() throws Exception {
         Path data = unpack(ARCHIVE);
         Map<String, List<Long>> before = balances(expected(ARCHIVE).get(2));
         assertThat(balances(data, "--coin", "NMC")).hasSizeGreaterThan(4).isEqualTo(before);
@@ -92,8 +92,9 @@ class FirstFormatsIT extends ReleasedDirectories {
                         .toArray(String[]::new))) {
             assertThat(demo.awaitPort()).isPositive();
             await().ignoreExceptions()
-                    .untilAsserted(() -> assertThat(ask(http, expected(ARCHIVE).get(3), "GET", "keys", "")
-                                    .body())
+                    .untilAsserted(() -> assertThat(
+                                    adminRequest(http, expected(ARCHIVE).get(3), "GET", "keys", "")
+                                            .body())
                             .contains("first admin key"));
         }
         CommandRun verify = ledger("verify", data);
@@ -102,8 +103,8 @@ class FirstFormatsIT extends ReleasedDirectories {
                 .hasSize(2)
                 .doesNotContain(expected(ARCHIVE).get(0))
                 .allMatch(line -> line.contains(" store="));
-        assertThatNobodyLost(balances(expected(ARCHIVE).get(1)), balances(data));
-        assertThatNobodyLost(before, balances(data, "--coin", "NMC"));
+        assertNoBalanceDecreased(balances(expected(ARCHIVE).get(1)), balances(data));
+        assertNoBalanceDecreased(before, balances(data, "--coin", "NMC"));
     }
 
     /** Its snapshot, stores and open payments are in the formats of 9c9551ab. */
@@ -120,8 +121,8 @@ class FirstFormatsIT extends ReleasedDirectories {
                 .toArray(String[]::new));
 
         assertThat(demo.exitCode()).as(demo.err()).isZero();
-        assertThatTheBooksGoOn(KILLED, data);
-        assertThatNobodyLost(merged, balances(data, "--coin", "NMC"));
+        assertLedgerResumes(KILLED, data);
+        assertNoBalanceDecreased(merged, balances(data, "--coin", "NMC"));
         assertThatStatementsAddUp(data);
         assertThatStatementsAddUp(data, "--coin", "NMC");
         try (SqliteStore migrated = SqliteStore.openSnapshot(DataDirectory.STORE.in(data))) {
@@ -153,8 +154,8 @@ class FirstFormatsIT extends ReleasedDirectories {
 
     /** Appends the block as that version would have reported it to a leader with a different payout scheme. */
     @Test
-    void aBlockThatWasSharedByTheWrongMomentIsNamed() throws IOException {
-        Path data = unpack(GROUP).resolve("b");
+    void verifyReportsBlockDistributedAtTheWrongJournalPosition() throws IOException {
+        Path data = unpack(CLUSTER).resolve("b");
         Hash256 late = Hash256.ofDisplay("000054e772b530de8ab7e45fa8d881c30b9aab3eda72978203643e9e72a49290");
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
@@ -180,23 +181,24 @@ class FirstFormatsIT extends ReleasedDirectories {
      * Alice and two from Bob.
      */
     @Test
-    void theBlockAndTheNewsThatALeaderHasLeftAreTakenUp() throws Exception {
-        Path group = unpack(GROUP);
-        Path data = group.resolve("a");
-        assertThat(ledger("verify", data).out()).containsExactly(expected(GROUP).get(0));
-        assertThat(balances(group.resolve("b")))
-                .isEqualTo(balances(expected(GROUP).get(1)));
+    void recoversBlockAndNotificationsLeftByTheFormerLeader() throws Exception {
+        Path cluster = unpack(CLUSTER);
+        Path data = cluster.resolve("a");
+        assertThat(ledger("verify", data).out())
+                .containsExactly(expected(CLUSTER).get(0));
+        assertThat(balances(cluster.resolve("b")))
+                .isEqualTo(balances(expected(CLUSTER).get(1)));
         Directories.delete(DataDirectory.REPLICA.in(data));
         try (RegtestChain chain = RegtestChain.builder()
                         .bits(0x1e7fffff)
                         .seed(7)
-                        .directory(group.resolve("chain"))
+                        .directory(cluster.resolve("chain"))
                         .build();
                 RegtestServer node = RegtestServer.start(chain);
-                HttpReceiver hook = new HttpReceiver()) {
-            readdress(DataDirectory.NEWS.in(data), hook.url());
-            Path settings =
-                    Files.writeString(group.resolve("pool.yaml"), """
+                HttpReceiver webhook = new HttpReceiver()) {
+            readdress(DataDirectory.NEWS.in(data), webhook.url());
+            Path settings = Files.writeString(
+                    cluster.resolve("pool.yaml"), """
                     nodes: %s
                     address: %s
                     payout: prop:fee=5000
@@ -204,13 +206,13 @@ class FirstFormatsIT extends ReleasedDirectories {
                     listen: 127.0.0.1:0
                     http: off
                     notify: [{ to: "%s" }]
-                    """.formatted(node.url(), ALICE, data, hook.url()));
+                    """.formatted(node.url(), ALICE, data, webhook.url()));
             try (CommandThread pool = CommandThread.start("run", "--config", settings.toString())) {
                 assertThat(pool.awaitPort()).isPositive();
                 await().pollInterval(Duration.ofMillis(300))
                         .until(() -> sum(balances(data).get(BOB)) > 0);
                 await().until(() ->
-                        hook.posts().stream().anyMatch(post -> post.body().contains("block 2, worth")));
+                        webhook.posts().stream().anyMatch(post -> post.body().contains("block 2, worth")));
             }
         }
         assertThat(sum(balances(data).get(BOB))).isEqualTo(5_000_014_000L / 4);
@@ -218,7 +220,9 @@ class FirstFormatsIT extends ReleasedDirectories {
     }
 
     /** The notification file identifies its receiver by the hash of its URL, which now has a different port. */
-    private static void readdress(Path news, String url) throws IOException {
-        Files.writeString(news, Files.readString(news).replace("9e3fb04c", Integer.toHexString(url.hashCode())));
+    private static void readdress(Path notificationFile, String url) throws IOException {
+        Files.writeString(
+                notificationFile,
+                Files.readString(notificationFile).replace("9e3fb04c", Integer.toHexString(url.hashCode())));
     }
 }

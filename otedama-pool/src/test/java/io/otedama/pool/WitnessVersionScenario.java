@@ -34,7 +34,7 @@ import java.util.List;
  * Logs in miners whose user names are witness programs of every version, on a chain where paying one of them (version
  * 9, the MWEB peg-in) makes a block invalid. Every accepted miner must be paid, and blocks and payments must continue.
  */
-final class WitnessStrangers {
+final class WitnessVersionScenario {
     private static final String PROGRAM = "zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygs";
 
     /** Version and checksum of each; the program is the same. */
@@ -57,7 +57,7 @@ final class WitnessStrangers {
             "0 k7vama",
             "s tcs93l");
 
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int MATURITY = 2;
     private static final PaymentPolicy POLICY = PaymentPolicy.defaults()
             .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofMillis(200))
@@ -69,13 +69,13 @@ final class WitnessStrangers {
     private StratumServer stratum;
 
     /** @param wallet the wallet that receives the rewards and makes the payments */
-    WitnessStrangers(LitecoinRegtest chain, String wallet, Path directory) {
+    WitnessVersionScenario(LitecoinRegtest chain, String wallet, Path directory) {
         this.chain = chain;
         this.wallet = wallet;
         this.directory = directory;
     }
 
-    void meet() throws Exception {
+    void run() throws Exception {
         try (Pool pool = pool("tides")) { // With TIDES, the coinbases pay.
             pool.start();
             List<String> miners = logIn();
@@ -93,11 +93,11 @@ final class WitnessStrangers {
             }
             mine(pool, miners.get(0), MATURITY);
             PayoutRun payouts = pool.payouts().orElseThrow();
-            await().atMost(WAIT).until(() -> payouts.plan().payees() == miners.size());
+            await().atMost(TIMEOUT).until(() -> payouts.plan().payees() == miners.size());
             assertThat(payouts.runNow().get().reason()).isEmpty();
             assertThat(payouts.lastMade().payees()).isEqualTo(miners.size());
             mine(pool, miners.get(0), 2); // The first block may come from a job that predates the payment.
-            await().atMost(WAIT).until(() -> payouts.status().openPayments() == 0);
+            await().atMost(TIMEOUT).until(() -> payouts.status().openPayments() == 0);
         }
     }
 
@@ -128,19 +128,19 @@ final class WitnessStrangers {
 
     /** Tries to log in with every witness version. Returns the accepted names and one ordinary address. */
     private List<String> logIn() throws IOException {
-        List<String> welcome = new ArrayList<>();
+        List<String> accepted = new ArrayList<>();
         for (String version : VERSIONS) {
             String name = "rltc1" + version.charAt(0) + PROGRAM + version.substring(2);
-            if (mayMine(name)) {
-                welcome.add(name);
+            if (isAuthorized(name)) {
+                accepted.add(name);
             }
         }
-        assertThat(welcome).hasSize(2).allMatch(name -> name.startsWith("rltc1q") || name.startsWith("rltc1p"));
-        welcome.add(chain.newAddress(0, wallet));
-        return welcome;
+        assertThat(accepted).hasSize(2).allMatch(name -> name.startsWith("rltc1q") || name.startsWith("rltc1p"));
+        accepted.add(chain.newAddress(0, wallet));
+        return accepted;
     }
 
-    private boolean mayMine(String name) throws IOException {
+    private boolean isAuthorized(String name) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", stratum.localAddress().getPort());
                 BufferedReader in =
                         new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
@@ -162,7 +162,7 @@ final class WitnessStrangers {
                 new StepMiner(stratum.localAddress().getPort(), new ScryptProofOfWork(), miner + ".rig", "step/1.0")) {
             rig.mine(blocks);
         }
-        await().atMost(WAIT).until(() -> chain.node(0).height() >= before + blocks);
+        await().atMost(TIMEOUT).until(() -> chain.node(0).height() >= before + blocks);
         chain.awaitSameTip();
     }
 
@@ -176,8 +176,8 @@ final class WitnessStrangers {
                 .path("tx")
                 .get(0)
                 .path("vout")) {
-            boolean his = output.path("scriptPubKey").path("hex").asText().equals(script);
-            sum += his ? output.path("value").asDouble() : 0;
+            boolean paysMiner = output.path("scriptPubKey").path("hex").asText().equals(script);
+            sum += paysMiner ? output.path("value").asDouble() : 0;
         }
         return sum;
     }

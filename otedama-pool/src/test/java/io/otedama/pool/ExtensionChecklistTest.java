@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
  * A new chain, algorithm, scheme, event or journal record must be added in every place that "Where something new goes"
  * lists for it.
  */
-class NewPartsTest {
+class ExtensionChecklistTest {
     private static final Path ROOT = SourceTree.ofRepository().root();
 
     @Test
-    void everyChainsFileIsBuiltInAndHasItsRow() throws IOException {
+    void everyChainFileIsBuiltInAndDocumented() throws IOException {
         List<String> coins;
         try (Stream<Path> files = Files.list(ROOT.resolve("otedama-core/src/main/resources/io/otedama/chain"))) {
             coins = files.map(file -> file.getFileName().toString().replace(".txt", ""))
@@ -44,7 +44,7 @@ class NewPartsTest {
     }
 
     @Test
-    void everyAlgorithmIsNamedInItsSetting() {
+    void everyAlgorithmIsListedInTheSettingsReference() {
         assertThat(new ManualTables("settings.md")
                         .rows()
                         .filter(row -> row.get(0).startsWith("`algorithm`")))
@@ -54,20 +54,20 @@ class NewPartsTest {
     }
 
     @Test
-    void everySchemeHasItsRow() {
+    void everyPayoutSchemeIsDocumented() {
         assertThat(ReferenceTablesTest.names("payouts.md", "scheme"))
                 .containsExactlyInAnyOrderElementsOf(PayoutSchemes.builtIn());
     }
 
     @Test
-    void everyEventHasItsRow() {
+    void everyEventIsDocumented() {
         assertThat(ReferenceTablesTest.names("embedding.md", "event"))
                 .containsExactlyInAnyOrderElementsOf(
                         SampleEvents.types().stream().map(Class::getSimpleName).toList());
     }
 
     @Test
-    void theGatewayShowsEveryEventUnderATypeOfItsOwnOrWithholdsIt() throws ReflectiveOperationException {
+    void gatewayPublishesEveryPublicEventUnderADistinctType() throws ReflectiveOperationException {
         List<PoolEvent> events = SampleEvents.with("text");
         List<EventView> shown = new ArrayList<>();
         EventRing ring = new EventRing(0);
@@ -83,8 +83,8 @@ class NewPartsTest {
 
     /** A switch that lacks a record type would silently skip its records. */
     @Test
-    void everyJournalRecordIsFoundByItsCodeBookedAndShown() {
-        String books =
+    void everyJournalRecordTypeIsDecodedAccountedAndPrinted() {
+        String accountingSource =
                 SourceTree.read(ROOT.resolve("otedama-core/src/main/java/io/otedama/accounting/Accounting.java"));
         String fields =
                 SourceTree.read(ROOT.resolve("otedama-pool/src/main/java/io/otedama/pool/data/text/RecordFields.java"));
@@ -92,7 +92,7 @@ class NewPartsTest {
             Pattern handled = Pattern.compile("case (\\w+, )*" + type + "\\b");
 
             assertThat(RecordType.of(type.code())).isEqualTo(type);
-            assertThat(handled.matcher(books).find())
+            assertThat(handled.matcher(accountingSource).find())
                     .as("Accounting books %s", type)
                     .isTrue();
             assertThat(handled.matcher(fields).find())

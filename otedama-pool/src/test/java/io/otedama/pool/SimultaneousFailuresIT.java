@@ -42,11 +42,11 @@ import org.yaml.snakeyaml.Yaml;
  * Injects six real failures at once. Every place where the operator looks must show the same cause and remedy for each.
  */
 @EnabledOnOs(OS.LINUX)
-class BadEveningIT {
+class SimultaneousFailuresIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String NO_NODE = "no node provides block templates";
     private static final String DISK_HANGS = "journal disk writes are stalled";
-    private static final List<String> LASTING = List.of(
+    private static final List<String> PERSISTENT_CAUSES = List.of(
             NO_NODE,
             "a cluster node does not respond",
             "the query store cannot be reached",
@@ -59,13 +59,13 @@ class BadEveningIT {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final String http = "127.0.0.1:" + FreePort.find();
-    private final String members = "a@127.0.0.1:" + FreePort.find() + ", b@127.0.0.1:" + FreePort.find();
+    private final String clusterNodes = "a@127.0.0.1:" + FreePort.find() + ", b@127.0.0.1:" + FreePort.find();
 
     @TempDir
     Path directory;
 
     @BeforeEach
-    void makeTheGroup() {
+    void createCluster() {
         String key = CommandRun.of("replica", "found", "--data", data("a"))
                 .out()
                 .get(0)
@@ -75,31 +75,32 @@ class BadEveningIT {
     }
 
     @Test
-    void everyTroubleIsToldInTheSameWordsEverywhere() throws Exception {
+    void everyIssueIsReportedIdenticallyEverywhere() throws Exception {
         try (BrowserTab page = BrowserTab.open(Files.createDirectory(directory.resolve("profile")), "about:blank")) {
-            passTheEvening(page, new SmallDisk(Path.of(data("a"))));
+            runScenario(page, new SmallDisk(Path.of(data("a"))));
         }
     }
 
-    private void passTheEvening(BrowserTab page, SmallDisk disk) throws Exception {
+    private void runScenario(BrowserTab page, SmallDisk disk) throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(0x1f00ffff).build();
         try (RegtestServer node = RegtestServer.start(chain);
                 EmbeddedPostgres database = PostgresServer.start();
-                HttpReceiver hears = new HttpReceiver();
-                HttpReceiver refuses = new HttpReceiver();
-                PoolProcess a = disk.start(PoolMain.class, "run", "--config", leader(node, database, hears, refuses));
+                HttpReceiver accepting = new HttpReceiver();
+                HttpReceiver rejecting = new HttpReceiver();
+                PoolProcess a =
+                        disk.start(PoolMain.class, "run", "--config", leader(node, database, accepting, rejecting));
                 TestMiner miner = new TestMiner(a.awaitPort(), new Sha256dProofOfWork(), ADDRESS, "x");
                 PoolProcess b = PoolProcess.start(PoolMain.class, "run", "--config", follower(node))) {
-            eventually(() ->
-                    assertThat(ask("/api/v1/pool").path("hasWork").asBoolean()).isTrue());
+            eventually(() -> assertThat(getJson("/api/v1/pool").path("hasWork").asBoolean())
+                    .isTrue());
             page.value("location.href = 'http://" + http + "'");
             b.awaitLine(line -> line.equals("replica: b follows"));
-            eventually(() -> assertAllIsWell(page));
+            eventually(() -> assertHealthy(page));
             eventually(() -> signIn(page, a));
 
-            refuses.respondWith(400);
+            rejecting.respondWith(400);
             miner.start();
-            await().until(() -> !refuses.posts().isEmpty()); // Wait until a block notification has been attempted.
+            await().until(() -> !rejecting.posts().isEmpty()); // Wait until a block notification has been attempted.
             disk.fill(a, fact("disk", "freeBytes"));
             b.kill();
             stop(database);
@@ -108,15 +109,15 @@ class BadEveningIT {
             stop(miner);
             stop(node);
 
-            eventually(() -> assertIsToldEverywhere(DISK_HANGS, page, hears));
-            eventually(this::assertNoneHidesAnotherOrIsToldTwice);
-            disk.goOn(); // After a minute of stalled writes, the node would give up leadership.
-            for (String cause : LASTING) {
-                eventually(() -> assertIsToldEverywhere(cause, page, hears));
+            eventually(() -> assertReportedEverywhere(DISK_HANGS, page, accepting));
+            eventually(this::assertEachIssueListedOnce);
+            disk.resume(); // After a minute of stalled writes, the node would give up leadership.
+            for (String cause : PERSISTENT_CAUSES) {
+                eventually(() -> assertReportedEverywhere(cause, page, accepting));
             }
             assertThat(get("/health/live")).as("for a stranger").doesNotContain("127.0.0.1", directory.toString());
             eventually(() -> assertThat(text(page, "body")).contains("no work"));
-            eventually(() -> assertOnlyTheDiskIsBack(page));
+            eventually(() -> assertOnlyTheDiskRecovered(page));
         }
     }
 
@@ -138,8 +139,8 @@ class BadEveningIT {
                 .untilAsserted(check);
     }
 
-    private void assertAllIsWell(BrowserTab page) throws Exception {
-        assertThat(ask("/health/live").path("troubles")).isEmpty();
+    private void assertHealthy(BrowserTab page) throws Exception {
+        assertThat(getJson("/health/live").path("troubles")).isEmpty();
         assertThat(fact("replica", "membersUp")).isEqualTo(2);
         assertThat(alerts()).isEmpty();
 
@@ -147,28 +148,28 @@ class BadEveningIT {
         assertThat(text(page, "#troubles")).isEmpty();
     }
 
-    private void assertIsToldEverywhere(String cause, BrowserTab page, HttpReceiver hears) throws Exception {
-        JsonNode trouble = with(cause, ask("/health/live").path("troubles"));
-        String remedy = trouble.path("remedy").asText();
+    private void assertReportedEverywhere(String cause, BrowserTab page, HttpReceiver accepting) throws Exception {
+        JsonNode issue = issueWithCause(cause, getJson("/health/live").path("troubles"));
+        String remedy = issue.path("remedy").asText();
         assertThat(remedy).isNotEmpty();
-        assertThat(trouble.path("sinceAt").asLong()).isPositive();
+        assertThat(issue.path("sinceAt").asLong()).isPositive();
 
-        JsonNode told = with(cause, news(hears, "component-down"));
-        assertThat(told.path("remedy").asText()).isEqualTo(remedy);
-        assertThat(told.path("text").asText()).startsWith(cause + ". " + remedy);
+        JsonNode notification = issueWithCause(cause, notifications(accepting, "component-down"));
+        assertThat(notification.path("remedy").asText()).isEqualTo(remedy);
+        assertThat(notification.path("text").asText()).startsWith(cause + ". " + remedy);
         assertThat(get("/metrics")).contains("cause=\"" + cause + '"', "remedy=\"" + remedy + '"');
         assertThat(alerts()).anyMatch(summary -> summary.endsWith(cause + ". " + remedy));
         assertThat(text(page, "#troubles")).contains(cause + ". " + remedy);
     }
 
-    private void assertNoneHidesAnotherOrIsToldTwice() throws Exception {
-        assertThat(ask("/health/live").path("troubles").findValuesAsText("cause"))
-                .containsAll(LASTING)
-                .hasSize(LASTING.size() + 1);
+    private void assertEachIssueListedOnce() throws Exception {
+        assertThat(getJson("/health/live").path("troubles").findValuesAsText("cause"))
+                .containsAll(PERSISTENT_CAUSES)
+                .hasSize(PERSISTENT_CAUSES.size() + 1);
     }
 
-    private void assertOnlyTheDiskIsBack(BrowserTab page) throws Exception {
-        JsonNode pool = ask("/api/v1/pool");
+    private void assertOnlyTheDiskRecovered(BrowserTab page) throws Exception {
+        JsonNode pool = getJson("/api/v1/pool");
         assertThat(pool.path("troubles").findValuesAsText("cause"))
                 .contains(NO_NODE)
                 .doesNotContain(DISK_HANGS);
@@ -178,24 +179,24 @@ class BadEveningIT {
         assertThat(text(page, "#troubles")).contains(NO_NODE).doesNotContain(DISK_HANGS);
     }
 
-    private static JsonNode with(String cause, Iterable<JsonNode> troubles) {
-        for (JsonNode trouble : troubles) {
-            if (trouble.path("cause").asText().equals(cause)) {
-                return trouble;
+    private static JsonNode issueWithCause(String cause, Iterable<JsonNode> issues) {
+        for (JsonNode issue : issues) {
+            if (issue.path("cause").asText().equals(cause)) {
+                return issue;
             }
         }
-        throw new AssertionError("'" + cause + "' is not in " + troubles);
+        throw new AssertionError("'" + cause + "' is not in " + issues);
     }
 
-    private static List<JsonNode> news(HttpReceiver receiver, String kind) throws IOException {
-        List<JsonNode> news = new ArrayList<>();
+    private static List<JsonNode> notifications(HttpReceiver receiver, String kind) throws IOException {
+        List<JsonNode> notifications = new ArrayList<>();
         for (HttpReceiver.Post post : receiver.posts()) {
             JsonNode message = JSON.readTree(post.body());
             if (message.path("kind").asText().equals(kind)) {
-                message.path("newest").forEach(news::add);
+                message.path("newest").forEach(notifications::add);
             }
         }
-        return news;
+        return notifications;
     }
 
     /** Returns the summaries of the shipped health-issue alert rules whose condition currently holds. */
@@ -224,7 +225,7 @@ class BadEveningIT {
     }
 
     private long fact(String component, String name) throws Exception {
-        for (JsonNode health : ask("/health/live").path("components")) {
+        for (JsonNode health : getJson("/health/live").path("components")) {
             if (health.path("component").asText().equals(component)) {
                 return health.path("facts").path(name).asLong();
             }
@@ -232,7 +233,7 @@ class BadEveningIT {
         throw new AssertionError("no component " + component);
     }
 
-    private JsonNode ask(String path) throws Exception {
+    private JsonNode getJson(String path) throws Exception {
         return JSON.readTree(get(path));
     }
 
@@ -244,8 +245,8 @@ class BadEveningIT {
                 .body();
     }
 
-    private String data(String member) {
-        return directory.resolve(member).toString();
+    private String data(String nodeName) {
+        return directory.resolve(nodeName).toString();
     }
 
     private String leader(RegtestServer node, EmbeddedPostgres database, HttpReceiver first, HttpReceiver second)
@@ -255,17 +256,18 @@ class BadEveningIT {
                 store: postgresql://postgres:x@127.0.0.1:%d/postgres
                 notify: [%s, %s]
                 replica: { name: a, members: [%s] }
-                """.formatted(http, database.getPort(), first.url(), second.url(), members));
+                """.formatted(http, database.getPort(), first.url(), second.url(), clusterNodes));
     }
 
     /** Returns the settings of a non-voting follower, so that the leader keeps its role when the follower fails. */
     private String follower(RegtestServer node) throws IOException {
-        return settings("b", node, "http: off\nreplica: { name: b, votes: false, members: [" + members + "] }\n");
+        return settings("b", node, "http: off\nreplica: { name: b, votes: false, members: [" + clusterNodes + "] }\n");
     }
 
-    private String settings(String name, RegtestServer node, String own) throws IOException {
+    private String settings(String name, RegtestServer node, String extraSettings) throws IOException {
         return Files.writeString(
-                        directory.resolve(name + ".yaml"), """
+                        directory.resolve(name + ".yaml"),
+                        """
                 nodes: %s
                 address: %s
                 payout: prop
@@ -273,7 +275,7 @@ class BadEveningIT {
                 data: %s
                 listen: 127.0.0.1:0
                 workTimeout: 20
-                """.formatted(node.url(), ADDRESS, data(name)) + own)
+                """.formatted(node.url(), ADDRESS, data(name)) + extraSettings)
                 .toString();
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A small-scale version of {@link RouteMeasurement}. */
-class StoreAnswersIT {
+class StoreResponsesIT {
     private static final int ACCOUNTS = 30;
     private static final int BLOCKS = 20;
 
@@ -18,12 +18,12 @@ class StoreAnswersIT {
     Path data;
 
     @Test
-    void everyRouteAnswersTheSameFromBothStores() throws IOException {
+    void everyRouteRespondsIdenticallyFromBothStores() throws IOException {
         try (EmbeddedPostgres server = PostgresServer.start();
                 TwoStores stores = new TwoStores(data, server.getJdbcUrl("postgres", "postgres"), ACCOUNTS, BLOCKS)) {
             int compared = 0;
             for (String route : stores.routes(7)) {
-                if (TwoStores.isAboutThePool(route)) {
+                if (TwoStores.isPoolDataRoute(route)) {
                     compared += stores.compare(route);
                 }
             }

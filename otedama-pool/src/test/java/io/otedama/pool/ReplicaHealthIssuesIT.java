@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what a cluster reports to the operator when one of its nodes has a problem. */
-class ReplicaTroubleIT {
+class ReplicaHealthIssuesIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String OTHER_SETTINGS = "cluster nodes differ in settings";
 
@@ -40,27 +40,27 @@ class ReplicaTroubleIT {
     private Path directory;
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final Map<String, Integer> pages = Map.of("a", FreePort.find(), "b", FreePort.find());
+    private final Map<String, Integer> httpPorts = Map.of("a", FreePort.find(), "b", FreePort.find());
     private String line;
     private String key;
 
     @BeforeEach
-    void found() {
+    void bootstrapCluster() {
         line = CommandRun.of("replica", "found", "--data", data("a")).out().get(0);
         key = line.replaceFirst(".* ", "");
     }
 
     @Test
-    void aMemberWithOtherTermsOneThatIsAwayAndOneThatWasRemoved() throws Exception {
-        String members =
+    void reportsNodesThatAreMisconfiguredUnreachableOrRemoved() throws Exception {
+        String clusterNodes =
                 "'a@" + loopback() + ":" + FreePort.find() + "', 'b@" + loopback() + ":" + FreePort.find() + "'";
         assertThat(CommandRun.of("replica", "join", "--data", data("b"), key).exitCode())
                 .isZero();
         try (RegtestServer node = RegtestServer.start(
                         RegtestChain.builder().bits(0x1f00ffff).build());
-                CommandThread a = run(settings("a", node.url(), "pplns:fee=100", members))) {
+                CommandThread a = run(settings("a", node.url(), "pplns:fee=100", clusterNodes))) {
             assertThat(a.awaitPort()).isPositive();
-            try (CommandThread b = run(settings("b", node.url(), "prop:fee=300", members))) {
+            try (CommandThread b = run(settings("b", node.url(), "prop:fee=300", clusterNodes))) {
                 b.awaitErr("payout is PROP, fee 3 % on b and PPLNS, window 2, fee 1 % on a. Make these settings");
                 awaitPage("a", "/health/live", OTHER_SETTINGS);
                 awaitPage("b", "/health/live", OTHER_SETTINGS);
@@ -73,14 +73,14 @@ class ReplicaTroubleIT {
             awaitPage("a", "/api/v1/pool", "the cluster has no leader: no leader is elected");
             assertThat(page("a", "/health/live")).containsPattern("\"sinceAt\":\\d");
             assertThat(a.err()).doesNotContain("ERROR", "Could not take a ledger snapshot", "final ledger digest");
-            removeB(settings("b", node.url(), "pplns:fee=100,window=2.0", members));
+            removeB(settings("b", node.url(), "pplns:fee=100,window=2.0", clusterNodes));
         }
     }
 
     /** Node b restarts with an equivalent spelling of the payout scheme, and is then removed. */
     private void removeB(String settings) throws Exception {
         try (CommandThread b = run(settings)) {
-            await().until(() -> pages.keySet().stream()
+            await().until(() -> httpPorts.keySet().stream()
                     .anyMatch(name -> page(name, "/metrics").contains("fact=\"membersUp\"} 2")));
             assertThat(CommandRun.of("replica", "remove", "--config", settings, "b")
                             .exitCode())
@@ -100,7 +100,7 @@ class ReplicaTroubleIT {
     }
 
     @Test
-    void theKeyNeedNotStandOnACommandLine() throws Exception {
+    void clusterKeyCanBeSuppliedOutsideTheCommandLine() throws Exception {
         List<byte[]> inputs = List.of(
                 (line + "\n").getBytes(StandardCharsets.UTF_8),
                 ("\ufeff\r\n\"" + key.toUpperCase(Locale.ROOT) + "\" \r\n").getBytes(StandardCharsets.UTF_8),
@@ -117,12 +117,13 @@ class ReplicaTroubleIT {
     }
 
     @Test
-    void aSignalEndsACommandThatWaitsForMembersThatHang() throws Exception {
-        try (ServerSocket hangs = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String settings = settings("a", "http://u:p@127.0.0.1:1", "prop", "a@127.0.0.1:" + hangs.getLocalPort());
+    void sigtermStopsACommandWaitingForUnresponsiveNodes() throws Exception {
+        try (ServerSocket unresponsive = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String settings =
+                    settings("a", "http://u:p@127.0.0.1:1", "prop", "a@127.0.0.1:" + unresponsive.getLocalPort());
             try (PoolProcess status = PoolProcess.start(PoolMain.class, "replica", "status", "--config", settings);
-                    Socket asked = hangs.accept()) {
-                assertThat(asked.isConnected()).isTrue();
+                    Socket connection = unresponsive.accept()) {
+                assertThat(connection.isConnected()).isTrue();
                 status.terminate();
                 assertThat(status.awaitExit()).as(status.err()).isEqualTo(143);
             }
@@ -152,7 +153,7 @@ class ReplicaTroubleIT {
         return directory.resolve(name).toString();
     }
 
-    private String settings(String name, Object node, String payout, String members) throws IOException {
+    private String settings(String name, Object node, String payout, String clusterNodes) throws IOException {
         return Files.writeString(directory.resolve(name + ".yaml"), """
                 nodes: %s
                 address: %s
@@ -162,7 +163,7 @@ class ReplicaTroubleIT {
                 http: 127.0.0.1:%d
                 replica: { name: %s, members: [%s] }
                 """.formatted(
-                                node, ADDRESS, payout, data(name), pages.get(name), name, members))
+                                node, ADDRESS, payout, data(name), httpPorts.get(name), name, clusterNodes))
                 .toString();
     }
 
@@ -176,7 +177,7 @@ class ReplicaTroubleIT {
 
     /** Returns the response body, or an empty string while the port is closed, as during a role change. */
     private String page(String name, String path) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + pages.get(name) + path))
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPorts.get(name) + path))
                 .build();
         return http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
                 .thenApply(HttpResponse::body)

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  * Stratum V2 miners that run alongside the swarm, each on its own thread, covering every channel kind with and without
  * encryption.
  */
-final class V2Team {
-    private static final long PATIENCE_S = 60;
+final class V2Miners {
+    private static final long TIMEOUT_SECONDS = 60;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Map<String, Set<Hash256>> acknowledged = new TreeMap<>();
     private final List<CompletableFuture<Void>> miners = new ArrayList<>();
-    private volatile boolean ending;
+    private volatile boolean stopping;
 
     /** Starts the miners and returns once the pool has acknowledged a share from each. */
     void start(int port, AuthorityKey authority) {
@@ -38,16 +38,16 @@ final class V2Team {
             add(port, authority, kind, "v2-noise." + kind);
             add(port, null, kind, "v2-plain." + kind);
         }
-        await().untilAsserted(() -> assertThat(waiting()).isEmpty());
+        await().untilAsserted(() -> assertThat(minersWithoutShare()).isEmpty());
     }
 
     private void add(int port, @Nullable AuthorityKey authority, Kind kind, String name) {
-        Set<Hash256> own = ConcurrentHashMap.newKeySet();
-        acknowledged.put(name, own);
+        Set<Hash256> headers = ConcurrentHashMap.newKeySet();
+        acknowledged.put(name, headers);
         miners.add(CompletableFuture.runAsync(
                 () -> {
                     try (V2StepMiner miner = new V2StepMiner(port, authority, new Sha256dProofOfWork(), kind, name)) {
-                        miner.mineShares(own, this::isOver);
+                        miner.mineShares(headers, this::shouldStop);
                     } catch (Exception e) {
                         throw new CompletionException(e);
                     }
@@ -56,13 +56,13 @@ final class V2Team {
     }
 
     /** Returns whether to stop. Called between shares, it also pauses to leave CPU time for the other peers. */
-    private boolean isOver() {
+    private boolean shouldStop() {
         LockSupport.parkNanos(PAUSE_NS);
-        return ending;
+        return stopping;
     }
 
     /** Returns the names of the miners that have no acknowledged share yet. */
-    List<String> waiting() {
+    List<String> minersWithoutShare() {
         return acknowledged.entrySet().stream()
                 .filter(entry -> entry.getValue().isEmpty())
                 .map(Map.Entry::getKey)
@@ -71,9 +71,9 @@ final class V2Team {
 
     /** Stops the miners. On return, every request they sent has had a response. */
     void settle() throws Exception {
-        ending = true;
+        stopping = true;
         for (CompletableFuture<Void> miner : miners) {
-            miner.get(PATIENCE_S, TimeUnit.SECONDS);
+            miner.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
 

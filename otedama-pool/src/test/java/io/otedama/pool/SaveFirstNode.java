@@ -18,28 +18,28 @@ import java.util.stream.Stream;
  * Wraps a node so that it receives a block only after the pool has saved it. The pool submits a block after a few
  * milliseconds whether it is saved or not, which on a busy host is too early for a test of what survives a kill.
  */
-final class PatientNode {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long LOOK_NS = 1_000_000;
+final class SaveFirstNode {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long POLL_NS = 1_000_000;
 
-    private PatientNode() {}
+    private SaveFirstNode() {}
 
     /** @param blocks the directory in which the pool saves blocks */
     static CoinNode of(CoinNode node, Path blocks) {
         return (CoinNode) Proxy.newProxyInstance(
-                PatientNode.class.getClassLoader(), new Class<?>[] {CoinNode.class}, (proxy, method, arguments) -> {
+                SaveFirstNode.class.getClassLoader(), new Class<?>[] {CoinNode.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("submitters")) {
                         return node.submitters().stream()
-                                .map(submitter -> patient(submitter, blocks))
+                                .map(submitter -> delayedSubmitter(submitter, blocks))
                                 .toList();
                     }
                     return call(() -> method.invoke(node, arguments));
                 });
     }
 
-    private static BlockSubmitter patient(BlockSubmitter submitter, Path blocks) {
+    private static BlockSubmitter delayedSubmitter(BlockSubmitter submitter, Path blocks) {
         return (BlockSubmitter) Proxy.newProxyInstance(
-                PatientNode.class.getClassLoader(),
+                SaveFirstNode.class.getClassLoader(),
                 new Class<?>[] {BlockSubmitter.class},
                 (proxy, method, arguments) -> {
                     if (method.getReturnType().equals(SubmitResult.class)) {
@@ -50,13 +50,13 @@ final class PatientNode {
     }
 
     private static void awaitFile(Path blocks, String hash) {
-        long end = System.nanoTime() + PATIENCE_NS;
-        while (!isKept(blocks, hash) && System.nanoTime() - end < 0) {
-            LockSupport.parkNanos(LOOK_NS);
+        long deadline = System.nanoTime() + TIMEOUT_NS;
+        while (!isSaved(blocks, hash) && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(POLL_NS);
         }
     }
 
-    private static boolean isKept(Path blocks, String hash) {
+    private static boolean isSaved(Path blocks, String hash) {
         if (!Files.isDirectory(blocks)) {
             return false;
         }
@@ -70,13 +70,13 @@ final class PatientNode {
     }
 
     private interface Call {
-        Object make() throws Exception;
+        Object invoke() throws Exception;
     }
 
     /** Makes a reflective call and rethrows the method's own exception. */
     private static Object call(Call call) throws Throwable {
         try {
-            return call.make();
+            return call.invoke();
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }

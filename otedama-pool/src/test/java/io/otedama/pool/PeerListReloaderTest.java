@@ -13,20 +13,20 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MembersWatchTest {
+class PeerListReloaderTest {
     @Test
-    void aLookThatFailsUnexpectedlyEndsNoLaterOne(@TempDir Path directory) throws IOException {
+    void unexpectedFailureDoesNotStopLaterReloads(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("pool.yaml"), "");
-        Iterator<List<String>> members = List.of(List.of("a"), List.of("b")).iterator();
-        List<String> told = new ArrayList<>();
-        try (PeerListReloader watch =
-                new PeerListReloader(file, () -> new FederationSettings(file, null, "", members.next()))) {
-            watch.poll(file, refused -> {
+        Iterator<List<String>> peerLists = List.of(List.of("a"), List.of("b")).iterator();
+        List<String> reloaded = new ArrayList<>();
+        try (PeerListReloader reloader =
+                new PeerListReloader(file, () -> new FederationSettings(file, null, "", peerLists.next()))) {
+            reloader.poll(file, peers -> {
                 throw new IllegalStateException("not now");
             });
             Files.setLastModifiedTime(file, FileTime.fromMillis(1_000));
-            watch.poll(file, told::addAll);
+            reloader.poll(file, reloaded::addAll);
         }
-        assertThat(told).containsExactly("b");
+        assertThat(reloaded).containsExactly("b");
     }
 }
