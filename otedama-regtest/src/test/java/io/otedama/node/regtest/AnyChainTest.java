@@ -31,21 +31,21 @@ class AnyChainTest {
             blockSeconds: 60
             """;
 
-    private static Network described(String name, String more) {
+    private static Network defineChain(String name, String extraSettings) {
         String genesis = Sha256d.of(name.getBytes(StandardCharsets.UTF_8)).toString();
-        return io.otedama.chain.Chains.add(name, COIN.formatted(name, genesis) + more)
+        return io.otedama.chain.Chains.add(name, COIN.formatted(name, genesis) + extraSettings)
                 .get(0);
     }
 
-    private static RegtestChainBuilder on(Network network) {
+    private static RegtestChainBuilder builderFor(Network network) {
         return RegtestChain.builder().network(network).proofOfWork(ProofOfWorks.byName(network.algorithm()));
     }
 
     @ParameterizedTest
     @CsvSource({"trycoin, ''", "trycoin-two-regtest, halving: 2"})
-    void aCoinOfAFileIsMinedAndPaysByItsOwnRules(String name, String more) throws IOException {
-        Network coin = described(name, more);
-        RegtestChain chain = on(coin).transactionsPerBlock(0).build();
+    void coinFromChainFileIsMinedAndPaysByItsOwnRules(String name, String extraSettings) throws IOException {
+        Network coin = defineChain(name, extraSettings);
+        RegtestChain chain = builderFor(coin).transactionsPerBlock(0).build();
         try (RegtestServer server = RegtestServer.start(chain)) {
             RpcCaller rpc = new RpcCaller(server);
             assertThat(rpc.result("getblockhash", 0).asText())
@@ -60,18 +60,18 @@ class AnyChainTest {
     }
 
     @Test
-    void everyKnownChainIsTakenOrSaysWhyNot() {
-        List<String> taken = new ArrayList<>();
+    void everyKnownChainIsSupportedOrRejectedWithReason() {
+        List<String> supported = new ArrayList<>();
         for (Network network : Network.known()) {
             try {
-                RegtestChain chain = on(network).build();
+                RegtestChain chain = builderFor(network).build();
                 assertThat(chain.mineBlock().header().previousBlock()).isEqualTo(network.genesis());
-                taken.add(network.name());
+                supported.add(network.name());
             } catch (ConfigurationException e) {
                 assertThat(e).hasMessageFindingMatch("has its own regtest network|identified by its block|decimals");
             }
         }
-        assertThat(taken).contains("bells-regtest", "digibyte-regtest", "junkcoin-regtest", "luckycoin-regtest");
+        assertThat(supported).contains("bells-regtest", "digibyte-regtest", "junkcoin-regtest", "luckycoin-regtest");
     }
 
     @ParameterizedTest
@@ -80,15 +80,16 @@ class AnyChainTest {
         "dingocoin, 'is identified by its block 1,', without the line block",
         "ecash-regtest, 'amounts with 2 decimals', daemon"
     })
-    void aRefusalNamesItsReasonAndWhatToDo(String name, String reason, String remedy) {
-        assertThatThrownBy(on(Network.named(name).orElseThrow())::build).hasMessageContainingAll(reason, remedy);
+    void rejectionIncludesReasonAndRemedy(String name, String reason, String remedy) {
+        assertThatThrownBy(builderFor(Network.named(name).orElseThrow())::build)
+                .hasMessageContainingAll(reason, remedy);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"bitcoin", "bitcoin-cash", "namecoin", "litecoin", "dogecoin", "pepecoin", "dash"})
-    void blockZeroIsTheRealOneWhereItIsKnown(String coin) {
+    void usesRealGenesisBlockWhereKnown(String coin) {
         Network network = Network.named(coin + "-regtest").orElseThrow();
-        byte[] header = on(network).build().tip().header().toBytes();
+        byte[] header = builderFor(network).build().tip().header().toBytes();
         assertThat(ProofOfWorks.byName(network.rules().blockNames()).hash(header))
                 .isEqualTo(network.genesis());
     }

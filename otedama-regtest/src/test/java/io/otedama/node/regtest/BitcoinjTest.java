@@ -25,11 +25,11 @@ class BitcoinjTest {
             RegtestChain.builder().transactionsPerBlock(23).build();
 
     @BeforeEach
-    void bitcoinjWantsAContext() {
+    void initBitcoinjContext() {
         Context.propagate(new Context());
     }
 
-    private static Block theirs(RegtestBlock block) {
+    private static Block toBitcoinj(RegtestBlock block) {
         return REGTEST.getDefaultSerializer().makeBlock(ByteBuffer.wrap(block.toBytes()));
     }
 
@@ -43,19 +43,19 @@ class BitcoinjTest {
     @Test
     void agreesOnAcceptedBlocks() {
         for (RegtestBlock block : chain.mineBlocks(20)) {
-            Block theirs = theirs(block);
+            Block bitcoinjBlock = toBitcoinj(block);
             int height = block.coinbase().lockTime() + 1;
             assertThatCode(() -> Block.verify(
-                            REGTEST, theirs, height, java.util.EnumSet.of(Block.VerifyFlag.HEIGHT_IN_COINBASE)))
+                            REGTEST, bitcoinjBlock, height, java.util.EnumSet.of(Block.VerifyFlag.HEIGHT_IN_COINBASE)))
                     .doesNotThrowAnyException();
-            assertThat(theirs.getHashAsString()).isEqualTo(block.hash().toString());
-            assertThat(theirs.serialize()).isEqualTo(block.toBytes());
-            agreeOnTransactions(theirs, block);
+            assertThat(bitcoinjBlock.getHashAsString()).isEqualTo(block.hash().toString());
+            assertThat(bitcoinjBlock.serialize()).isEqualTo(block.toBytes());
+            assertSameTransactions(bitcoinjBlock, block);
         }
     }
 
-    private static void agreeOnTransactions(Block theirs, RegtestBlock ours) {
-        List<Transaction> all = theirs.getTransactions();
+    private static void assertSameTransactions(Block bitcoinjBlock, RegtestBlock ours) {
+        List<Transaction> all = bitcoinjBlock.getTransactions();
         assertThat(all).hasSize(24);
         for (int i = 0; i < all.size(); i++) {
             RegtestTransaction transaction = ours.transactions().get(i);
@@ -66,7 +66,7 @@ class BitcoinjTest {
             assertThat(all.get(i).getWeight()).isEqualTo((int) transaction.weight());
             assertThat(all.get(i).isCoinBase()).isEqualTo(i == 0);
         }
-        Sha256Hash root = theirs.getWitnessRoot();
+        Sha256Hash root = bitcoinjBlock.getWitnessRoot();
         byte[] expected = Sha256Hash.hashTwice(new ByteWriter()
                 .writeBytes(Hash256.ofDisplay(root.toString()).toBytes())
                 .writeBytes(new byte[32])
@@ -76,21 +76,22 @@ class BitcoinjTest {
 
     @Test
     void agreesOnBadBlocks() {
-        BlockWorkshop noWork = BlockWorkshop.on(chain, Chains.SHA256D.pow);
+        TestBlockBuilder noWork = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
         noWork.meetTarget = false;
-        refusedByBoth(noWork.build(), "high-hash");
+        assertRejectedByBoth(noWork.build(), "high-hash");
 
-        BlockWorkshop shop = BlockWorkshop.on(chain, Chains.SHA256D.pow);
-        List<RegtestTransaction> all = new java.util.ArrayList<>(shop.others);
-        all.add(0, shop.coinbase());
-        refusedByBoth(shop.build(all, Hash256.ofDisplay("44".repeat(32))), "bad-txnmrklroot");
-        refusedByBoth(shop.build(shop.others), "bad-cb-missing");
+        TestBlockBuilder builder = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
+        List<RegtestTransaction> all = new java.util.ArrayList<>(builder.transactions);
+        all.add(0, builder.coinbase());
+        assertRejectedByBoth(builder.build(all, Hash256.ofDisplay("44".repeat(32))), "bad-txnmrklroot");
+        assertRejectedByBoth(builder.build(builder.transactions), "bad-cb-missing");
     }
 
-    private void refusedByBoth(RegtestBlock block, String reason) {
+    private void assertRejectedByBoth(RegtestBlock block, String reason) {
         assertThat(chain.submit(block).reason()).isEqualTo(reason);
-        Block theirs = theirs(block);
-        assertThatThrownBy(() -> Block.verify(REGTEST, theirs, 1, java.util.EnumSet.noneOf(Block.VerifyFlag.class)))
+        Block bitcoinjBlock = toBitcoinj(block);
+        assertThatThrownBy(
+                        () -> Block.verify(REGTEST, bitcoinjBlock, 1, java.util.EnumSet.noneOf(Block.VerifyFlag.class)))
                 .isInstanceOf(VerificationException.class);
     }
 }

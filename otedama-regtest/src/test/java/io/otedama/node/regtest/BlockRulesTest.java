@@ -24,7 +24,7 @@ class BlockRulesTest {
         return chain;
     }
 
-    private static void rejects(RegtestChain chain, RegtestBlock block, String reason) {
+    private static void assertRejected(RegtestChain chain, RegtestBlock block, String reason) {
         int height = chain.height();
         SubmitResult result = chain.submitBlock(block.toBytes());
         assertThat(result).isEqualTo(new SubmitResult(Outcome.REJECTED, reason));
@@ -33,9 +33,9 @@ class BlockRulesTest {
 
     @ParameterizedTest
     @EnumSource
-    void acceptsAGoodBlockOnceAndKnowsItAfterwards(Chains kind) {
+    void acceptsValidBlockOnceThenReportsDuplicate(Chains kind) {
         RegtestChain chain = chain(kind);
-        RegtestBlock block = BlockWorkshop.on(chain, kind.pow).build();
+        RegtestBlock block = TestBlockBuilder.on(chain, kind.pow).build();
 
         assertThat(chain.submitBlock(block.toBytes())).isEqualTo(SubmitResult.ACCEPTED);
         assertThat(chain.submitBlock(block.toBytes())).isEqualTo(new SubmitResult(Outcome.DUPLICATE, "duplicate"));
@@ -45,9 +45,9 @@ class BlockRulesTest {
 
     @ParameterizedTest
     @EnumSource
-    void refusesWhatIsNoBlock(Chains kind) {
+    void rejectsMalformedBlock(Chains kind) {
         RegtestChain chain = chain(kind);
-        byte[] good = BlockWorkshop.on(chain, kind.pow).build().toBytes();
+        byte[] good = TestBlockBuilder.on(chain, kind.pow).build().toBytes();
         byte[] longCount = {(byte) 0xfd, good[80], 0};
         for (byte[] bad : List.of(
                 ByteArrays.concat(Arrays.copyOf(good, 80), longCount, Arrays.copyOfRange(good, 81, good.length)),
@@ -63,189 +63,189 @@ class BlockRulesTest {
 
     @ParameterizedTest
     @EnumSource
-    void refusesBadHeaders(Chains kind) {
+    void rejectsBadHeaders(Chains kind) {
         RegtestChain chain = chain(kind);
-        BlockWorkshop noWork = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder noWork = TestBlockBuilder.on(chain, kind.pow);
         noWork.meetTarget = false;
-        rejects(chain, noWork.build(), "high-hash");
+        assertRejected(chain, noWork.build(), "high-hash");
 
-        BlockWorkshop otherBits = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder otherBits = TestBlockBuilder.on(chain, kind.pow);
         otherBits.bits = 0x207ffffe;
-        rejects(chain, otherBits.build(), "bad-diffbits");
+        assertRejected(chain, otherBits.build(), "bad-diffbits");
 
-        BlockWorkshop orphan = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder orphan = TestBlockBuilder.on(chain, kind.pow);
         orphan.previous = Hash256.ofDisplay("11".repeat(32));
-        rejects(chain, orphan.build(), "prev-blk-not-found");
+        assertRejected(chain, orphan.build(), "prev-blk-not-found");
 
-        BlockWorkshop oldVersion = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder oldVersion = TestBlockBuilder.on(chain, kind.pow);
         oldVersion.version = 1;
-        rejects(chain, oldVersion.build(), "bad-version(0x00000001)");
+        assertRejected(chain, oldVersion.build(), "bad-version(0x00000001)");
     }
 
     @ParameterizedTest
     @EnumSource
-    void holdsTheTimeRulesToTheSecond(Chains kind) {
+    void enforcesTimeRulesToTheSecond(Chains kind) {
         RegtestChain chain = chain(kind);
-        BlockWorkshop early = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder early = TestBlockBuilder.on(chain, kind.pow);
         early.time = chain.template().minTime() - 1;
-        rejects(chain, early.build(), "time-too-old");
+        assertRejected(chain, early.build(), "time-too-old");
 
         long now = clock.epochMillis() / 1_000;
-        BlockWorkshop late = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder late = TestBlockBuilder.on(chain, kind.pow);
         late.time = now + 7_201;
-        rejects(chain, late.build(), "time-too-new");
+        assertRejected(chain, late.build(), "time-too-new");
 
         late.time = now + 7_200;
         assertThat(chain.submit(late.build())).isEqualTo(SubmitResult.ACCEPTED);
-        BlockWorkshop first = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder first = TestBlockBuilder.on(chain, kind.pow);
         first.time = chain.template().minTime();
         assertThat(chain.submit(first.build())).isEqualTo(SubmitResult.ACCEPTED);
     }
 
     @ParameterizedTest
     @EnumSource
-    void refusesMerkleFaults(Chains kind) {
+    void rejectsMerkleFaults(Chains kind) {
         RegtestChain chain = chain(kind);
-        BlockWorkshop shop = BlockWorkshop.on(chain, kind.pow);
-        List<RegtestTransaction> all = new ArrayList<>(List.of(shop.coinbase()));
-        all.addAll(shop.others);
-        rejects(chain, shop.build(all, Hash256.ofDisplay("22".repeat(32))), "bad-txnmrklroot");
+        TestBlockBuilder builder = TestBlockBuilder.on(chain, kind.pow);
+        List<RegtestTransaction> all = new ArrayList<>(List.of(builder.coinbase()));
+        all.addAll(builder.transactions);
+        assertRejected(chain, builder.build(all, Hash256.ofDisplay("22".repeat(32))), "bad-txnmrklroot");
 
         List<RegtestTransaction> odd = all.subList(0, 3);
         List<RegtestTransaction> doubled = new ArrayList<>(odd);
         doubled.add(odd.get(2));
-        rejects(chain, shop.build(doubled), "bad-txns-duplicate");
-        RegtestBlock good = shop.build(all);
+        assertRejected(chain, builder.build(doubled), "bad-txns-duplicate");
+        RegtestBlock good = builder.build(all);
         assertThat(chain.submit(good)).isEqualTo(SubmitResult.ACCEPTED);
     }
 
     @ParameterizedTest
     @EnumSource
-    void refusesCoinbaseFaults(Chains kind) {
+    void rejectsCoinbaseFaults(Chains kind) {
         RegtestChain chain = chain(kind);
-        BlockWorkshop shop = BlockWorkshop.on(chain, kind.pow);
-        rejects(chain, shop.build(shop.others), "bad-cb-missing");
-        rejects(chain, shop.build(List.of(shop.coinbase(), otherCoinbase(shop))), "bad-cb-multiple");
+        TestBlockBuilder builder = TestBlockBuilder.on(chain, kind.pow);
+        assertRejected(chain, builder.build(builder.transactions), "bad-cb-missing");
+        assertRejected(chain, builder.build(List.of(builder.coinbase(), otherCoinbase(builder))), "bad-cb-multiple");
 
-        shop.coinbaseScript = new byte[] {1};
-        rejects(chain, shop.build(), "bad-cb-length");
-        shop.coinbaseScript = Arrays.copyOf(Scripts.heightPush(13), 101);
-        rejects(chain, shop.build(), "bad-cb-length");
-        shop.coinbaseScript = Arrays.copyOf(Scripts.heightPush(14), 10);
-        rejects(chain, shop.build(), "bad-cb-height");
+        builder.coinbaseScript = new byte[] {1};
+        assertRejected(chain, builder.build(), "bad-cb-length");
+        builder.coinbaseScript = Arrays.copyOf(Scripts.heightPush(13), 101);
+        assertRejected(chain, builder.build(), "bad-cb-length");
+        builder.coinbaseScript = Arrays.copyOf(Scripts.heightPush(14), 10);
+        assertRejected(chain, builder.build(), "bad-cb-height");
 
-        BlockWorkshop greedy = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder greedy = TestBlockBuilder.on(chain, kind.pow);
         TxOutput reward = greedy.outputs.get(0);
         greedy.outputs.set(0, new TxOutput(reward.value() + 1, reward.script()));
         RegtestBlock tooMuch = greedy.build();
-        rejects(chain, tooMuch, "bad-cb-amount");
-        rejects(chain, tooMuch, "duplicate-invalid");
+        assertRejected(chain, tooMuch, "bad-cb-amount");
+        assertRejected(chain, tooMuch, "duplicate-invalid");
 
-        BlockWorkshop longest = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder longest = TestBlockBuilder.on(chain, kind.pow);
         longest.coinbaseScript = Arrays.copyOf(Scripts.heightPush(13), 100);
         longest.outputs.set(0, new TxOutput(reward.value() - 1, reward.script()));
         assertThat(chain.submit(longest.build())).isEqualTo(SubmitResult.ACCEPTED);
     }
 
-    private static RegtestTransaction otherCoinbase(BlockWorkshop shop) {
-        byte[] script = shop.coinbaseScript;
-        shop.coinbaseScript = Arrays.copyOf(script, script.length + 1);
-        RegtestTransaction other = shop.coinbase();
-        shop.coinbaseScript = script;
+    private static RegtestTransaction otherCoinbase(TestBlockBuilder builder) {
+        byte[] script = builder.coinbaseScript;
+        builder.coinbaseScript = Arrays.copyOf(script, script.length + 1);
+        RegtestTransaction other = builder.coinbase();
+        builder.coinbaseScript = script;
         return other;
     }
 
     @ParameterizedTest
     @EnumSource
-    void refusesWitnessFaultsButNotTheBlockThatWasMeant(Chains kind) {
+    void rejectsWitnessFaultsButStillAcceptsUnmutatedBlock(Chains kind) {
         RegtestChain chain = chain(kind);
-        BlockWorkshop shop = BlockWorkshop.on(chain, kind.pow);
-        RegtestBlock good = shop.build();
+        TestBlockBuilder builder = TestBlockBuilder.on(chain, kind.pow);
+        RegtestBlock good = builder.build();
 
-        shop.coinbaseWitness = List.of();
-        RegtestBlock without = shop.build();
+        builder.coinbaseWitness = List.of();
+        RegtestBlock without = builder.build();
         assertThat(without.hash()).isEqualTo(good.hash());
-        rejects(chain, without, "bad-witness-nonce-size");
-        shop.coinbaseWitness = List.of(new byte[31]);
-        rejects(chain, shop.build(), "bad-witness-nonce-size");
+        assertRejected(chain, without, "bad-witness-nonce-size");
+        builder.coinbaseWitness = List.of(new byte[31]);
+        assertRejected(chain, builder.build(), "bad-witness-nonce-size");
         byte[] reserved = new byte[32];
         reserved[31] = 1;
-        shop.coinbaseWitness = List.of(reserved);
-        rejects(chain, shop.build(), "bad-witness-merkle-match");
+        builder.coinbaseWitness = List.of(reserved);
+        assertRejected(chain, builder.build(), "bad-witness-merkle-match");
 
-        shop.coinbaseWitness = List.of();
-        shop.commitment = false;
-        rejects(chain, shop.build(), "unexpected-witness");
+        builder.coinbaseWitness = List.of();
+        builder.commitment = false;
+        assertRejected(chain, builder.build(), "unexpected-witness");
         assertThat(chain.submit(good)).isEqualTo(SubmitResult.ACCEPTED);
     }
 
     @Test
     void needsNoCommitmentWithoutWitness() {
         RegtestChain chain = Chains.SHA256D.builder().transactionsPerBlock(0).build();
-        BlockWorkshop shop = BlockWorkshop.on(chain, Chains.SHA256D.pow);
-        shop.commitment = false;
-        shop.coinbaseWitness = List.of();
-        assertThat(chain.submitBlock(shop.build().toBytes())).isEqualTo(SubmitResult.ACCEPTED);
+        TestBlockBuilder builder = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
+        builder.commitment = false;
+        builder.coinbaseWitness = List.of();
+        assertThat(chain.submitBlock(builder.build().toBytes())).isEqualTo(SubmitResult.ACCEPTED);
     }
 
     @Test
-    void theLastCommitmentCounts() {
+    void lastWitnessCommitmentCounts() {
         RegtestChain chain = chain(Chains.SHA256D);
-        BlockWorkshop shop = BlockWorkshop.on(chain, Chains.SHA256D.pow);
-        shop.outputs.add(0, new TxOutput(0, WitnessCommitment.script(List.of())));
-        assertThat(chain.submit(shop.build())).isEqualTo(SubmitResult.ACCEPTED);
+        TestBlockBuilder builder = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
+        builder.outputs.add(0, new TxOutput(0, WitnessCommitment.script(List.of())));
+        assertThat(chain.submit(builder.build())).isEqualTo(SubmitResult.ACCEPTED);
     }
 
     @ParameterizedTest
     @EnumSource
-    void refusesTooMuch(Chains kind) {
+    void rejectsBlockOverSizeWeightOrSigopLimit(Chains kind) {
         RegtestChain chain = chain(kind);
-        BlockWorkshop longBlock = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder longBlock = TestBlockBuilder.on(chain, kind.pow);
         longBlock.outputs.add(new TxOutput(0, new byte[1_000_000]));
-        rejects(chain, longBlock.build(), "bad-blk-length");
+        assertRejected(chain, longBlock.build(), "bad-blk-length");
 
-        BlockWorkshop heavy = BlockWorkshop.on(chain, kind.pow);
-        RegtestTransaction first = heavy.others.get(0);
+        TestBlockBuilder heavy = TestBlockBuilder.on(chain, kind.pow);
+        RegtestTransaction first = heavy.transactions.get(0);
         List<TxInput> inputs = new ArrayList<>(first.inputs());
         inputs.set(0, inputs.get(0).withWitness(List.of(new byte[4_000_000])));
-        heavy.others.set(0, new RegtestTransaction(2, inputs, first.outputs(), 0));
-        rejects(chain, heavy.build(), "bad-blk-weight");
+        heavy.transactions.set(0, new RegtestTransaction(2, inputs, first.outputs(), 0));
+        assertRejected(chain, heavy.build(), "bad-blk-weight");
 
-        BlockWorkshop costly = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder costly = TestBlockBuilder.on(chain, kind.pow);
         byte[] checks = new byte[20_001];
         Arrays.fill(checks, (byte) 0xac);
         costly.outputs.add(new TxOutput(0, checks));
-        rejects(chain, costly.build(), "bad-blk-sigops");
+        assertRejected(chain, costly.build(), "bad-blk-sigops");
     }
 
     @ParameterizedTest
     @EnumSource
-    void refusesBadSpends(Chains kind) {
+    void rejectsBadSpends(Chains kind) {
         RegtestChain chain = chain(kind);
-        BlockWorkshop twice = BlockWorkshop.on(chain, kind.pow);
-        RegtestTransaction first = twice.others.get(0);
+        TestBlockBuilder twice = TestBlockBuilder.on(chain, kind.pow);
+        RegtestTransaction first = twice.transactions.get(0);
         RegtestTransaction again =
                 new RegtestTransaction(2, first.inputs(), List.of(new TxOutput(1, new byte[] {0x51})), 0);
-        twice.others.add(again);
-        rejects(chain, twice.build(), "bad-txns-inputs-missingorspent");
+        twice.transactions.add(again);
+        assertRejected(chain, twice.build(), "bad-txns-inputs-missingorspent");
 
-        BlockWorkshop locked = BlockWorkshop.on(chain, kind.pow);
-        locked.others.clear();
+        TestBlockBuilder locked = TestBlockBuilder.on(chain, kind.pow);
+        locked.transactions.clear();
         RegtestTransaction witnessed = firstWithWitness(chain);
         List<TxInput> inputs = List.of(witnessed.inputs().get(0).withWitness(List.of(new byte[32], new byte[35])));
-        locked.others.add(new RegtestTransaction(2, inputs, List.of(new TxOutput(1, new byte[] {0x51})), 0));
-        rejects(chain, locked.build(), "block-script-verify-flag-failed (Witness program hash mismatch)");
+        locked.transactions.add(new RegtestTransaction(2, inputs, List.of(new TxOutput(1, new byte[] {0x51})), 0));
+        assertRejected(chain, locked.build(), "block-script-verify-flag-failed (Witness program hash mismatch)");
 
-        BlockWorkshop early = BlockWorkshop.on(chain, kind.pow);
-        early.others.clear();
+        TestBlockBuilder early = TestBlockBuilder.on(chain, kind.pow);
+        early.transactions.clear();
         OutPoint reward = new OutPoint(chain.tip().coinbase().txid(), 0);
-        early.others.add(new RegtestTransaction(
+        early.transactions.add(new RegtestTransaction(
                 2, List.of(new TxInput(reward, new byte[0], -1, List.of())), List.of(new TxOutput(1, new byte[0])), 0));
-        rejects(chain, early.build(), "bad-txns-premature-spend-of-coinbase");
+        assertRejected(chain, early.build(), "bad-txns-premature-spend-of-coinbase");
 
-        BlockWorkshop later = BlockWorkshop.on(chain, kind.pow);
-        later.others.set(0, new RegtestTransaction(2, first.inputs(), first.outputs(), 1_000));
-        rejects(chain, later.build(), "bad-txns-nonfinal");
+        TestBlockBuilder later = TestBlockBuilder.on(chain, kind.pow);
+        later.transactions.set(0, new RegtestTransaction(2, first.inputs(), first.outputs(), 1_000));
+        assertRejected(chain, later.build(), "bad-txns-nonfinal");
     }
 
     private static RegtestTransaction firstWithWitness(RegtestChain chain) {
@@ -259,53 +259,56 @@ class BlockRulesTest {
 
     @ParameterizedTest
     @EnumSource
-    void refusesAnotherOrder(Chains kind) {
+    void rejectsTransactionsOutOfDependencyOrder(Chains kind) {
         RegtestChain chain =
                 kind.builder().clock(clock).transactionsPerBlock(60).build();
-        BlockWorkshop shop = BlockWorkshop.on(chain, kind.pow);
-        java.util.Collections.reverse(shop.others);
-        rejects(chain, shop.build(), "bad-txns-inputs-missingorspent");
+        TestBlockBuilder builder = TestBlockBuilder.on(chain, kind.pow);
+        java.util.Collections.reverse(builder.transactions);
+        assertRejected(chain, builder.build(), "bad-txns-inputs-missingorspent");
     }
 
     @Test
-    void refusesTransactionFaults() {
+    void rejectsTransactionFaults() {
         Chains kind = Chains.SHA256D;
         RegtestChain chain = chain(kind);
         TxInput input = new TxInput(new OutPoint(Hash256.ofDisplay("33".repeat(32)), 0), new byte[0], -1, List.of());
         TxInput none = new TxInput(OutPoint.NONE, new byte[0], -1, List.of());
         TxOutput output = new TxOutput(1, new byte[0]);
         long max = 21_000_000L * 100_000_000L;
-        rejects(chain, with(chain, List.of(input), List.of()), "bad-txns-vout-empty");
-        rejects(chain, with(chain, List.of(input), List.of(new TxOutput(-1, new byte[0]))), "bad-txns-vout-negative");
-        rejects(
+        assertRejected(chain, blockWith(chain, List.of(input), List.of()), "bad-txns-vout-empty");
+        assertRejected(
                 chain,
-                with(chain, List.of(input), List.of(new TxOutput(max + 1, new byte[0]))),
+                blockWith(chain, List.of(input), List.of(new TxOutput(-1, new byte[0]))),
+                "bad-txns-vout-negative");
+        assertRejected(
+                chain,
+                blockWith(chain, List.of(input), List.of(new TxOutput(max + 1, new byte[0]))),
                 "bad-txns-vout-toolarge");
-        rejects(
+        assertRejected(
                 chain,
-                with(chain, List.of(input), List.of(new TxOutput(max, new byte[0]), output)),
+                blockWith(chain, List.of(input), List.of(new TxOutput(max, new byte[0]), output)),
                 "bad-txns-txouttotal-toolarge");
-        rejects(chain, with(chain, List.of(input, input), List.of(output)), "bad-txns-inputs-duplicate");
-        rejects(chain, with(chain, List.of(input, none), List.of(output)), "bad-txns-prevout-null");
-        rejects(chain, with(chain, List.of(input), List.of(output)), "bad-txns-inputs-missingorspent");
+        assertRejected(chain, blockWith(chain, List.of(input, input), List.of(output)), "bad-txns-inputs-duplicate");
+        assertRejected(chain, blockWith(chain, List.of(input, none), List.of(output)), "bad-txns-prevout-null");
+        assertRejected(chain, blockWith(chain, List.of(input), List.of(output)), "bad-txns-inputs-missingorspent");
     }
 
-    private static RegtestBlock with(RegtestChain chain, List<TxInput> inputs, List<TxOutput> outputs) {
-        BlockWorkshop shop = BlockWorkshop.on(chain, Chains.SHA256D.pow);
-        shop.others.add(new RegtestTransaction(2, inputs, outputs, 0));
-        return shop.build();
+    private static RegtestBlock blockWith(RegtestChain chain, List<TxInput> inputs, List<TxOutput> outputs) {
+        TestBlockBuilder builder = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
+        builder.transactions.add(new RegtestTransaction(2, inputs, outputs, 0));
+        return builder.build();
     }
 
     @Test
-    void refusesChildrenOfAnInvalidBlock() {
+    void rejectsChildrenOfInvalidBlock() {
         Chains kind = Chains.SHA256D;
         RegtestChain chain = chain(kind);
-        RegtestBlock condemned = chain.invalidateTip();
+        RegtestBlock invalidated = chain.invalidateTip();
         assertThat(chain.height()).isEqualTo(11);
-        BlockWorkshop child = BlockWorkshop.on(chain, kind.pow);
-        child.previous = condemned.hash();
+        TestBlockBuilder child = TestBlockBuilder.on(chain, kind.pow);
+        child.previous = invalidated.hash();
         child.time += 1;
-        rejects(chain, child.build(), "bad-prevblk");
-        rejects(chain, condemned, "duplicate-invalid");
+        assertRejected(chain, child.build(), "bad-prevblk");
+        assertRejected(chain, invalidated, "duplicate-invalid");
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ChainDirectoryIT {
-    private static final String STRANGER = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
+    private static final String EXTERNAL_ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
 
     @TempDir
     private Path directory;
@@ -35,7 +35,7 @@ class ChainDirectoryIT {
 
     @ParameterizedTest
     @EnumSource
-    void goesOnWhereItStopped(Chains kind) {
+    void resumesChainAfterReopen(Chains kind) {
         Hash256 tip;
         Hash256 side;
         try (RegtestChain chain = kind.builder().directory(directory).build()) {
@@ -68,7 +68,7 @@ class ChainDirectoryIT {
                 RegtestServer server = RegtestServer.start(chain)) {
             chain.mineBlocks(4);
             RpcCaller rpc = new RpcCaller(server);
-            txid = new WalletUser(rpc).pay(STRANGER, "1.5");
+            txid = new WalletUser(rpc).pay(EXTERNAL_ADDRESS, "1.5");
             balance = rpc.result("getbalance").asText();
             addresses.add(rpc.result("getnewaddress").textValue());
             new WalletUser(rpc).lockAll();
@@ -96,7 +96,7 @@ class ChainDirectoryIT {
     }
 
     @Test
-    void noTwoStartsMakeTheSameBlock() {
+    void eachRestartMinesDifferentBlocks() {
         ManualClock clock = new ManualClock();
         Set<Hash256> blocks = new HashSet<>();
         for (int start = 0; start < 5; start++) {
@@ -108,7 +108,7 @@ class ChainDirectoryIT {
     }
 
     @Test
-    void theClockMayHaveGoneBack() {
+    void reopensAfterClockMovedBackwards() {
         ManualClock late = new ManualClock();
         late.advance(Duration.ofDays(2));
         try (RegtestChain chain = builder().clock(late).build()) {
@@ -121,7 +121,7 @@ class ChainDirectoryIT {
     }
 
     @Test
-    void aTornTailIsCutOff() throws Exception {
+    void tornTailIsTruncated() throws Exception {
         try (RegtestChain chain = builder().build()) {
             chain.mineBlocks(3);
         }
@@ -148,24 +148,24 @@ class ChainDirectoryIT {
     }
 
     @Test
-    void damageInTheMiddleIsRefused() throws Exception {
+    void rejectsCorruptionInMiddleOfLog() throws Exception {
         try (RegtestChain chain = builder().build()) {
             chain.mineBlocks(3);
         }
-        flip(directory.resolve(ChainLog.FILE), 400);
+        flipBit(directory.resolve(ChainLog.FILE), 400);
         assertThatThrownBy(() -> builder().build())
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("is damaged: the record at byte");
     }
 
-    private static void flip(Path file, int at) throws IOException {
+    private static void flipBit(Path file, int at) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         bytes[at] ^= 1;
         Files.write(file, bytes);
     }
 
     @Test
-    void aDirectoryOfAnotherChainIsRefusedByName() {
+    void rejectsDirectoryOfAnotherChainAndListsDifferences() {
         builder().build().close();
         assertThatThrownBy(() -> Chains.SCRYPT.builder().directory(directory).build())
                 .isInstanceOf(ConfigurationException.class)
@@ -178,7 +178,7 @@ class ChainDirectoryIT {
 
     /** The operating system releases a process's lock as soon as that process closes any descriptor of the file. */
     @Test
-    void aChainThatIsRefusedLeavesTheLockToTheFirst() throws IOException {
+    void rejectedSecondOpenKeepsFirstChainsLock() throws IOException {
         try (RegtestChain chain = builder().build()) {
             Optional<ProcessHandle> holder = HeldFile.holder(
                     directory.resolve(ChainLog.FILE)); // The holder is present only if the operating system reports it.
@@ -203,7 +203,7 @@ class ChainDirectoryIT {
     }
 
     @Test
-    void afterAFailedWriteNobodySeesWhatIsNotOnTheDisk() {
+    void failedWriteExposesNoUnsavedState() {
         RegtestChain chain = builder().build();
         chain.mineBlock();
         chain.close(); // The file can no longer be written.
@@ -215,12 +215,12 @@ class ChainDirectoryIT {
     }
 
     @Test
-    void aKilledProcessGoesOn() throws Exception {
+    void stateSurvivesProcessKill() throws Exception {
         Set<String> addresses = new HashSet<>();
         for (int kill = 0; kill < SeededRandom.rounds(1, 3); kill++) {
-            List<String> told = ChainProcess.runAndKill(directory, 30 + 7 * kill);
+            List<String> reported = ChainProcess.runAndKill(directory, 30 + 7 * kill);
             try (RegtestChain chain = ChainProcess.builder(directory).build()) {
-                for (String line : told) {
+                for (String line : reported) {
                     String text = line.substring(2);
                     switch (line.charAt(0)) {
                         case 'B' ->

@@ -26,16 +26,16 @@ final class ChainProcess {
         RpcCaller rpc = new RpcCaller(RegtestServer.start(chain));
         WalletUser user = new WalletUser(rpc);
         while (true) {
-            say("B " + chain.mineBlock().hash());
+            report("B " + chain.mineBlock().hash());
             String address = rpc.result("getnewaddress").textValue();
-            say("A " + address);
+            report("A " + address);
             if (chain.height() > 2) {
-                say("T " + user.pay(address, "0.5"));
+                report("T " + user.pay(address, "0.5"));
             }
         }
     }
 
-    private static void say(String line) {
+    private static void report(String line) {
         System.out.println(line);
         System.out.flush();
     }
@@ -52,14 +52,14 @@ final class ChainProcess {
                         directory.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        List<String> told = new ArrayList<>();
+        List<String> reported = new ArrayList<>();
         try (BufferedReader out = process.inputReader()) {
-            while (told.size() < lines) {
+            while (reported.size() < lines) {
                 String line = out.readLine();
                 if (line == null) {
-                    throw new AssertionError("the process ended by itself after " + told.size() + " lines");
+                    throw new AssertionError("the process ended by itself after " + reported.size() + " lines");
                 }
-                told.add(line);
+                reported.add(line);
             }
             assertThatThrownBy(() -> builder(directory).build()).hasMessageContaining("is in use by another chain");
         } finally {
@@ -68,6 +68,6 @@ final class ChainProcess {
         if (!process.waitFor(60, TimeUnit.SECONDS)) {
             throw new AssertionError("the process does not die");
         }
-        return told;
+        return reported;
     }
 }

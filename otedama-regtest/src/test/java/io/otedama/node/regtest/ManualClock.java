@@ -10,8 +10,8 @@ final class ManualClock implements PoolClock {
 
     private final AtomicLong nanos = new AtomicLong();
 
-    void advance(Duration by) {
-        nanos.addAndGet(by.toNanos());
+    void advance(Duration duration) {
+        nanos.addAndGet(duration.toNanos());
     }
 
     @Override

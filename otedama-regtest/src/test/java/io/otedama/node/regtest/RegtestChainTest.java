@@ -27,11 +27,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RegtestChainTest {
-    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @ParameterizedTest
     @EnumSource
-    void beginsWithTheNetworksGenesis(Chains kind) {
+    void startsWithNetworkGenesis(Chains kind) {
         RegtestChain chain = kind.builder().build();
         assertThat(chain.tip().hash()).isEqualTo(kind.network.genesis());
         assertThat(chain.height()).isZero();
@@ -90,7 +90,7 @@ class RegtestChainTest {
     }
 
     @Test
-    void newTransactionsArriveWithTimeUpToTwiceTheNumber() {
+    void mempoolGrowsOverTimeUpToTwiceConfiguredCount() {
         ManualClock clock = new ManualClock();
         RegtestChain chain = RegtestChain.builder().clock(clock).build();
         clock.advance(Duration.ofSeconds(29));
@@ -122,7 +122,7 @@ class RegtestChainTest {
         RegtestChain chain = kind.builder().bits(0x2000ffff).build();
         chain.mineBlock();
         assertThat(chain.tip().header().bits()).isEqualTo(0x2000ffff);
-        BlockWorkshop easy = BlockWorkshop.on(chain, kind.pow);
+        TestBlockBuilder easy = TestBlockBuilder.on(chain, kind.pow);
         easy.bits = 0x207fffff;
         assertThat(chain.submit(easy.build())).isEqualTo(new SubmitResult(Outcome.REJECTED, "bad-diffbits"));
     }
@@ -147,40 +147,40 @@ class RegtestChainTest {
     @Test
     void aSubmittedSideBlockIsInconclusive() {
         RegtestChain chain = RegtestChain.builder().build();
-        BlockWorkshop shop = BlockWorkshop.on(chain, Chains.SHA256D.pow);
-        RegtestBlock late = shop.build();
+        TestBlockBuilder builder = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
+        RegtestBlock late = builder.build();
         chain.mineBlock();
         assertThat(chain.submit(late)).isEqualTo(new SubmitResult(Outcome.INCONCLUSIVE, "inconclusive"));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 12})
-    void reorganisesAndTheTransactionsWaitAgain(int depth) {
+    void reorgReturnsTransactionsToMempool(int depth) {
         RegtestChain chain = RegtestChain.builder().build();
         chain.mineBlocks(12);
-        int coins = coins(chain);
-        List<RegtestBlock> left = new ArrayList<>();
+        int utxosBefore = utxoCount(chain);
+        List<RegtestBlock> staleBlocks = new ArrayList<>();
         for (int height = 13 - depth; height <= 12; height++) {
-            left.add(chain.blockAt(height).orElseThrow());
+            staleBlocks.add(chain.blockAt(height).orElseThrow());
         }
         List<RegtestBlock> branch = chain.reorg(depth);
 
         assertThat(branch).hasSize(depth + 1);
         assertThat(chain.height()).isEqualTo(13);
         assertThat(chain.tip()).isSameAs(branch.get(depth));
-        assertThat(chain.confirmations(left.get(0).hash())).isEqualTo(-1);
-        Set<Hash256> waiting = new HashSet<>();
-        chain.template().transactions().forEach(t -> waiting.add(t.txid()));
-        for (RegtestBlock block : left) {
+        assertThat(chain.confirmations(staleBlocks.get(0).hash())).isEqualTo(-1);
+        Set<Hash256> mempoolTxids = new HashSet<>();
+        chain.template().transactions().forEach(t -> mempoolTxids.add(t.txid()));
+        for (RegtestBlock block : staleBlocks) {
             block.transactions().stream()
                     .skip(1)
-                    .forEach(t -> assertThat(waiting).contains(t.txid()));
+                    .forEach(t -> assertThat(mempoolTxids).contains(t.txid()));
         }
         chain.mineBlock();
-        assertThat(coins(chain)).isGreaterThan(coins);
+        assertThat(utxoCount(chain)).isGreaterThan(utxosBefore);
     }
 
-    private static int coins(RegtestChain chain) {
+    private static int utxoCount(RegtestChain chain) {
         return chain.locked(s -> s.coins().size());
     }
 
@@ -195,15 +195,15 @@ class RegtestChainTest {
     }
 
     @Test
-    void aBetterBranchWithABadBlockIsLeftAgain() {
+    void betterBranchWithInvalidBlockIsAbandoned() {
         RegtestChain chain = RegtestChain.builder().build();
         chain.mineBlocks(2);
         Hash256 tip = chain.mineBlock().hash();
-        int coins = coins(chain);
+        int utxosBefore = utxoCount(chain);
         Hash256 fork = chain.blockAt(1).orElseThrow().hash();
 
-        BlockWorkshop greedy = BlockWorkshop.on(chain, Chains.SHA256D.pow);
-        greedy.others.clear();
+        TestBlockBuilder greedy = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
+        greedy.transactions.clear();
         greedy.previous = fork;
         greedy.coinbaseScript = new byte[] {0x52, 0x01, 0x07};
         greedy.outputs.set(0, new TxOutput(5_000_000_001L, new byte[] {0x51}));
@@ -211,14 +211,14 @@ class RegtestChainTest {
         assertThat(chain.submit(bad).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
         RegtestBlock child = chain.mineOn(bad.hash());
         assertThat(chain.tip().hash()).isEqualTo(tip);
-        BlockWorkshop last = BlockWorkshop.on(chain, Chains.SHA256D.pow);
-        last.others.clear();
+        TestBlockBuilder last = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
+        last.transactions.clear();
         last.previous = child.hash();
         last.outputs.set(0, new TxOutput(1, new byte[] {0x51}));
         chain.submit(last.build());
 
         assertThat(chain.tip().hash()).isEqualTo(tip);
-        assertThat(coins(chain)).isEqualTo(coins);
+        assertThat(utxoCount(chain)).isEqualTo(utxosBefore);
         assertThat(chain.submit(bad)).isEqualTo(new SubmitResult(Outcome.REJECTED, "duplicate-invalid"));
         chain.mineBlock();
         assertThat(chain.height()).isEqualTo(4);
@@ -235,17 +235,17 @@ class RegtestChainTest {
     }
 
     @Test
-    void tellsOfEveryTipInOrderAndWakesWhoWaits() throws Exception {
+    void notifiesListenersOfEveryTipInOrderAndWakesWaiters() throws Exception {
         RegtestChain chain = RegtestChain.builder().build();
         List<Integer> heights = new CopyOnWriteArrayList<>();
         RegtestListener listener = (tip, height) -> heights.add(height);
         chain.addListener(listener);
         ExecutorService pool = Executors.newSingleThreadExecutor();
         Hash256 before = chain.tip().hash();
-        Future<Boolean> change = pool.submit(() -> chain.awaitTipChange(before, LONG));
+        Future<Boolean> change = pool.submit(() -> chain.awaitTipChange(before, TIMEOUT));
         chain.mineBlocks(3);
         assertThat(change.get(60, TimeUnit.SECONDS)).isTrue();
-        Future<Boolean> height = pool.submit(() -> chain.awaitHeight(4, LONG));
+        Future<Boolean> height = pool.submit(() -> chain.awaitHeight(4, TIMEOUT));
         chain.mineBlock();
         assertThat(height.get(60, TimeUnit.SECONDS)).isTrue();
         pool.shutdown();
@@ -275,7 +275,7 @@ class RegtestChainTest {
     }
 
     @Test
-    void saysEveryMistakeOfTheConfiguration() {
+    void reportsAllConfigurationErrors() {
         RegtestChainBuilder builder = RegtestChain.builder()
                 .network(Network.LITECOIN)
                 .proofOfWork(new Sha256dProofOfWork())

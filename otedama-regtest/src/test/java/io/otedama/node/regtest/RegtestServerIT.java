@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class RegtestServerIT {
     private final ManualClock clock = new ManualClock();
-    private final ExecutorService pool = Executors.newCachedThreadPool();
+    private final ExecutorService executor = Executors.newCachedThreadPool();
     private RegtestChain chain;
     private RegtestServer server;
     private RpcCaller rpc;
@@ -43,11 +43,11 @@ class RegtestServerIT {
     @AfterEach
     void stop() {
         server.close();
-        pool.shutdownNow();
+        executor.shutdownNow();
     }
 
     @Test
-    void aServerThatNobodyClosesKeepsNoProgramAlive() throws Exception {
+    void unclosedServerDoesNotKeepJvmAlive() throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         FutureTask<RegtestServer> start = new FutureTask<>(
                 () -> RegtestServer.start(RegtestChain.builder().build()));
@@ -66,7 +66,7 @@ class RegtestServerIT {
     }
 
     @Test
-    void answersATemplateWithEveryKeyOfBitcoinCore() throws Exception {
+    void templateHasEveryKeyOfBitcoinCore() throws Exception {
         chain.mineBlocks(20);
         JsonNode json = rpc.result("getblocktemplate", RpcTemplates.request("segwit"));
         assertThat(keys(json))
@@ -115,7 +115,7 @@ class RegtestServerIT {
     }
 
     @Test
-    void saysWhichTransactionsDependOnWhich() throws Exception {
+    void templateListsTransactionDependencies() throws Exception {
         chain.addTransactions(200);
         JsonNode all =
                 rpc.result("getblocktemplate", RpcTemplates.request("segwit")).path("transactions");
@@ -137,13 +137,13 @@ class RegtestServerIT {
 
     @ParameterizedTest
     @EnumSource
-    void minesThroughTheSocketAlone(Chains kind) throws Exception {
+    void minesUsingOnlyRpc(Chains kind) throws Exception {
         RegtestChain other = kind.builder().build();
         try (RegtestServer node = RegtestServer.start(other)) {
             RpcCaller caller = new RpcCaller(node);
             for (int i = 0; i < 20; i++) {
                 JsonNode json = caller.result("getblocktemplate", RpcTemplates.request("segwit", "mweb"));
-                RegtestBlock block = new BlockWorkshop(RpcTemplates.parse(json), kind.pow).build();
+                RegtestBlock block = new TestBlockBuilder(RpcTemplates.parse(json), kind.pow).build();
                 assertThat(caller.result("submitblock", Hex.encode(block.toBytes()))
                                 .isNull())
                         .isTrue();
@@ -160,7 +160,7 @@ class RegtestServerIT {
     void minesThreeHundredBlocksInARow() throws Exception {
         for (int i = 0; i < 300; i++) {
             JsonNode json = rpc.result("getblocktemplate", RpcTemplates.request("segwit"));
-            RegtestBlock block = new BlockWorkshop(RpcTemplates.parse(json), Chains.SHA256D.pow).build();
+            RegtestBlock block = new TestBlockBuilder(RpcTemplates.parse(json), Chains.SHA256D.pow).build();
             assertThat(rpc.result("submitblock", Hex.encode(block.toBytes())).isNull())
                     .isTrue();
         }
@@ -168,45 +168,46 @@ class RegtestServerIT {
     }
 
     @Test
-    void refusesTemplatesWithoutTheRules() throws Exception {
+    void rejectsTemplateRequestWithoutRequiredRules() throws Exception {
         for (Object request : List.of(Json.object(), RpcTemplates.request("csv"))) {
-            RpcCaller.Answer answer = rpc.call("getblocktemplate", request);
-            assertThat(answer.status()).isEqualTo(500);
-            assertThat(answer.errorCode()).isEqualTo(-8);
-            assertThat(answer.errorMessage()).contains("segwit rule set");
-            assertThat(answer.body().path("result").isNull()).isTrue();
-            assertThat(answer.body().path("id").textValue()).isEqualTo("x");
+            RpcCaller.Response response = rpc.call("getblocktemplate", request);
+            assertThat(response.status()).isEqualTo(500);
+            assertThat(response.errorCode()).isEqualTo(-8);
+            assertThat(response.errorMessage()).contains("segwit rule set");
+            assertThat(response.body().path("result").isNull()).isTrue();
+            assertThat(response.body().path("id").textValue()).isEqualTo("x");
         }
         try (RegtestServer litecoin =
                 RegtestServer.start(Chains.SCRYPT.builder().build())) {
-            RpcCaller.Answer answer = new RpcCaller(litecoin).call("getblocktemplate", RpcTemplates.request("segwit"));
-            assertThat(answer.errorCode()).isEqualTo(-8);
-            assertThat(answer.errorMessage()).contains("mweb");
+            RpcCaller.Response response =
+                    new RpcCaller(litecoin).call("getblocktemplate", RpcTemplates.request("segwit"));
+            assertThat(response.errorCode()).isEqualTo(-8);
+            assertThat(response.errorMessage()).contains("mweb");
         }
         ObjectNode other = RpcTemplates.request("segwit").put("mode", "other");
         assertThat(rpc.call("getblocktemplate", other).errorMessage()).isEqualTo("Invalid mode");
     }
 
     @Test
-    void answersEveryKindOfSubmission() throws Exception {
-        RegtestBlock block = BlockWorkshop.on(chain, Chains.SHA256D.pow).build();
-        RegtestBlock late = BlockWorkshop.on(chain, Chains.SHA256D.pow).build();
-        BlockWorkshop noWork = BlockWorkshop.on(chain, Chains.SHA256D.pow);
+    void submitblockReportsEveryOutcome() throws Exception {
+        RegtestBlock block = TestBlockBuilder.on(chain, Chains.SHA256D.pow).build();
+        RegtestBlock late = TestBlockBuilder.on(chain, Chains.SHA256D.pow).build();
+        TestBlockBuilder noWork = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
         noWork.meetTarget = false;
         String hex = Hex.encode(block.toBytes());
         for (String bad : List.of("", "00", "zz", hex.substring(2), hex.substring(0, hex.length() - 2))) {
-            RpcCaller.Answer answer = rpc.call("submitblock", bad);
-            assertThat(answer.status()).isEqualTo(500);
-            assertThat(answer.errorCode()).isEqualTo(-22);
-            assertThat(answer.errorMessage()).isEqualTo("Block decode failed");
+            RpcCaller.Response response = rpc.call("submitblock", bad);
+            assertThat(response.status()).isEqualTo(500);
+            assertThat(response.errorCode()).isEqualTo(-22);
+            assertThat(response.errorMessage()).isEqualTo("Block decode failed");
         }
         assertThat(rpc.result("submitblock", Hex.encode(noWork.build().toBytes()))
                         .textValue())
                 .isEqualTo("high-hash");
         assertThat(rpc.result("submitblock", hex).isNull()).isTrue();
         assertThat(rpc.result("submitblock", hex).textValue()).isEqualTo("duplicate");
-        BlockWorkshop side = BlockWorkshop.on(chain, Chains.SHA256D.pow);
-        side.others.clear();
+        TestBlockBuilder side = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
+        side.transactions.clear();
         side.previous = late.header().previousBlock();
         side.coinbaseScript = new byte[] {0x51, 0x00};
         side.outputs.set(0, new TxOutput(1, new byte[] {0x51}));
@@ -215,18 +216,18 @@ class RegtestServerIT {
     }
 
     @Test
-    void judgesProposalsWithoutWorkAndKeepsNothing() throws Exception {
-        BlockWorkshop shop = BlockWorkshop.on(chain, Chains.SHA256D.pow);
-        shop.meetTarget = false;
+    void validatesProposalsWithoutProofOfWorkAndStoresNothing() throws Exception {
+        TestBlockBuilder builder = TestBlockBuilder.on(chain, Chains.SHA256D.pow);
+        builder.meetTarget = false;
         ObjectNode request = RpcTemplates.request("segwit").put("mode", "proposal");
-        request.put("data", Hex.encode(shop.build().toBytes()));
+        request.put("data", Hex.encode(builder.build().toBytes()));
         assertThat(rpc.result("getblocktemplate", request).isNull()).isTrue();
         assertThat(rpc.result("getblocktemplate", request).isNull()).isTrue();
-        shop.coinbaseScript = new byte[] {0x52, 0x00};
-        request.put("data", Hex.encode(shop.build().toBytes()));
+        builder.coinbaseScript = new byte[] {0x52, 0x00};
+        request.put("data", Hex.encode(builder.build().toBytes()));
         assertThat(rpc.result("getblocktemplate", request).textValue()).isEqualTo("bad-cb-height");
-        shop.previous = Network.LITECOIN.genesis();
-        request.put("data", Hex.encode(shop.build().toBytes()));
+        builder.previous = Network.LITECOIN.genesis();
+        request.put("data", Hex.encode(builder.build().toBytes()));
         assertThat(rpc.result("getblocktemplate", request).textValue()).isEqualTo("inconclusive-not-best-prevblk");
         assertThat(chain.height()).isZero();
     }
@@ -236,7 +237,7 @@ class RegtestServerIT {
         ObjectNode request = RpcTemplates.request("segwit");
         JsonNode first = rpc.result("getblocktemplate", request);
         request.put("longpollid", first.path("longpollid").textValue());
-        Future<JsonNode> poll = pool.submit(() -> new RpcCaller(server).result("getblocktemplate", request));
+        Future<JsonNode> poll = executor.submit(() -> new RpcCaller(server).result("getblocktemplate", request));
         chain.addTransactions(1);
         assertThat(poll.isDone()).isFalse();
         RegtestBlock block = chain.mineBlock();
@@ -248,11 +249,11 @@ class RegtestServerIT {
     }
 
     @Test
-    void aLongPollIsAnsweredForNewTransactionsAfterAMinute() throws Exception {
+    void longPollReturnsForNewTransactionsAfterOneMinute() throws Exception {
         ObjectNode request = RpcTemplates.request("segwit");
         JsonNode first = rpc.result("getblocktemplate", request);
         request.put("longpollid", first.path("longpollid").textValue());
-        Future<JsonNode> poll = pool.submit(() -> new RpcCaller(server).result("getblocktemplate", request));
+        Future<JsonNode> poll = executor.submit(() -> new RpcCaller(server).result("getblocktemplate", request));
         await().until(() -> {
             clock.advance(Duration.ofSeconds(61)); // Keep advancing, because the poll may not have started yet.
             return poll.isDone();
@@ -263,9 +264,9 @@ class RegtestServerIT {
     @Test
     void showsBlocksOfEveryBranch() throws Exception {
         chain.mineBlocks(3);
-        RegtestBlock left = chain.tip();
+        RegtestBlock replaced = chain.tip();
         chain.reorg(1);
-        JsonNode stale = rpc.result("getblockheader", left.hash().toString());
+        JsonNode stale = rpc.result("getblockheader", replaced.hash().toString());
         assertThat(stale.path("confirmations").intValue()).isEqualTo(-1);
         assertThat(stale.path("height").intValue()).isEqualTo(3);
         String second = rpc.result("getblockhash", 2).textValue();
@@ -281,7 +282,7 @@ class RegtestServerIT {
         assertThat(block.path("tx").size()).isEqualTo(6);
         assertThat(block.path("nTx").intValue()).isEqualTo(6);
 
-        RpcCaller.Answer unknown = rpc.call("getblockheader", "77".repeat(32));
+        RpcCaller.Response unknown = rpc.call("getblockheader", "77".repeat(32));
         assertThat(unknown.errorCode()).isEqualTo(-5);
         assertThat(unknown.errorMessage()).isEqualTo("Block not found");
         assertThat(rpc.call("getblockhash", 99).errorCode()).isEqualTo(-8);
@@ -294,7 +295,7 @@ class RegtestServerIT {
     }
 
     @Test
-    void refusesStrangersAndNonsense() throws Exception {
+    void rejectsBadCredentialsAndMalformedRequests() throws Exception {
         String url = server.url();
         assertThat(new RpcCaller(url.replace("//", "//x")).call("getblockcount").status())
                 .isEqualTo(401);
@@ -307,7 +308,7 @@ class RegtestServerIT {
         assertThat(rpc.post("[]".getBytes(java.nio.charset.StandardCharsets.US_ASCII))
                         .errorCode())
                 .isEqualTo(-32600);
-        RpcCaller.Answer unknown = rpc.call("nosuchmethod");
+        RpcCaller.Response unknown = rpc.call("nosuchmethod");
         assertThat(unknown.status()).isEqualTo(404);
         assertThat(unknown.errorCode()).isEqualTo(-32601);
         assertThat(rpc.call("getblockhash", "x").errorCode()).isEqualTo(-3);
@@ -317,7 +318,7 @@ class RegtestServerIT {
     }
 
     @Test
-    void readsTheLargestRequestAndNoLongerOne() throws Exception {
+    void acceptsRequestAtSizeLimitAndRejectsLargerOne() throws Exception {
         byte[] request = new byte[Json.MAX_REQUEST_BYTES];
         java.util.Arrays.fill(request, (byte) ' ');
         byte[] call = "{\"method\":\"getblockcount\"}".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
@@ -341,11 +342,11 @@ class RegtestServerIT {
                 rpc.result("getblocktemplate", request).path("longpollid").textValue());
         List<Future<JsonNode>> polls = new ArrayList<>();
         for (int i = 0; i < MiningCalls.MAX_LONG_POLLS; i++) {
-            polls.add(pool.submit(() -> new RpcCaller(server).result("getblocktemplate", request)));
+            polls.add(executor.submit(() -> new RpcCaller(server).result("getblocktemplate", request)));
         }
         // The poll that exceeds the limit gets an immediate response, but only after the others have started to wait.
         await().until(() -> {
-            Future<JsonNode> more = pool.submit(() -> new RpcCaller(server).result("getblocktemplate", request));
+            Future<JsonNode> more = executor.submit(() -> new RpcCaller(server).result("getblocktemplate", request));
             try {
                 more.get(1, TimeUnit.SECONDS);
                 return true;

@@ -16,7 +16,7 @@ class Ripemd160Test {
         "abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq, 1, 12a053384a9c0c88e405a06c27dcf49ada62eb2b",
         "1234567890, 8, 9b752e45573d4b39f4dbd3323cab82bf63326bfb"
     })
-    void hashesAsPublished(String text, int times, String hash) {
+    void matchesPublishedVectors(String text, int times, String hash) {
         byte[] message = text.repeat(times).getBytes(StandardCharsets.US_ASCII);
 
         assertThat(HexFormat.of().formatHex(Ripemd160.of(message))).isEqualTo(hash);

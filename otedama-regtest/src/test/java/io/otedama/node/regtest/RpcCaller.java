@@ -25,7 +25,7 @@ final class RpcCaller {
         this.url = URI.create(url);
     }
 
-    record Answer(int status, JsonNode body) {
+    record Response(int status, JsonNode body) {
         JsonNode result() {
             if (status != 200 || !body.path("error").isNull()) {
                 throw new AssertionError(status + " " + body);
@@ -46,7 +46,7 @@ final class RpcCaller {
         return call(method, parameters).result();
     }
 
-    Answer call(String method, Object... parameters) throws IOException {
+    Response call(String method, Object... parameters) throws IOException {
         ObjectNode request = Json.object();
         request.put("jsonrpc", "1.0").put("id", "x").put("method", method);
         ArrayNode list = request.putArray("params");
@@ -60,7 +60,7 @@ final class RpcCaller {
         return post(Json.write(request));
     }
 
-    Answer post(byte[] body) throws IOException {
+    Response post(byte[] body) throws IOException {
         HttpURLConnection connection = open("POST");
         connection.setFixedLengthStreamingMode(body.length);
         connection.setDoOutput(true);
@@ -70,7 +70,7 @@ final class RpcCaller {
         return read(connection);
     }
 
-    Answer get() throws IOException {
+    Response get() throws IOException {
         return read(open("GET"));
     }
 
@@ -87,12 +87,12 @@ final class RpcCaller {
         return connection;
     }
 
-    private static Answer read(HttpURLConnection connection) throws IOException {
+    private static Response read(HttpURLConnection connection) throws IOException {
         int status = connection.getResponseCode();
         try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             byte[] bytes = in == null ? new byte[0] : in.readAllBytes();
             boolean json = "application/json".equals(connection.getContentType());
-            return new Answer(status, json ? Json.parse(bytes) : NullNode.getInstance());
+            return new Response(status, json ? Json.parse(bytes) : NullNode.getInstance());
         }
     }
 }

@@ -32,7 +32,7 @@ class WalletCallsTest {
     }
 
     @Test
-    void writesAddressesThatReadBack() throws Exception {
+    void addressesRoundTrip() throws Exception {
         for (String text : List.of(MINER, "bcrt1pfwxjqvtt4tcxrtdluukfmy2dv7xd2qzdfy6kajv5nwn4yam3wxkq3553uh")) {
             byte[] script = Address.parse(text, Network.BITCOIN_REGTEST).script();
             assertThat(Address.ofScript(script, Network.BITCOIN_REGTEST)).get().hasToString(text);
@@ -60,12 +60,12 @@ class WalletCallsTest {
     }
 
     @Test
-    void knowsARewardWhoseBlockWasOrphaned() throws Exception {
+    void orphanedRewardHasNoConfirmationsOrBlock() throws Exception {
         String reward = chain.mineBlock().coinbase().txid().toString();
         chain.reorg(1);
-        JsonNode known = rpc.result("gettransaction", reward);
-        assertThat(known.path("confirmations").intValue()).isZero();
-        assertThat(known.has("blockhash")).isFalse();
+        JsonNode transaction = rpc.result("gettransaction", reward);
+        assertThat(transaction.path("confirmations").intValue()).isZero();
+        assertThat(transaction.has("blockhash")).isFalse();
     }
 
     private String create(String address, String amount) throws Exception {
@@ -79,7 +79,7 @@ class WalletCallsTest {
     }
 
     @Test
-    void paysWithATxidThatIsKnownBeforeItIsSent() throws Exception {
+    void txidIsKnownBeforeBroadcast() throws Exception {
         chain.mineBlocks(110);
         JsonNode funded = fund(create(MINER, "60.5"));
         assertThat(rpc.result("listlockunspent").size()).isEqualTo(2);
@@ -102,10 +102,10 @@ class WalletCallsTest {
         assertThat(rpc.result("sendrawtransaction", hex).textValue()).isEqualTo(txid);
         assertThat(rpc.result("sendrawtransaction", hex).textValue()).isEqualTo(txid);
         assertThat(rpc.result("listlockunspent").size()).isZero();
-        JsonNode waiting = rpc.result("gettransaction", txid);
-        assertThat(waiting.path("confirmations").intValue()).isZero();
-        assertThat(waiting.path("amount").decimalValue()).isEqualByComparingTo("-60.5");
-        assertThat(waiting.path("fee").decimalValue().negate())
+        JsonNode unconfirmed = rpc.result("gettransaction", txid);
+        assertThat(unconfirmed.path("confirmations").intValue()).isZero();
+        assertThat(unconfirmed.path("amount").decimalValue()).isEqualByComparingTo("-60.5");
+        assertThat(unconfirmed.path("fee").decimalValue().negate())
                 .isEqualByComparingTo(funded.path("fee").decimalValue());
 
         assertThat(rpc.result("listunspent", 0, 0))
@@ -132,16 +132,16 @@ class WalletCallsTest {
     }
 
     @Test
-    void refusesWhatCannotBePaid() throws Exception {
+    void rejectsUnfundedUnsignedAndConflictingPayments() throws Exception {
         chain.mineBlocks(101);
-        RpcCaller.Answer poor = rpc.call("fundrawtransaction", create(MINER, "1000"));
-        assertThat(poor.errorCode()).isEqualTo(-4);
-        assertThat(poor.errorMessage()).isEqualTo("Insufficient funds");
+        RpcCaller.Response insufficientFunds = rpc.call("fundrawtransaction", create(MINER, "1000"));
+        assertThat(insufficientFunds.errorCode()).isEqualTo(-4);
+        assertThat(insufficientFunds.errorMessage()).isEqualTo("Insufficient funds");
         JsonNode funded = fund(create(MINER, "1"));
         String unsigned = funded.path("hex").textValue();
-        RpcCaller.Answer refused = rpc.call("sendrawtransaction", unsigned);
-        assertThat(refused.errorCode()).isEqualTo(-26);
-        assertThat(refused.errorMessage()).startsWith("mempool-script-verify-flag-failed");
+        RpcCaller.Response rejected = rpc.call("sendrawtransaction", unsigned);
+        assertThat(rejected.errorCode()).isEqualTo(-26);
+        assertThat(rejected.errorMessage()).startsWith("mempool-script-verify-flag-failed");
         assertThat(rpc.call("sendrawtransaction", "00").errorCode()).isEqualTo(-22);
         assertThat(rpc.call("createrawtransaction", Json.array(), Json.object().put("bcrt1qbad", 1))
                         .errorCode())
@@ -153,10 +153,10 @@ class WalletCallsTest {
                 RegtestTransaction.parse(Hex.decode(signed.path("hex").textValue()));
         RegtestTransaction twice =
                 new RegtestTransaction(2, sent.inputs(), List.of(new TxOutput(1, new byte[] {0x51})), 0);
-        RpcCaller.Answer conflict = rpc.call("sendrawtransaction", Hex.encode(twice.toBytes()));
+        RpcCaller.Response conflict = rpc.call("sendrawtransaction", Hex.encode(twice.toBytes()));
         assertThat(conflict.errorMessage()).isEqualTo("txn-mempool-conflict");
         chain.mineBlock();
-        RpcCaller.Answer spent = rpc.call("sendrawtransaction", Hex.encode(twice.toBytes()));
+        RpcCaller.Response spent = rpc.call("sendrawtransaction", Hex.encode(twice.toBytes()));
         assertThat(spent.errorCode()).isEqualTo(-25);
         assertThat(spent.errorMessage()).isEqualTo("bad-txns-inputs-missingorspent");
     }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Objects;
 
 /** Builds a block from a template. The block is valid unless a test changes a field. */
-final class BlockWorkshop {
+final class TestBlockBuilder {
     private final ProofOfWork pow;
-    final List<RegtestTransaction> others = new ArrayList<>();
+    final List<RegtestTransaction> transactions = new ArrayList<>();
     final List<TxOutput> outputs = new ArrayList<>();
     Hash256 previous;
     int version;
@@ -25,7 +25,7 @@ final class BlockWorkshop {
     boolean commitment = true;
     boolean meetTarget = true;
 
-    BlockWorkshop(BlockTemplate template, ProofOfWork pow) {
+    TestBlockBuilder(BlockTemplate template, ProofOfWork pow) {
         this.pow = pow;
         previous = template.previousBlock();
         version = template.version();
@@ -37,22 +37,22 @@ final class BlockWorkshop {
                 .toBytes();
         outputs.add(new TxOutput(template.coinbaseValue(), Scripts.witnessKeyHash(new byte[20])));
         for (TemplateTransaction transaction : template.transactions()) {
-            others.add(RegtestTransaction.parse(transaction.data()));
+            transactions.add(RegtestTransaction.parse(transaction.data()));
         }
-        byte[] given = Objects.requireNonNull(template.witnessCommitment());
-        if (!java.util.Arrays.equals(given, WitnessCommitment.script(others))) {
+        byte[] templateCommitment = Objects.requireNonNull(template.witnessCommitment());
+        if (!java.util.Arrays.equals(templateCommitment, WitnessCommitment.script(transactions))) {
             throw new AssertionError("the template's commitment is wrong");
         }
     }
 
-    static BlockWorkshop on(RegtestChain chain, ProofOfWork pow) {
-        return new BlockWorkshop(chain.template(), pow);
+    static TestBlockBuilder on(RegtestChain chain, ProofOfWork pow) {
+        return new TestBlockBuilder(chain.template(), pow);
     }
 
     RegtestTransaction coinbase() {
         List<TxOutput> all = new ArrayList<>(outputs);
         if (commitment) {
-            all.add(new TxOutput(0, WitnessCommitment.script(others)));
+            all.add(new TxOutput(0, WitnessCommitment.script(transactions)));
         }
         return new RegtestTransaction(
                 2, List.of(new TxInput(OutPoint.NONE, coinbaseScript, -2, coinbaseWitness)), all, 0);
@@ -61,7 +61,7 @@ final class BlockWorkshop {
     RegtestBlock build() {
         List<RegtestTransaction> all = new ArrayList<>();
         all.add(coinbase());
-        all.addAll(others);
+        all.addAll(transactions);
         return build(all);
     }
 

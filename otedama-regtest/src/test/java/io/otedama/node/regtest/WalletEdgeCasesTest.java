@@ -16,9 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the regtest wallet's responses in the edge cases that a payer relies on. */
-class WalletAnswersTest {
+class WalletEdgeCasesTest {
     private static final String MINER = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
-    private static final String NOBODY = "ff".repeat(32);
+    private static final String UNKNOWN_TXID = "ff".repeat(32);
 
     private final ManualClock clock = new ManualClock();
     private final RegtestChain chain = RegtestChain.builder()
@@ -47,10 +47,10 @@ class WalletAnswersTest {
         rpc.result("walletpassphrase", "open sesame", 60);
     }
 
-    private void expect(int code, String message, String method, Object... parameters) throws Exception {
-        RpcCaller.Answer answer = rpc.call(method, parameters);
-        assertThat(answer.errorCode()).as(answer.toString()).isEqualTo(code);
-        assertThat(answer.errorMessage()).startsWith(message);
+    private void assertRpcError(int code, String message, String method, Object... parameters) throws Exception {
+        RpcCaller.Response response = rpc.call(method, parameters);
+        assertThat(response.errorCode()).as(response.toString()).isEqualTo(code);
+        assertThat(response.errorMessage()).startsWith(message);
     }
 
     @Test
@@ -62,19 +62,19 @@ class WalletAnswersTest {
                         "createrawtransaction", Json.array(), Json.object().put(MINER, 1))
                 .textValue();
         String funded = rpc.result("fundrawtransaction", raw).path("hex").textValue();
-        expect(-13, locked, "signrawtransactionwithwallet", funded);
-        expect(-14, "Error: The wallet passphrase entered was incorrect", "walletpassphrase", "open", 60);
-        expect(-8, "Timeout cannot be negative", "walletpassphrase", "open sesame", -1);
-        expect(-8, "passphrase cannot be empty", "walletpassphrase", "", 1);
+        assertRpcError(-13, locked, "signrawtransactionwithwallet", funded);
+        assertRpcError(-14, "Error: The wallet passphrase entered was incorrect", "walletpassphrase", "open", 60);
+        assertRpcError(-8, "Timeout cannot be negative", "walletpassphrase", "open sesame", -1);
+        assertRpcError(-8, "passphrase cannot be empty", "walletpassphrase", "", 1);
         unlock();
         assertThat(rpc.result("getwalletinfo").path("unlocked_until").longValue())
                 .isEqualTo(clock.epochMillis() / 1_000 + 60);
         rpc.result("signrawtransactionwithwallet", funded);
         clock.advance(Duration.ofSeconds(60));
-        expect(-13, locked, "signrawtransactionwithwallet", funded);
+        assertRpcError(-13, locked, "signrawtransactionwithwallet", funded);
         unlock();
         rpc.result("walletlock");
-        expect(-13, locked, "signrawtransactionwithwallet", funded);
+        assertRpcError(-13, locked, "signrawtransactionwithwallet", funded);
         assertThat(rpc.result("getnewaddress").textValue()).isNotEmpty();
     }
 
@@ -89,18 +89,18 @@ class WalletAnswersTest {
     }
 
     @Test
-    void locksAreCheckedAllBeforeAnyIsSet() throws Exception {
+    void lockunspentValidatesAllOutputsBeforeLockingAny() throws Exception {
         JsonNode coins = rpc.result("listunspent");
         ObjectNode first = WalletUser.outPoint(coins.path(0));
-        ObjectNode absent = Json.object().put("txid", NOBODY).put("vout", 0);
+        ObjectNode absent = Json.object().put("txid", UNKNOWN_TXID).put("vout", 0);
         ObjectNode beyond = first.deepCopy().put("vout", 9);
-        expect(-8, "Invalid parameter, unknown transaction", "lockunspent", false, list(first, absent));
-        expect(-8, "Invalid parameter, vout index out of bounds", "lockunspent", false, list(first, beyond));
-        expect(-8, "Invalid parameter, expected locked output", "lockunspent", true, list(first));
-        expect(-8, "Invalid parameter, this wallet keeps no lock", "lockunspent", false, list(first), true);
+        assertRpcError(-8, "Invalid parameter, unknown transaction", "lockunspent", false, list(first, absent));
+        assertRpcError(-8, "Invalid parameter, vout index out of bounds", "lockunspent", false, list(first, beyond));
+        assertRpcError(-8, "Invalid parameter, expected locked output", "lockunspent", true, list(first));
+        assertRpcError(-8, "Invalid parameter, this wallet keeps no lock", "lockunspent", false, list(first), true);
         assertThat(rpc.result("listlockunspent").size()).isZero();
         rpc.result("lockunspent", false, list(first), false);
-        expect(-8, "Invalid parameter, output already locked", "lockunspent", false, list(first));
+        assertRpcError(-8, "Invalid parameter, output already locked", "lockunspent", false, list(first));
         assertThat(rpc.result("listunspent").size()).isEqualTo(coins.size() - 1);
         unlock();
         String hex = user.sign(MINER, "60");
@@ -111,7 +111,7 @@ class WalletAnswersTest {
         rpc.result("sendrawtransaction", hex);
         ObjectNode spent = WalletUser.outPoint(
                 rpc.result("decoderawtransaction", hex).path("vin").path(0));
-        expect(-8, "Invalid parameter, expected unspent output", "lockunspent", false, list(spent));
+        assertRpcError(-8, "Invalid parameter, expected unspent output", "lockunspent", false, list(spent));
     }
 
     private static JsonNode list(JsonNode... nodes) {
@@ -119,16 +119,17 @@ class WalletAnswersTest {
     }
 
     @Test
-    void aConflictInABlockCountsBackwards() throws Exception {
+    void confirmedConflictGivesNegativeConfirmations() throws Exception {
         unlock();
         String hex = user.sign(MINER, "1");
-        String rival = user.sign(MINER, "2"); // Both transactions spend the same largest UTXO.
+        String conflicting = user.sign(MINER, "2"); // Both transactions spend the same largest UTXO.
         String txid = rpc.result("sendrawtransaction", hex).textValue();
-        String other = rpc.result("decoderawtransaction", rival).path("txid").textValue();
-        expect(-26, "txn-mempool-conflict", "sendrawtransaction", rival);
+        String other =
+                rpc.result("decoderawtransaction", conflicting).path("txid").textValue();
+        assertRpcError(-26, "txn-mempool-conflict", "sendrawtransaction", conflicting);
         chain.mineBlock();
         RegtestBlock parent = chain.blockAt(chain.height() - 1).orElseThrow();
-        RegtestTransaction stronger = RegtestTransaction.parse(Hex.decode(rival));
+        RegtestTransaction stronger = RegtestTransaction.parse(Hex.decode(conflicting));
         RegtestBlock side = chain.mineOn(parent.hash(), List.of(stronger));
         chain.mineOn(chain.mineOn(side.hash()).hash());
 
@@ -137,21 +138,21 @@ class WalletAnswersTest {
         assertThat(lost.path("walletconflicts").path(0).textValue()).isEqualTo(other);
         assertThat(rpc.result("gettransaction", other).path("confirmations").intValue())
                 .isEqualTo(3);
-        expect(-25, "bad-txns-inputs-missingorspent", "sendrawtransaction", hex);
-        assertThat(accept(hex).path("reject-reason").textValue()).isEqualTo("missing-inputs");
+        assertRpcError(-25, "bad-txns-inputs-missingorspent", "sendrawtransaction", hex);
+        assertThat(testMempoolAccept(hex).path("reject-reason").textValue()).isEqualTo("missing-inputs");
     }
 
-    private JsonNode accept(String hex) throws Exception {
+    private JsonNode testMempoolAccept(String hex) throws Exception {
         return rpc.result("testmempoolaccept", Json.array().add(hex)).path(0);
     }
 
     @Test
-    void outputsAndWaitingTransactionsCanBeAskedFor() throws Exception {
+    void outputsAndMempoolTransactionsCanBeQueried() throws Exception {
         unlock();
         String hex = user.sign(MINER, "1");
-        assertThat(accept(hex).path("allowed").booleanValue()).isTrue();
-        String txid = accept(hex).path("txid").textValue();
-        expect(-5, "Transaction not in mempool", "getmempoolentry", txid);
+        assertThat(testMempoolAccept(hex).path("allowed").booleanValue()).isTrue();
+        String txid = testMempoolAccept(hex).path("txid").textValue();
+        assertRpcError(-5, "Transaction not in mempool", "getmempoolentry", txid);
         JsonNode spent = WalletUser.outPoint(
                 rpc.result("decoderawtransaction", hex).path("vin").path(0));
         String source = spent.path("txid").textValue();
@@ -174,7 +175,7 @@ class WalletAnswersTest {
                         .path("spendingtxid")
                         .textValue())
                 .isEqualTo(txid);
-        assertThat(accept(hex).path("reject-reason").textValue()).isEqualTo("txn-already-in-mempool");
+        assertThat(testMempoolAccept(hex).path("reject-reason").textValue()).isEqualTo("txn-already-in-mempool");
         assertThat(rpc.result("getbalances")
                         .path("mine")
                         .path("untrusted_pending")
@@ -185,8 +186,10 @@ class WalletAnswersTest {
     @Test
     void dustAndTooSmallFeesAreNotRelayed() throws Exception {
         unlock();
-        expect(-26, "dust", "sendrawtransaction", user.sign(MINER, "0.00000293"));
-        assertThat(accept(user.sign(MINER, "0.00000294")).path("allowed").booleanValue())
+        assertRpcError(-26, "dust", "sendrawtransaction", user.sign(MINER, "0.00000293"));
+        assertThat(testMempoolAccept(user.sign(MINER, "0.00000294"))
+                        .path("allowed")
+                        .booleanValue())
                 .isTrue();
         String raw = rpc.result(
                         "createrawtransaction", Json.array(), Json.object().put(MINER, 1))
@@ -196,19 +199,19 @@ class WalletAnswersTest {
                 .textValue();
         String signed =
                 rpc.result("signrawtransactionwithwallet", cheap).path("hex").textValue();
-        expect(-26, "min relay fee not met", "sendrawtransaction", signed);
-        expect(
+        assertRpcError(-26, "min relay fee not met", "sendrawtransaction", signed);
+        assertRpcError(
                 -3,
                 "Unexpected key feerate",
                 "fundrawtransaction",
                 raw,
                 Json.object().put("feerate", 1));
         ObjectNode both = Json.object().put("feeRate", 1).put("fee_rate", 1);
-        expect(-8, "Cannot specify both fee_rate", "fundrawtransaction", raw, both);
+        assertRpcError(-8, "Cannot specify both fee_rate", "fundrawtransaction", raw, both);
     }
 
     @Test
-    void aCoinbaseMayBeSpentAfterAsManyBlocksAsWereChosen() throws Exception {
+    void coinbaseIsSpendableAfterConfiguredMaturity() throws Exception {
         RegtestChain slow = RegtestChain.builder().coinbaseMaturity(3).build();
         try (RegtestServer other = RegtestServer.start(slow)) {
             RpcCaller call = new RpcCaller(other);
@@ -223,7 +226,7 @@ class WalletAnswersTest {
     }
 
     @Test
-    void bothUnitsOfTheFeeRateAreUnderstood() throws Exception {
+    void acceptsFeeRateInBothUnits() throws Exception {
         String raw = rpc.result(
                         "createrawtransaction", Json.array(), Json.object().put(MINER, 1))
                 .textValue();
@@ -237,7 +240,7 @@ class WalletAnswersTest {
     }
 
     @Test
-    void listsWhatWasSentAndReceived() throws Exception {
+    void listsSentAndReceivedTransactions() throws Exception {
         unlock();
         String txid = user.pay(MINER, "1");
         chain.mineBlock();
@@ -248,27 +251,27 @@ class WalletAnswersTest {
         assertThat(sent.path("txid").textValue()).isEqualTo(txid);
         assertThat(sent.path("amount").decimalValue()).isEqualByComparingTo("-1");
         assertThat(rpc.result("listtransactions", "*", 1, 1)).hasSize(1);
-        expect(-8, "Negative count", "listtransactions", "*", -1);
+        assertRpcError(-8, "Negative count", "listtransactions", "*", -1);
     }
 
     @Test
-    void aTestCanBreakSingleCalls() throws Exception {
+    void faultsCanBeInjectedIntoSingleCalls() throws Exception {
         unlock();
         String hex = user.sign(MINER, "1");
         server.failCalls("sendrawtransaction", 1, -28, "Loading block index...");
         server.dropCalls("sendrawtransaction", 1);
         server.dropAnswers("sendrawtransaction", 1);
-        expect(-28, "Loading", "sendrawtransaction", hex);
-        assertBroken(hex);
+        assertRpcError(-28, "Loading", "sendrawtransaction", hex);
+        assertConnectionDropped(hex);
         assertThat(rpc.result("getmempoolinfo").path("size").intValue()).isEqualTo(5);
-        assertBroken(hex);
+        assertConnectionDropped(hex);
         assertThat(rpc.result("getmempoolinfo").path("size").intValue()).isEqualTo(6);
         server.failCalls("sendrawtransaction", 1, -1, "forgotten");
         server.clearFaults();
         rpc.result("sendrawtransaction", hex);
     }
 
-    private void assertBroken(String hex) {
+    private void assertConnectionDropped(String hex) {
         assertThatThrownBy(() -> rpc.call("sendrawtransaction", hex)).isInstanceOf(IOException.class);
     }
 }
