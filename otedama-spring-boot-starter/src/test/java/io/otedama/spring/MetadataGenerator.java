@@ -36,7 +36,7 @@ public final class MetadataGenerator {
     private final ArrayNode hints = metadata.putArray("hints");
 
     /** The cells of a key's row on the settings page, in Markdown. */
-    private record Row(String meaning, String byDefault, String example) {
+    private record Row(String meaning, String defaultValue, String example) {
         static final Row NONE = new Row("", "", "");
     }
 
@@ -46,7 +46,7 @@ public final class MetadataGenerator {
                     Stream.of(CELL_END.split(line)).map(String::strip).toList();
             if (line.startsWith("| `") && cells.size() > 3) {
                 Row row = new Row(cells.get(2), cells.get(3), cells.size() > 4 ? cells.get(4) : "");
-                code(cells.get(1)).forEach(key -> rows.put(key, row));
+                codeSpans(cells.get(1)).forEach(key -> rows.put(key, row));
             }
         }
     }
@@ -85,26 +85,28 @@ public final class MetadataGenerator {
                 .map(other -> kebabCase(other.substring(key.length() + ELEMENT.length())))
                 .collect(Collectors.joining(", "));
         if (!elementKeys.isEmpty()) { // The metadata format cannot describe the keys of a list's elements.
-            String description = plain(row.meaning()) + " Keys of an entry: " + elementKeys + ".";
+            String description = plainText(row.meaning()) + " Keys of an entry: " + elementKeys + ".";
             add(name, "java.util.List<java.lang.Object>", description.strip());
             return;
         }
         String type = type(key, row);
-        String byDefault = plain(row.byDefault());
-        boolean isLiteral = row.byDefault().matches("`[^`]+`|[\\d/]+");
-        String description = plain(row.meaning()).replaceFirst("[^.]$", "$0.");
-        ObjectNode property =
-                add(name, type, isLiteral || byDefault.isEmpty() ? description : description + explain(byDefault));
+        String defaultValue = plainText(row.defaultValue());
+        boolean isLiteral = row.defaultValue().matches("`[^`]+`|[\\d/]+");
+        String description = plainText(row.meaning()).replaceFirst("[^.]$", "$0.");
+        ObjectNode property = add(
+                name,
+                type,
+                isLiteral || defaultValue.isEmpty() ? description : description + describeDefault(defaultValue));
         if (isLiteral) {
-            property.put("defaultValue", type.endsWith("Duration") ? byDefault + unit(key) : byDefault);
+            property.put("defaultValue", type.endsWith("Duration") ? defaultValue + unit(key) : defaultValue);
         }
         if (type.equals(STRING)) {
             addHint(name, key, row);
         }
     }
 
-    private static String explain(String byDefault) {
-        return byDefault.equals("required") ? " Required." : " Default: " + byDefault + ".";
+    private static String describeDefault(String defaultValue) {
+        return defaultValue.equals("required") ? " Required." : " Default: " + defaultValue + ".";
     }
 
     private String type(String key, Row row) {
@@ -128,7 +130,7 @@ public final class MetadataGenerator {
 
     /** Adds as hints the words of the description that the key accepts, unless it accepts any word. */
     private void addHint(String name, String key, Row row) {
-        List<String> words = code(row.meaning() + row.byDefault()).stream()
+        List<String> words = codeSpans(row.meaning() + row.defaultValue()).stream()
                 .filter(word -> word.matches("[a-z][a-z0-9-]*"))
                 .distinct()
                 .filter(word -> SettingsProbe.accepts(key, word))
@@ -145,11 +147,11 @@ public final class MetadataGenerator {
         return key.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
     }
 
-    private static List<String> code(String markdown) {
+    private static List<String> codeSpans(String markdown) {
         return CODE.matcher(markdown).results().map(found -> found.group(1)).toList();
     }
 
-    private static String plain(String markdown) {
+    private static String plainText(String markdown) {
         return LINK.matcher(markdown).replaceAll("$1").replace("`", "").replace("\\|", "|");
     }
 }

@@ -31,12 +31,13 @@ class MetadataTest {
     static void read() throws IOException {
         JsonNode metadata = new ObjectMapper()
                 .readTree(Files.readString(Path.of("target/classes/META-INF/spring-configuration-metadata.json")));
-        metadata.get("properties").forEach(one -> PROPERTIES.put(one.get("name").asText(), one));
-        metadata.get("hints").forEach(one -> HINTS.put(one.get("name").asText(), one.findValuesAsText("value")));
+        metadata.get("properties")
+                .forEach(entry -> PROPERTIES.put(entry.get("name").asText(), entry));
+        metadata.get("hints").forEach(entry -> HINTS.put(entry.get("name").asText(), entry.findValuesAsText("value")));
     }
 
     @Test
-    void everyReleasedPropertyIsCompleted() throws IOException {
+    void everyReleasedPropertyIsInMetadata() throws IOException {
         List<String> released =
                 Files.readAllLines(Path.of("../otedama-pool/src/test/resources/promise/settings.txt")).stream()
                         .filter(line -> line.contains(" takes "))
@@ -50,7 +51,7 @@ class MetadataTest {
     }
 
     @Test
-    void theStarterKnowsEveryCompletedName() {
+    void starterAcceptsEveryPropertyInMetadata() {
         Map<String, Object> all = new HashMap<>(Map.of("otedama.no-such-key", "1"));
         PROPERTIES.keySet().forEach(name -> all.put(name, "1"));
         all.remove("otedama.difficulty"); // This key is either a number or a section.
@@ -79,11 +80,11 @@ class MetadataTest {
             zmq                 | java.util.List<java.lang.String>                 | ''
             nodes               | java.util.List<java.lang.Object>                 | ''
             """)
-    void aPropertyHasItsTypeAndDefault(String key, String type, String byDefault) {
+    void aPropertyHasItsTypeAndDefault(String key, String type, String defaultValue) {
         JsonNode property = PROPERTIES.get("otedama." + key);
 
         assertThat(property.get("type").asText()).isEqualTo(type);
-        assertThat(property.path("defaultValue").asText()).isEqualTo(byDefault);
+        assertThat(property.path("defaultValue").asText()).isEqualTo(defaultValue);
     }
 
     @Test

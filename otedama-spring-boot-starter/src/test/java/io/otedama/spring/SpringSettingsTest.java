@@ -33,7 +33,7 @@ class SpringSettingsTest {
     Path directory;
 
     /** Adds a YAML property source with lower precedence than the earlier ones. */
-    private void yaml(String text) throws IOException {
+    private void addYaml(String text) throws IOException {
         Path file = Files.writeString(Files.createTempFile(directory, "application", ".yaml"), text);
         new YamlPropertySourceLoader()
                 .load(file.toString(), new FileSystemResource(file))
@@ -56,8 +56,8 @@ class SpringSettingsTest {
                 "11111111111111111111111111111111",
                 ".inf"
             })
-    void aValueIsTheTextThatWasWritten(String text) throws IOException {
-        yaml("""
+    void valuesAreReadVerbatim(String text) throws IOException {
+        addYaml("""
                 \uFEFFown: &own %1$s
                 ---
                 otedama:
@@ -71,8 +71,8 @@ class SpringSettingsTest {
     }
 
     @Test
-    void nothingAnEmptyTextAndAnEmptyListDiffer() throws IOException {
-        yaml("""
+    void distinguishesNullEmptyStringAndEmptyList() throws IOException {
+        addYaml("""
                 otedama:
                   enabled: true
                   lastDay: 2026-01-01
@@ -92,7 +92,7 @@ class SpringSettingsTest {
     }
 
     @Test
-    void sectionsAreMergedAndListsReplacedInSpringsOrder() throws IOException {
+    void sectionsAreMergedAndListsReplacedInSpringPrecedenceOrder() throws IOException {
         environment
                 .getPropertySources()
                 .addLast(new MapPropertySource("arguments", Map.of("otedama.start-timeout", "5")));
@@ -103,8 +103,8 @@ class SpringSettingsTest {
                 "OTEDAMA_PORT_80_TCP", "tcp://10.0.0.1:80",
                 "RPC_PASSWORD", "pw");
         environment.getPropertySources().addLast(new SystemEnvironmentPropertySource("variables", variables));
-        yaml("otedama: {nodes: ['http://u:${rpc.password}@c'], difficulty: 8, payments: {max-fee: 1}, sv2: }");
-        yaml("""
+        addYaml("otedama: {nodes: ['http://u:${rpc.password}@c'], difficulty: 8, payments: {max-fee: 1}, sv2: }");
+        addYaml("""
                 otedama:
                   nodes: [a, b]
                   difficulty: {start: 4}
@@ -125,14 +125,14 @@ class SpringSettingsTest {
         assertThat(settings.variables()).containsOnlyKeys("OTEDAMA_LISTEN", "OTEDAMA_PORT_80_TCP", "RPC_PASSWORD");
     }
 
-    private SpringSettings with(Map<String, Object> variables) {
+    private SpringSettings withVariables(Map<String, Object> variables) {
         environment.getPropertySources().addLast(new SystemEnvironmentPropertySource("variables", variables));
         return new SpringSettings(environment);
     }
 
     @Test
-    void aNumberMakesAVariableAnElementOnlyOfAList() {
-        assertThat(with(Map.of(
+    void numberInVariableNameIsIndexOnlyForListSettings() {
+        assertThat(withVariables(Map.of(
                                 "OTEDAMA_POOL_0_SERVICE_HOST",
                                 "a",
                                 "OTEDAMA_NODE_1",
@@ -146,7 +146,7 @@ class SpringSettingsTest {
     }
 
     @Test
-    void everyListOfTheSettingsHasVariablesWithNumbers() throws IOException {
+    void everyListSettingAcceptsIndexedVariables() throws IOException {
         String known = Files.readString(Path.of("../docs/settings.md"))
                 + Files.readString(Path.of("../otedama-pool/src/test/resources/promise/settings.txt"));
         Map<String, Object> variables = new HashMap<>();
@@ -157,22 +157,23 @@ class SpringSettingsTest {
                 .filter(list -> !List.of("login", "family").contains(list.group(1)))
                 .forEach(list -> variables.put(
                         "OTEDAMA_" + list.group(1).replace('.', '_').toUpperCase(Locale.ROOT) + "_0", "x"));
-        assertThat(with(variables).values()).hasSameSizeAs(variables).hasSizeGreaterThan(10);
+        assertThat(withVariables(variables).values()).hasSameSizeAs(variables).hasSizeGreaterThan(10);
     }
 
     @Test
-    void aVariableWhoseWordsStandApartHasTheSamePrecedence() {
+    void variableWithUnderscoreSeparatedWordsHasSamePrecedence() {
         environment
                 .getPropertySources()
                 .addLast(new MapPropertySource(
                         "arguments", Map.of("otedama.start-timeout", "5", "otedama.http", "off")));
-        assertThat(with(Map.of("OTEDAMA_START_TIMEOUT", "6", "OTEDAMA_HTTP_ACCESS", "none", "OTEDAMA_HTTP_FILE", "x"))
+        assertThat(withVariables(Map.of(
+                                "OTEDAMA_START_TIMEOUT", "6", "OTEDAMA_HTTP_ACCESS", "none", "OTEDAMA_HTTP_FILE", "x"))
                         .variables())
                 .containsOnlyKeys("OTEDAMA_HTTP_ACCESS");
     }
 
     @Test
-    void theFirstLineOfPropertiesCountsBehindAByteOrderMark() throws IOException {
+    void firstPropertyIsReadAfterByteOrderMark() throws IOException {
         Path file = Files.writeString(directory.resolve("application.properties"), "\uFEFFotedama.login=customers\r\n");
         new PropertiesPropertySourceLoader()
                 .load("file", new FileSystemResource(file))

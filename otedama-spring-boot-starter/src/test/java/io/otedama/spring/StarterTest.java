@@ -82,7 +82,7 @@ class StarterTest {
 
     @ImportAutoConfiguration({OtedamaAutoConfiguration.class, ApplicationAvailabilityAutoConfiguration.class})
     static class Application {
-        final List<String> heard = new CopyOnWriteArrayList<>();
+        final List<String> received = new CopyOnWriteArrayList<>();
 
         @Bean
         @Order(1)
@@ -96,9 +96,9 @@ class StarterTest {
         @Bean
         @Order(2)
         PoolListener blocks(Pool pool) {
-            return event -> heard.add(
-                    event instanceof PoolEvent.StateChanged now
-                            ? now.state()
+            return event -> received.add(
+                    event instanceof PoolEvent.StateChanged changed
+                            ? changed.state()
                             : event.getClass().getSimpleName() + " " + pool.state());
         }
 
@@ -138,39 +138,39 @@ class StarterTest {
                         .getCode());
     }
 
-    private static Stream<Thread> keepingAlive() {
+    private static Stream<Thread> nonDaemonPoolThreads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> !thread.isDaemon() && thread.getName().startsWith("otedama"));
     }
 
     @Test
-    void thePoolLivesWithTheApplicationAndUsesItsBeans() {
+    void poolFollowsApplicationLifecycleAndUsesItsBeans() {
         Otedama pool;
-        List<String> heard;
+        List<String> received;
         try (ConfigurableApplicationContext context = start()) {
             pool = context.getBean(Otedama.class);
-            heard = context.getBean(Application.class).heard;
+            received = context.getBean(Application.class).received;
             assertThatThrownBy(() -> new TestMiner(chain, pool.stratumAddress(), "bob", "x"))
                     .hasMessageContaining("only alice");
             try (TestMiner miner = new TestMiner(chain, pool.stratumAddress(), "alice", "x")) {
                 miner.mineBlock();
             }
-            await().until(() -> heard.contains("BlockFound RUNNING"));
+            await().until(() -> received.contains("BlockFound RUNNING"));
             assertThat(health(context)).containsExactly("UP", "UP");
             assertThat(context.getBean(MeterRegistry.class)
                             .get("otedama.job.height")
                             .gauge()
                             .value())
                     .isEqualTo(2);
-            assertThat(keepingAlive()).isNotEmpty();
+            assertThat(nonDaemonPoolThreads()).isNotEmpty();
 
             pool.close();
             assertThat(health(context)).containsExactly("DOWN", "DOWN");
             assertThat(context.getBean(ApplicationAvailability.class).getLivenessState())
                     .isEqualTo(LivenessState.CORRECT);
         }
-        assertThat(heard).startsWith("STARTING").endsWith("STOPPED");
-        await().until(() -> keepingAlive().findAny().isEmpty());
+        assertThat(received).startsWith("STARTING").endsWith("STOPPED");
+        await().until(() -> nonDaemonPoolThreads().findAny().isEmpty());
     }
 
     /** A scheme without a {@code META-INF/services} entry. */
@@ -249,7 +249,7 @@ class StarterTest {
     }
 
     @Test
-    void springHabitsWork(@TempDir Path data) throws IOException {
+    void supportsEventListenersCustomizersAndPoolPartBeans(@TempDir Path data) throws IOException {
         try (ConfigurableApplicationContext context = builder(SpringHabits.class)
                 .run(
                         "--otedama.payout=from-bean",
@@ -315,7 +315,7 @@ class StarterTest {
     }
 
     @Test
-    void aPartThatThePoolCannotUseIsNamed() {
+    void reportsUnusableOrAmbiguousPoolPart() {
         assertThatThrownBy(builder(OtedamaAutoConfiguration.class, WrongPart.class)::run)
                 .rootCause()
                 .hasMessageContainingAll("greeting", "@PoolPart");
@@ -327,7 +327,7 @@ class StarterTest {
     /** Applications refer to these names in qualifiers, exclusions and properties. */
     @Test
     @SuppressWarnings("deprecation")
-    void releasedNamesStay() {
+    void releasedNamesAreUnchanged() {
         assertThat(ImportCandidates.load(AutoConfiguration.class, null))
                 .contains("io.otedama.spring.OtedamaAutoConfiguration");
         assertThat(OtedamaAutoConfiguration.class).isPublic();
@@ -366,7 +366,7 @@ class StarterTest {
     }
 
     @Test
-    void aPoolThatStopsItselfBreaksTheApplicationsLiveness(@TempDir Path data) {
+    void poolFailureBreaksApplicationLiveness(@TempDir Path data) {
         try (ConfigurableApplicationContext context = start("--otedama.payout=breaks", "--otedama.data=" + data)) {
             Otedama pool = context.getBean(Otedama.class);
             try (TestMiner miner = new TestMiner(chain, pool.stratumAddress(), "alice", "x")) {
@@ -380,7 +380,7 @@ class StarterTest {
     }
 
     @Test
-    void everyMistakeIsNamedByItsProperty() {
+    void everyErrorIsReportedByPropertyName() {
         assertThatThrownBy(() -> start(
                         "--otedama.limits.max-connections=many",
                         "--otedama.lisen=x",
@@ -395,7 +395,7 @@ class StarterTest {
     }
 
     @Test
-    void itCanBeSwitchedOff() {
+    void starterCanBeDisabled() {
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(OtedamaAutoConfiguration.class)
                 .bannerMode(Banner.Mode.OFF)
                 .run("--otedama.enabled=false")) {
@@ -404,7 +404,7 @@ class StarterTest {
     }
 
     @Test
-    void aPlaceholderWithoutAValueIsNamed() {
+    void reportsUnresolvedPlaceholder() {
         assertThatThrownBy(() -> start("--otedama.nodes=${no-such.url}"))
                 .rootCause()
                 .hasMessageContaining("${NOSUCH_URL} is not set");
@@ -424,7 +424,7 @@ class StarterTest {
         }
     }
 
-    private void assertRefuses(ConfigurableApplicationContext context, String reason) {
+    private void assertLoginRejected(ConfigurableApplicationContext context, String reason) {
         assertThatThrownBy(() ->
                         new TestMiner(chain, context.getBean(Otedama.class).stratumAddress(), "bob", "x").close())
                 .hasMessageEndingWith(reason);
@@ -438,18 +438,18 @@ class StarterTest {
                         "--kind=echo",
                         "--db.hosts=a:1,${second}",
                         "--second=b=2")) {
-            assertRefuses(context, "db://a:1,b=2/x");
+            assertLoginRejected(context, "db://a:1,b=2/x");
         }
     }
 
     @Test
-    void theLoginOfAParentContextCounts() {
+    void usesAuthenticatorOfParentContext() {
         try (GenericApplicationContext parent = new GenericApplicationContext()) {
             parent.registerBean(MinerAuthenticator.class, () -> (user, password) -> Admission.refused("nobody"));
             parent.refresh();
             try (ConfigurableApplicationContext context =
                     builder(OtedamaAutoConfiguration.class).parent(parent).run()) {
-                assertRefuses(context, "nobody");
+                assertLoginRejected(context, "nobody");
             }
         }
     }
@@ -462,7 +462,7 @@ class StarterTest {
     }
 
     @Test
-    void aLoginThatIsSeenTooLateStopsTheStart() {
+    void authenticatorDiscoveredTooLateFailsStartup() {
         assertThatThrownBy(() -> builder(OtedamaAutoConfiguration.class, HiddenLogin.class)
                         .run()
                         .close())
