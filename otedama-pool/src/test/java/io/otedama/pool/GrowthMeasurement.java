@@ -80,7 +80,7 @@ class GrowthMeasurement {
         start();
         command("ledger", "show");
         if (days > 0) {
-            command("ledger", "explain", Integer.toString(SteadyPool.blockOf(days - 1)));
+            command("ledger", "explain", Integer.toString(SteadyPool.blockHeightOf(days - 1)));
         }
         command("journal", "tail");
         command("backup", backups.toString());

@@ -36,99 +36,102 @@ class EncryptedDiskTest {
     }
 
     private byte[] write(int size) throws IOException {
-        byte[] text = random.bytes(size);
+        byte[] plaintext = random.bytes(size);
         try (JournalFile file = disk.create(NAME)) {
             int half = random.nextInt(size + 1);
-            file.write(ByteBuffer.wrap(text, 0, half), 0);
+            file.write(ByteBuffer.wrap(plaintext, 0, half), 0);
             file.force();
-            file.write(ByteBuffer.wrap(text, half, size - half), half);
+            file.write(ByteBuffer.wrap(plaintext, half, size - half), half);
         }
-        return text;
+        return plaintext;
     }
 
     private byte[] read() throws IOException {
         return disk.readAll(NAME, Long.MAX_VALUE);
     }
 
-    private Path stored() {
+    private Path storedFile() {
         return directory.resolve(NAME);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, BLOCK - 1, BLOCK, BLOCK + 1, 3 * BLOCK, 1_000_000})
-    void whatWasWrittenIsRead(int size) throws IOException {
-        byte[] text = write(size);
-        assertThat(read()).isEqualTo(text);
+    void readsBackWrittenDataAfterTruncateAndAppend(int size) throws IOException {
+        byte[] plaintext = write(size);
+        assertThat(read()).isEqualTo(plaintext);
 
-        int kept = random.nextInt(size + 1);
+        int keptBytes = random.nextInt(size + 1);
         byte[] more = random.bytes(BLOCK);
         try (JournalFile file = disk.open(NAME, true)) {
-            file.truncate(kept);
-            file.write(ByteBuffer.wrap(more), kept);
+            file.truncate(keptBytes);
+            file.write(ByteBuffer.wrap(more), keptBytes);
         }
         assertThat(read())
-                .isEqualTo(ByteBuffer.allocate(kept + BLOCK)
-                        .put(text, 0, kept)
+                .isEqualTo(ByteBuffer.allocate(keptBytes + BLOCK)
+                        .put(plaintext, 0, keptBytes)
                         .put(more)
                         .array());
     }
 
     @Test
-    void anyPartIsRead() throws IOException {
-        byte[] text = write(5 * BLOCK);
+    void readsArbitraryRanges() throws IOException {
+        byte[] plaintext = write(5 * BLOCK);
         try (JournalFile file = disk.open(NAME, false)) {
             for (int i = 0; i < 50; i++) {
-                int from = random.nextInt(text.length);
+                int from = random.nextInt(plaintext.length);
                 ByteBuffer part = ByteBuffer.allocate(random.nextInt(2 * BLOCK));
                 int count = file.read(part, from);
-                assertThat(count).isEqualTo(Math.min(part.capacity(), text.length - from));
-                assertThat(Arrays.copyOf(part.array(), count)).isEqualTo(Arrays.copyOfRange(text, from, from + count));
+                assertThat(count).isEqualTo(Math.min(part.capacity(), plaintext.length - from));
+                assertThat(Arrays.copyOf(part.array(), count))
+                        .isEqualTo(Arrays.copyOfRange(plaintext, from, from + count));
             }
-            assertThat(file.read(ByteBuffer.allocate(1), text.length)).isZero();
+            assertThat(file.read(ByteBuffer.allocate(1), plaintext.length)).isZero();
         }
     }
 
     @Test
-    void nothingOfItLiesOnTheDiskAndNeverTheSame() throws IOException {
-        byte[] text = "the same words ".repeat(10_000).getBytes(StandardCharsets.US_ASCII);
+    void ciphertextHidesPlaintextAndDiffersForEachWrite() throws IOException {
+        byte[] plaintext = "the same words ".repeat(10_000).getBytes(StandardCharsets.US_ASCII);
         NioDisk plain = new NioDisk(Files.createDirectory(directory.resolve("plain")));
-        Files.write(plain.path().resolve(NAME), text);
-        assertThat(disk.copyFrom(plain, NAME, NAME)).isEqualTo(text.length);
-        byte[] first = Files.readAllBytes(stored());
+        Files.write(plain.path().resolve(NAME), plaintext);
+        assertThat(disk.copyFrom(plain, NAME, NAME)).isEqualTo(plaintext.length);
+        byte[] first = Files.readAllBytes(storedFile());
         disk.copyFrom(plain, NAME, NAME);
-        byte[] second = Files.readAllBytes(stored());
+        byte[] second = Files.readAllBytes(storedFile());
 
         assertThat(new String(first, StandardCharsets.ISO_8859_1)).doesNotContain("same");
         assertThat(Arrays.mismatch(first, second)).isEqualTo("OTEDENCR".length());
         plain.copyFrom(disk, NAME, "back");
-        assertThat(plain.path().resolve("back")).hasBinaryContent(text);
+        assertThat(plain.path().resolve("back")).hasBinaryContent(plaintext);
     }
 
     /** Covers a modified byte, a truncated file and reordered blocks. */
     @Test
-    void whatSomebodyHasChangedIsRefused() throws IOException {
+    void rejectsTamperedFile() throws IOException {
         write(3 * BLOCK);
-        byte[] good = Files.readAllBytes(stored());
+        byte[] good = Files.readAllBytes(storedFile());
         int onDisk = (good.length - EncryptedFile.HEADER_BYTES) / 3;
         for (int i = 0; i < 20; i++) {
             byte[] changed = good.clone();
             changed[random.nextInt(good.length)] ^= (byte) (1 << random.nextInt(8));
-            assertRefused(changed);
-            assertRefused(Arrays.copyOf(good, 1 + random.nextInt(good.length - 1)));
+            assertRejected(changed);
+            assertRejected(Arrays.copyOf(good, 1 + random.nextInt(good.length - 1)));
         }
-        assertRefused(Arrays.copyOf(good, EncryptedFile.HEADER_BYTES + 2 * onDisk));
+        assertRejected(Arrays.copyOf(good, EncryptedFile.HEADER_BYTES + 2 * onDisk));
         byte[] moved = good.clone();
         System.arraycopy(good, EncryptedFile.HEADER_BYTES, moved, EncryptedFile.HEADER_BYTES + onDisk, onDisk);
-        assertRefused(moved);
+        assertRejected(moved);
     }
 
-    private void assertRefused(byte[] changed) throws IOException {
-        Files.write(stored(), changed);
-        assertThatThrownBy(this::read).isInstanceOf(IOException.class).hasMessageContaining(stored().toString());
+    private void assertRejected(byte[] changed) throws IOException {
+        Files.write(storedFile(), changed);
+        assertThatThrownBy(this::read)
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(storedFile().toString());
     }
 
     @Test
-    void anotherKeyIsToldFromDamage() throws IOException {
+    void distinguishesWrongKeyFromCorruption() throws IOException {
         write(10);
         EncryptedDisk other = new EncryptedDisk(directory, () -> new byte[KeySource.KEY_BYTES]);
         assertThat(disk.hasKeyOf(NAME)).isTrue();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ChronicleFlagsTest {
     @Test
-    void withoutItsFlagsTheStoreNamesTheOneThatIsMissing(@TempDir Path directory) throws Exception {
+    void openFailsAndNamesMissingJvmFlag(@TempDir Path directory) throws Exception {
         Process process = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",

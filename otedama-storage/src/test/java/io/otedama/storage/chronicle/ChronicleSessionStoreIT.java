@@ -32,7 +32,7 @@ class ChronicleSessionStoreIT extends SessionStoreContract {
     }
 
     @Test
-    void aSecondStoreOnTheSameFileIsRefused() {
+    void rejectsSecondStoreOnSameFile() {
         assertThatThrownBy(() -> open(directory, 100))
                 .isInstanceOf(SessionStoreException.class)
                 .hasMessageContaining("in use");
@@ -40,7 +40,7 @@ class ChronicleSessionStoreIT extends SessionStoreContract {
     }
 
     @Test
-    void everyNameMayBeTheLongest() throws Exception {
+    void fitsMaximumNumberOfMaximumLengthNames() throws Exception {
         for (int i = 0; i < 100; i++) {
             String name = "x".repeat(SessionStore.MAX_NAME_CHARS - 3) + (100 + i);
             assertThat(store.save(name, STATE)).isTrue();
@@ -50,12 +50,12 @@ class ChronicleSessionStoreIT extends SessionStoreContract {
     }
 
     @Test
-    void aFileThatIsNoMapIsSetAside() throws Exception {
+    void corruptMapFileIsMovedAside() throws Exception {
         store.close();
         Path file = directory.resolve("sessions-100.map");
-        byte[] noMap = new byte[5_000];
-        Arrays.fill(noMap, (byte) 1);
-        Files.write(file, noMap);
+        byte[] garbage = new byte[5_000];
+        Arrays.fill(garbage, (byte) 1);
+        Files.write(file, garbage);
         store = open(directory, 100);
         assertThat(store.size()).isZero();
         assertThat(store.save("a", STATE)).isTrue();

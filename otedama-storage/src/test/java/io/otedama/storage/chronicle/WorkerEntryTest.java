@@ -13,12 +13,12 @@ class WorkerEntryTest {
     }
 
     @Test
-    void aNewWorkerHasNoState() {
+    void newWorkerHasNoState() {
         assertThat(new WorkerEntry().newest()).isNull();
     }
 
     @Test
-    void theNewestStateCounts() {
+    void returnsMostRecentlySavedState() {
         byte[] value = new WorkerEntry().with(state(1));
         for (int i = 2; i < 10; i++) {
             value = new WorkerEntry(value).with(state(i));
@@ -27,7 +27,7 @@ class WorkerEntryTest {
     }
 
     @Test
-    void aSaveThatIsTornAtAnyByteLeavesTheOldStateOrTheNew() {
+    void saveTornAtAnyByteLeavesOldOrNewState() {
         byte[] old = new WorkerEntry(new WorkerEntry().with(state(1))).with(state(2));
         byte[] fresh = new WorkerEntry(old.clone()).with(state(3));
         for (int cut = 0; cut <= WorkerEntry.BYTES; cut++) {

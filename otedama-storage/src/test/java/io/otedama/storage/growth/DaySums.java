@@ -25,7 +25,7 @@ import java.util.List;
  */
 final class DaySums {
     /** The number of five-minute buckets in a day. */
-    private static final int BUCKETS = 288;
+    private static final int BUCKETS_PER_DAY = 288;
 
     private static final int BUCKETS_PER_HOUR = 12;
 
@@ -34,16 +34,16 @@ final class DaySums {
     private final List<String> names = new ArrayList<>();
     private final BigInteger work;
 
-    DaySums(SteadyJournal journal, int machines) {
+    DaySums(SteadyJournal journal, int miners) {
         this.journal = journal;
         this.work = SteadyJournal.SHARE.work().toBigInteger();
-        shares = new int[BUCKETS][machines];
-        for (int worker = 1; worker <= machines; worker++) {
+        shares = new int[BUCKETS_PER_DAY][miners];
+        for (int worker = 1; worker <= miners; worker++) {
             names.add(FakeAddresses.of(worker));
         }
         ShareRecord share = new ShareRecord();
         journal.endAt(1, 0);
-        try (JournalCursor records = journal.readFrom(journal.firstOf(0, 0))) {
+        try (JournalCursor records = journal.readFrom(journal.firstSequenceOf(0, 0))) {
             while (records.next()) {
                 if (records.record().type() == RecordType.SHARE) {
                     share.wrap(records.record());
@@ -119,10 +119,10 @@ final class DaySums {
                         "INSERT OR REPLACE INTO work SELECT ? + at, account, hi, lo, shares FROM sums"
                                 + " WHERE ? + at >= ? AND ? + at < ? ORDER BY at, account")) {
             statement.execute("DELETE FROM sums");
-            fill(connection, length);
+            fillSums(connection, length);
             long from = fromMillis / StoredWork.BUCKET_MILLIS;
             long to = toMillis / StoredWork.BUCKET_MILLIS;
-            for (long day = journal.millisOf(0, 0) / StoredWork.BUCKET_MILLIS; day < to; day += BUCKETS) {
+            for (long day = journal.millisOf(0, 0) / StoredWork.BUCKET_MILLIS; day < to; day += BUCKETS_PER_DAY) {
                 long[] values = {day, day, from, day, to};
                 for (int i = 0; i < values.length; i++) {
                     insert.setLong(i + 1, values[i]);
@@ -133,20 +133,20 @@ final class DaySums {
     }
 
     /** Fills the temporary table with one day's sums. Account 0 is the pool total. */
-    private void fill(Connection connection, int length) throws SQLException {
+    private void fillSums(Connection connection, int length) throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO sums SELECT ?, id, ?, ?, ? FROM"
                 + " (SELECT id, name FROM account UNION ALL SELECT 0, '') WHERE name = ?")) {
-            for (int at = 0; at < BUCKETS; at += length) {
-                long whole = 0;
-                for (int machine = 0; machine < names.size(); machine++) {
+            for (int at = 0; at < BUCKETS_PER_DAY; at += length) {
+                long poolTotal = 0;
+                for (int miner = 0; miner < names.size(); miner++) {
                     long count = 0;
                     for (int i = at; i < at + length; i++) {
-                        count += shares[i][machine];
+                        count += shares[i][miner];
                     }
-                    add(insert, at, names.get(machine), count);
-                    whole += count;
+                    add(insert, at, names.get(miner), count);
+                    poolTotal += count;
                 }
-                add(insert, at, "", whole);
+                add(insert, at, "", poolTotal);
             }
         }
     }
@@ -172,10 +172,10 @@ final class DaySums {
         int[] workers = credits.workers();
         out.putInt(workers.length);
         for (int worker : workers) {
-            long more = days * shares(worker);
-            long known = worker == DayEvents.FINDER ? days : 0;
-            out.putInt(worker).putWork(credits.work(worker).plus(work(more)));
-            out.putLong(credits.shares(worker) + more - known);
+            long addedShares = days * shares(worker);
+            long alreadyCredited = worker == DayEvents.FINDER_ID ? days : 0;
+            out.putInt(worker).putWork(credits.work(worker).plus(work(addedShares)));
+            out.putLong(credits.shares(worker) + addedShares - alreadyCredited);
         }
         credits.read(new StateReader(out.toBytes()));
     }

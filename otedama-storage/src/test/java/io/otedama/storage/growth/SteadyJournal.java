@@ -38,15 +38,15 @@ public final class SteadyJournal implements JournalSource {
     static final long SLOT_MS = Duration.ofDays(1).toMillis() / SLOTS;
     static final String TERMS = "pplns:window=0.5,fee=100";
 
-    private static final int SHARES_PER_MACHINE = 6;
+    private static final int SHARES_PER_MINER = 6;
     private static final int FIRST_RECORDS = 2;
 
     /** The share target of a 100 TH/s miner. */
     static final ShareTarget SHARE = ShareTarget.of(Difficulty.of(116_415), 1);
 
-    private final int machines;
-    private final long beginMillis;
-    private final int shares;
+    private final int miners;
+    private final long startMillis;
+    private final int sharesPerSlot;
     private final DayEvents events;
     private final ByteBuffer eventBytes =
             ByteBuffer.allocate(RecordView.MAX_BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -57,21 +57,21 @@ public final class SteadyJournal implements JournalSource {
 
     /**
      * @param machines the number of miners, each with its own account
-     * @param beginMillis the time of the first record
+     * @param startMillis the time of the first record
      */
-    public SteadyJournal(int machines, long beginMillis) {
-        this.machines = machines;
-        this.beginMillis = beginMillis;
-        this.shares = SHARES_PER_MACHINE * machines;
-        this.events = new DayEvents(machines);
+    public SteadyJournal(int miners, long startMillis) {
+        this.miners = miners;
+        this.startMillis = startMillis;
+        this.sharesPerSlot = SHARES_PER_MINER * miners;
+        this.events = new DayEvents(miners);
         for (int slot = 0; slot < SLOTS; slot++) {
-            slotStarts[slot + 1] = slotStarts[slot] + DayEvents.count(slot) + shares;
+            slotStarts[slot + 1] = slotStarts[slot] + DayEvents.eventCount(slot) + sharesPerSlot;
         }
     }
 
     /** Makes the journal end just before the given slot. */
     public void endAt(int day, int slot) {
-        end = firstOf(day, slot) - 1;
+        end = firstSequenceOf(day, slot) - 1;
     }
 
     /**
@@ -79,27 +79,27 @@ public final class SteadyJournal implements JournalSource {
      * without work. As long as the windows are full, rewards are split as before, because all days are identical.
      */
     public void skipWork(int fromDay, int toDay) {
-        skippedFrom = (long) fromDay * SLOTS + DayEvents.FOUND;
-        skippedTo = (long) toDay * SLOTS + DayEvents.FOUND;
+        skippedFrom = (long) fromDay * SLOTS + DayEvents.FOUND_SLOT;
+        skippedTo = (long) toDay * SLOTS + DayEvents.FOUND_SLOT;
     }
 
     /** Returns the sequence of the first record of a slot. */
-    public long firstOf(int day, int slot) {
-        return FIRST_RECORDS + machines + 1 + day * slotStarts[SLOTS] + slotStarts[slot];
+    public long firstSequenceOf(int day, int slot) {
+        return FIRST_RECORDS + miners + 1 + day * slotStarts[SLOTS] + slotStarts[slot];
     }
 
     /** Returns the start time of a slot. */
     public long millisOf(int day, int slot) {
-        return beginMillis + ((long) day * SLOTS + slot) * SLOT_MS;
+        return startMillis + ((long) day * SLOTS + slot) * SLOT_MS;
     }
 
     /** Returns the milliseconds from the start of a slot to its first share. */
     public long firstDelay(int slot) {
-        return delay(mix((long) slot * shares), 0);
+        return delay(mix((long) slot * sharesPerSlot), 0);
     }
 
     private long delay(long random, int number) {
-        return number * SLOT_MS / shares + (((random >>> 48) * SLOT_MS / shares) >>> 16);
+        return number * SLOT_MS / sharesPerSlot + (((random >>> 48) * SLOT_MS / sharesPerSlot) >>> 16);
     }
 
     /** Returns the number of the job that starts a slot. */
@@ -108,17 +108,17 @@ public final class SteadyJournal implements JournalSource {
     }
 
     /** Visits the records that precede the shares of a slot. The view is valid only during the callback. */
-    public void forEachEvent(int day, int slot, Consumer<RecordView> use) {
-        for (int i = 0; i < DayEvents.count(slot); i++) {
+    public void forEachEvent(int day, int slot, Consumer<RecordView> action) {
+        for (int i = 0; i < DayEvents.eventCount(slot); i++) {
             RecordView event = events.encode(eventBytes, day, slot, i, millisOf(day, slot));
-            event.assignSequence(firstOf(day, slot) + i);
-            use.accept(event);
+            event.assignSequence(firstSequenceOf(day, slot) + i);
+            action.accept(event);
         }
     }
 
     /** Returns whether one of the slot's shares is a block, and therefore differs from day to day. */
     public static boolean hasBlock(int slot) {
-        return slot == DayEvents.FOUND - 1;
+        return slot == DayEvents.FOUND_SLOT - 1;
     }
 
     @Override
@@ -131,21 +131,21 @@ public final class SteadyJournal implements JournalSource {
         return new Cursor(sequence);
     }
 
-    private RecordView first(int number, ByteBuffer bytes) {
+    private RecordView initialRecord(int number, ByteBuffer bytes) {
         if (number == 0) {
             return new BootRecord()
-                    .encode(bytes, beginMillis, 1, Network.BITCOIN_REGTEST.genesis(), "otedama")
+                    .encode(bytes, startMillis, 1, Network.BITCOIN_REGTEST.genesis(), "otedama")
                     .withNewestRules();
         }
         if (number == 1) {
             PayoutTerms terms = PayoutTerms.parse(TERMS);
             return new ConfigRecord()
                     .encodeKeeping(
-                            bytes, beginMillis, terms.scheme(), terms.parameterText(), terms.feeBasisPoints(), 0, "");
+                            bytes, startMillis, terms.scheme(), terms.parameterText(), terms.feeBasisPoints(), 0, "");
         }
         int worker = number - FIRST_RECORDS + 1;
         String address = FakeAddresses.of(worker);
-        return new WorkerRecord().encode(bytes, beginMillis, worker, address + ".rig", address);
+        return new WorkerRecord().encode(bytes, startMillis, worker, address + ".rig", address);
     }
 
     /** Applies the SplitMix64 finaliser, which maps distinct inputs to distinct outputs. */
@@ -180,7 +180,7 @@ public final class SteadyJournal implements JournalSource {
         private Cursor(long from) {
             next = from;
             share.encode(shareBytes, 0, 0, 0, 0, new byte[Hash256.BYTES], SHARE, events.bits());
-            long inDays = from - firstOf(0, 0);
+            long inDays = from - firstSequenceOf(0, 0);
             if (inDays >= 0) {
                 day = (int) (inDays / slotStarts[SLOTS]);
                 long inDay = inDays % slotStarts[SLOTS];
@@ -196,26 +196,27 @@ public final class SteadyJournal implements JournalSource {
             if (next > end) {
                 return false;
             }
-            RecordView now = next < firstOf(0, 0) ? first((int) next - 1, bytes) : inDay();
-            now.assignSequence(next);
-            record = now;
+            RecordView current =
+                    next < firstSequenceOf(0, 0) ? initialRecord((int) next - 1, bytes) : nextDailyRecord();
+            current.assignSequence(next);
+            record = current;
             next++;
             return true;
         }
 
         private void skip() {
-            long now = (long) day * SLOTS + slot;
-            if (now >= skippedFrom && now < skippedTo && inSlot >= DayEvents.count(slot)) {
-                int left = DayEvents.count(slot) + shares - inSlot;
-                int skipped = slot == DayEvents.FOUND - 1 ? left - 1 : left;
+            long absoluteSlot = (long) day * SLOTS + slot;
+            if (absoluteSlot >= skippedFrom && absoluteSlot < skippedTo && inSlot >= DayEvents.eventCount(slot)) {
+                int left = DayEvents.eventCount(slot) + sharesPerSlot - inSlot;
+                int skipped = slot == DayEvents.FOUND_SLOT - 1 ? left - 1 : left;
                 next += skipped;
-                go(skipped);
+                advance(skipped);
             }
         }
 
-        private void go(int records) {
+        private void advance(int records) {
             inSlot += records;
-            if (inSlot == DayEvents.count(slot) + shares) {
+            if (inSlot == DayEvents.eventCount(slot) + sharesPerSlot) {
                 inSlot = 0;
                 slot++;
             }
@@ -225,28 +226,31 @@ public final class SteadyJournal implements JournalSource {
             }
         }
 
-        private RecordView inDay() {
-            int others = DayEvents.count(slot);
-            RecordView now = inSlot < others
+        private RecordView nextDailyRecord() {
+            int eventCount = DayEvents.eventCount(slot);
+            RecordView current = inSlot < eventCount
                     ? events.encode(bytes, day, slot, inSlot, millisOf(day, slot))
-                    : share(inSlot - others);
-            go(1);
-            return now;
+                    : share(inSlot - eventCount);
+            advance(1);
+            return current;
         }
 
         private ShareRecord share(int number) {
-            long random = mix((long) slot * shares + number);
-            boolean isBlock = number == shares - 1 && slot == DayEvents.FOUND - 1;
-            long now = (long) day * SLOTS + slot;
+            long random = mix((long) slot * sharesPerSlot + number);
+            boolean isBlock = number == sharesPerSlot - 1 && slot == DayEvents.FOUND_SLOT - 1;
+            long absoluteSlot = (long) day * SLOTS + slot;
             shareBytes.putLong(
-                    80, now >= skippedFrom && now < skippedTo ? 0 : SHARE.work().lo());
+                    80,
+                    absoluteSlot >= skippedFrom && absoluteSlot < skippedTo
+                            ? 0
+                            : SHARE.work().lo());
             shareBytes.putLong(16, millisOf(day, slot) + delay(random, number));
             shareBytes.putLong(24, job(day, slot));
-            shareBytes.putInt(32, 1 + (int) (((random & 0xffff_ffffL) * machines) >>> 32));
+            shareBytes.putInt(32, 1 + (int) (((random & 0xffff_ffffL) * miners) >>> 32));
             shareBytes.putInt(36, isBlock ? ShareRecord.FLAG_BLOCK : 0);
             if (isBlock) {
                 shareBytes.put(40, DayEvents.block(day).toBytes());
-                shareBytes.putInt(32, DayEvents.FINDER);
+                shareBytes.putInt(32, DayEvents.FINDER_ID);
             } else {
                 for (int at = 40; at < 40 + Hash256.BYTES; at += Long.BYTES) {
                     shareBytes.putLong(at, mix(random + at));

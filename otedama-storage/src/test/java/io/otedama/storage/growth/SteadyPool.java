@@ -50,12 +50,12 @@ public final class SteadyPool {
     /**
      * @param data an empty directory
      */
-    public SteadyPool(Path data, int machines, long beginMillis) {
+    public SteadyPool(Path data, int miners, long startMillis) {
         this.data = data;
         this.file = data.resolve("store.db");
-        this.journal = new SteadyJournal(machines, beginMillis);
+        this.journal = new SteadyJournal(miners, startMillis);
         this.archives = new SteadyArchives(data.resolve("journal"), journal);
-        this.sums = new DaySums(journal, machines);
+        this.sums = new DaySums(journal, miners);
     }
 
     /** Extends the data directory to the end of the given day. */
@@ -80,17 +80,17 @@ public final class SteadyPool {
     }
 
     /** Returns the height of the block that the pool finds on a day. */
-    public static int blockOf(int day) {
+    public static int blockHeightOf(int day) {
         return DayEvents.height(day);
     }
 
     private void skip(int from, int to) throws SQLException {
-        long end = journal.millisOf(to, DayEvents.FOUND);
+        long end = journal.millisOf(to, DayEvents.FOUND_SLOT);
         try (SqliteStore store = SqliteStore.open(file)) {
-            journal.endAt(from, DayEvents.FOUND);
+            journal.endAt(from, DayEvents.FOUND_SLOT);
             project(store);
             DaySums.clearHistory(file);
-            journal.endAt(to, DayEvents.FOUND);
+            journal.endAt(to, DayEvents.FOUND_SLOT);
             project(store);
             credit(store, to - from);
         }
@@ -104,25 +104,25 @@ public final class SteadyPool {
     }
 
     /** Credits the shares of the given number of days to the ledger state saved in the store. */
-    private void credit(SqliteStore store, int more) {
-        byte[] kept = store.kept().orElseThrow();
-        try (Accounting books = books(kept)) {
-            int length = books.state().length;
-            sums.creditTo(books.credits(), more);
-            ByteBuffer changed = ByteBuffer.wrap(kept.clone());
-            changed.put(STATE_HEAD_BYTES + Integer.BYTES, books.state(), 0, length);
+    private void credit(SqliteStore store, int extraDays) {
+        byte[] savedState = store.kept().orElseThrow();
+        try (Accounting accounting = restoreAccounting(savedState)) {
+            int length = accounting.state().length;
+            sums.creditTo(accounting.credits(), extraDays);
+            ByteBuffer changed = ByteBuffer.wrap(savedState.clone());
+            changed.put(STATE_HEAD_BYTES + Integer.BYTES, accounting.state(), 0, length);
             store.keep(changed.array());
         }
     }
 
-    private Accounting books(byte[] kept) {
-        StateReader in = new StateReader(kept);
+    private Accounting restoreAccounting(byte[] savedState) {
+        StateReader in = new StateReader(savedState);
         in.getInt();
         in.getLong();
         in.getHash();
-        Accounting books = new Accounting(journal);
-        books.restore(in.getBytes());
-        return books;
+        Accounting accounting = new Accounting(journal);
+        accounting.restore(in.getBytes());
+        return accounting;
     }
 
     private void saveSnapshot(SqliteStore store, FileLedgerStore snapshots, int day, int endSlot) {
@@ -132,17 +132,17 @@ public final class SteadyPool {
     }
 
     private LedgerSnapshot snapshot(SqliteStore store, int day, int slot) {
-        try (Accounting books = books(store.kept().orElseThrow())) {
-            byte[] state = books.state();
-            long replayFrom = journal.firstOf(day, slot - REPLAYED_SLOTS);
+        try (Accounting accounting = restoreAccounting(store.kept().orElseThrow())) {
+            byte[] state = accounting.state();
+            long replayFrom = journal.firstSequenceOf(day, slot - REPLAYED_SLOTS);
             return new LedgerSnapshot(
-                    books.lastSequence(),
-                    books.stateFormat(),
-                    books.poolName(),
-                    books.genesis(),
+                    accounting.lastSequence(),
+                    accounting.stateFormat(),
+                    accounting.poolName(),
+                    accounting.genesis(),
                     LedgerSnapshot.digest(state),
                     replayFrom,
-                    Math.min(replayFrom, books.retainFrom()),
+                    Math.min(replayFrom, accounting.retainFrom()),
                     state);
         }
     }
@@ -155,15 +155,16 @@ public final class SteadyPool {
         List<StoredRound> all = new ArrayList<>();
         List<StoredRound> page = store.rounds(PoolQuery.NEWEST, PoolQuery.MAX_PAGE);
         while (!page.isEmpty()) {
-            page.forEach(round -> all.add(skipped.contains(round.block()) ? whole(round) : round));
+            page.forEach(round -> all.add(skipped.contains(round.block()) ? withFullDayTotals(round) : round));
             page = store.rounds(page.get(page.size() - 1).firstSequence(), PoolQuery.MAX_PAGE);
         }
         Collections.reverse(all);
-        StorePosition here = store.position();
-        store.apply(new StoreBatch(here, here, List.of(), List.of(), List.of(), List.of(), List.of(), all, List.of()));
+        StorePosition position = store.position();
+        store.apply(new StoreBatch(
+                position, position, List.of(), List.of(), List.of(), List.of(), List.of(), all, List.of()));
     }
 
-    private StoredRound whole(StoredRound round) {
+    private StoredRound withFullDayTotals(StoredRound round) {
         return new StoredRound(
                 round.block(),
                 round.firstSequence(),

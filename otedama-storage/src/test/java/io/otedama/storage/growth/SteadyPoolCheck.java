@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SteadyPoolCheck {
-    private static final int MACHINES = 2;
+    private static final int MINERS = 2;
     private static final int[] DAYS = {1, 5, 40};
-    private static final long BEGIN = 1_700_006_400_000L;
+    private static final long START_MILLIS = 1_700_006_400_000L;
 
     @Test
-    void everyReaderFindsTheBooksThatTheWholeJournalGives(@TempDir Path data) throws Exception {
-        SteadyPool pool = new SteadyPool(data, MACHINES, BEGIN);
+    void snapshotsAndStoreMatchFullJournalReplay(@TempDir Path data) throws Exception {
+        SteadyPool pool = new SteadyPool(data, MINERS, START_MILLIS);
         for (int days : DAYS) {
             pool.growTo(days);
             try (JournalReader journal = JournalReader.open(data.resolve("journal"));
@@ -43,9 +43,9 @@ class SteadyPoolCheck {
     }
 
     @Test
-    void archivesHaveTheRecordsOfTheirDay(@TempDir Path data) throws Exception {
-        new SteadyPool(data, MACHINES, BEGIN).growTo(2);
-        SteadyJournal written = new SteadyJournal(MACHINES, BEGIN);
+    void archivesContainRecordsOfTheirDay(@TempDir Path data) throws Exception {
+        new SteadyPool(data, MINERS, START_MILLIS).growTo(2);
+        SteadyJournal written = new SteadyJournal(MINERS, START_MILLIS);
         written.endAt(2, 0);
         try (JournalReader journal = JournalReader.open(data.resolve("journal"));
                 JournalCursor found = journal.readFrom(1);

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class FileGuardStoreTest extends GuardStoreContract {
     @Override
-    protected GuardStore open(Path where) {
-        return FileGuardStore.open(where);
+    protected GuardStore open(Path path) {
+        return FileGuardStore.open(path);
     }
 
     private Path file() {
@@ -24,7 +24,7 @@ class FileGuardStoreTest extends GuardStoreContract {
     }
 
     @Test
-    void theDirectoryIsMadeWhenSomethingIsKept() {
+    void createsDirectoryOnFirstSave() {
         Path deep = directory.resolve("a/b");
         try (GuardStore other = FileGuardStore.open(deep)) {
             assertThat(other.load()).isEmpty();
@@ -35,7 +35,7 @@ class FileGuardStoreTest extends GuardStoreContract {
     }
 
     @Test
-    void aDamagedFileIsSetAsideAndThePoolBeginsWithoutIt() throws IOException {
+    void corruptFileIsMovedAsideAndStoreStartsEmpty() throws IOException {
         store.replace(List.of(sample(1), sample(2)));
         byte[] bytes = Files.readAllBytes(file());
         bytes[20] ^= 1;
@@ -56,7 +56,7 @@ class FileGuardStoreTest extends GuardStoreContract {
     }
 
     @Test
-    void whatAKilledProcessLeftUnfinishedDoesNotCount() throws IOException {
+    void ignoresUnfinishedFileOfKilledProcess() throws IOException {
         store.replace(List.of(sample(1)));
         Files.write(directory.resolve(FileGuardStore.TEMP_FILE), new byte[5]);
         assertThat(store.load()).containsExactly(sample(1));
@@ -66,7 +66,7 @@ class FileGuardStoreTest extends GuardStoreContract {
     }
 
     @Test
-    void aLaterFormatIsNotGuessedAt() throws IOException {
+    void rejectsNewerFileFormat() throws IOException {
         store.replace(List.of(sample(1)));
         byte[] bytes = Files.readAllBytes(file());
         bytes[8] = 2;

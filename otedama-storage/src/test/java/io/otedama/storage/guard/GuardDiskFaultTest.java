@@ -23,7 +23,7 @@ class GuardDiskFaultTest {
 
     @ParameterizedTest
     @EnumSource(Fault.class)
-    void whateverFailsTheLastOrTheNextIsThereWhole(Fault fault) {
+    void anyDiskFaultLeavesPreviousOrNewRecordsIntact(Fault fault) {
         boolean fired = true;
         long n = 0;
         while (fired) {
@@ -32,13 +32,13 @@ class GuardDiskFaultTest {
                 FaultyDisk disk = new FaultyDisk(new Random(seed));
                 disk.failAt(n, fault);
                 try {
-                    int kept = keepSome(disk);
+                    int saved = saveUntilFailure(disk);
                     fired = disk.fired();
                     disk.powerLoss();
-                    try (FileGuardStore again = new FileGuardStore(disk)) {
-                        assertThat(again.load()).isIn(round(kept), round(kept + 1));
-                        again.replace(round(ROUNDS + 1));
-                        assertThat(again.load()).isEqualTo(round(ROUNDS + 1));
+                    try (FileGuardStore reopened = new FileGuardStore(disk)) {
+                        assertThat(reopened.load()).isIn(round(saved), round(saved + 1));
+                        reopened.replace(round(ROUNDS + 1));
+                        assertThat(reopened.load()).isEqualTo(round(ROUNDS + 1));
                     }
                 } catch (RuntimeException | AssertionError e) {
                     fail(fault + " at operation " + n + ", seed " + seed, e);
@@ -49,17 +49,17 @@ class GuardDiskFaultTest {
     }
 
     /** Saves rounds until the first failure and returns the last round that was saved. */
-    private static int keepSome(FaultyDisk disk) {
-        int kept = 0;
+    private static int saveUntilFailure(FaultyDisk disk) {
+        int saved = 0;
         try (FileGuardStore store = new FileGuardStore(disk)) {
             for (int i = 1; i <= ROUNDS; i++) {
                 store.replace(round(i));
-                kept = i;
+                saved = i;
             }
         } catch (GuardStoreException e) {
             assertThat(e).hasMessageContaining("cannot be written");
         }
-        return kept;
+        return saved;
     }
 
     private static List<GuardRecord> round(int number) {

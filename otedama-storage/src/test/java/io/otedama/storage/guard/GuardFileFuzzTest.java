@@ -25,7 +25,7 @@ class GuardFileFuzzTest {
             IntStream.range(0, 20).mapToObj(GuardStoreContract::sample).toList();
 
     @FuzzTest
-    void whatIsReadIsRefusedOrWrittenTheSame(byte[] input) {
+    void fuzzedFileIsRejectedOrRoundTrips(byte[] input) {
         check(input);
         byte[] file = encode(RECORDS);
         for (int i = 0; i + 2 < input.length; i += 3) {
@@ -35,18 +35,18 @@ class GuardFileFuzzTest {
     }
 
     @Test
-    void changedAndCutFilesAreRefusedOrWrittenTheSame() {
+    void mutatedAndTruncatedFilesAreRejectedOrRoundTrip() {
         Random random = new Random(7);
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 4_000; i++) {
             byte[] file = encode(RECORDS.subList(0, random.nextInt(RECORDS.size())));
             byte[] changed = random.nextBoolean() ? Arrays.copyOf(file, random.nextInt(file.length)) : file;
             for (int j = random.nextInt(4); j > 0 && changed.length > 0; j--) {
                 changed[random.nextInt(changed.length)] = (byte) random.nextInt();
             }
-            refused += check(withChecksum(changed)) ? 0 : 1;
+            rejected += check(withChecksum(changed)) ? 0 : 1;
         }
-        assertThat(refused).as("of 4,000").isBetween(1_600, 3_999);
+        assertThat(rejected).as("of 4,000").isBetween(1_600, 3_999);
     }
 
     private static byte[] withChecksum(byte[] file) {

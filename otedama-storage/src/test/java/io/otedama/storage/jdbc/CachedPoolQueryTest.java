@@ -19,11 +19,11 @@ class CachedPoolQueryTest {
     Path directory;
 
     @Test
-    void anAnswerIsGivenAgainUntilItExpires() {
-        RandomJournal life = new RandomJournal(21, "prop");
-        life.grow(300);
+    void cachesResultsUntilTheyExpire() {
+        RandomJournal randomJournal = new RandomJournal(21, "prop");
+        randomJournal.grow(300);
         try (SqliteStore store = SqliteStore.open(directory.resolve("store.db"))) {
-            StoreProjector.rebuild(life.journal, store, sequence -> {});
+            StoreProjector.rebuild(randomJournal.journal, store, sequence -> {});
             PoolQuery cached = new CachedPoolQuery(store, Duration.ofSeconds(2), nanos::get);
             var before = cached.blocks(PoolQuery.NEWEST, 10);
             var account = cached.account(RandomJournal.account(0));
@@ -40,7 +40,7 @@ class CachedPoolQueryTest {
     }
 
     @Test
-    void failuresAreToldAndNotKept() {
+    void failuresArePropagatedAndNotCached() {
         SqliteStore store = SqliteStore.open(directory.resolve("store.db"));
         PoolQuery cached = new CachedPoolQuery(store, Duration.ofHours(1), nanos::get);
         store.close();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests store files that disappear while in use, and files that cannot be opened at first. */
 class LostStoreIT {
-    private final RandomJournal life = new RandomJournal(31, "prop:fee=150");
+    private final RandomJournal randomJournal = new RandomJournal(31, "prop:fee=150");
 
     @TempDir
     Path directory;
@@ -32,7 +32,7 @@ class LostStoreIT {
     void openStore() {
         file = directory.resolve("store.db");
         store = SqliteStore.at(file);
-        life.grow(300);
+        randomJournal.grow(300);
     }
 
     @AfterEach
@@ -47,19 +47,19 @@ class LostStoreIT {
     }
 
     /** Waits until the whole journal is projected and visible to other readers of the file. */
-    private void awaitTheWholeJournal() {
-        await().ignoreExceptions().until(() -> readAgain().sequence() == life.journal.durableSequence());
-        StoreProjectorIT.assertSameAsBooks(store, life.journal);
+    private void awaitFullProjection() {
+        await().ignoreExceptions().until(() -> positionOnDisk().sequence() == randomJournal.journal.durableSequence());
+        StoreProjectorIT.assertMatchesLedger(store, randomJournal.journal);
     }
 
-    private StorePosition readAgain() {
+    private StorePosition positionOnDisk() {
         try (SqliteStore other = SqliteStore.openSnapshot(file)) {
             return other.position();
         }
     }
 
     @Test
-    void nothingIsOpenedBeforeItIsNeeded() {
+    void opensDatabaseLazily() {
         assertThat(file).doesNotExist();
         assertThat(store.position()).isEqualTo(StorePosition.NONE);
         assertThat(file).exists();
@@ -67,53 +67,53 @@ class LostStoreIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ";-wal;-shm", ";-wal", "-wal"})
-    void aDeletedStoreIsFilledAgainThoughNoRecordComes(String suffixes) throws Exception {
-        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+    void deletedStoreIsRebuiltEvenWithoutNewRecords(String suffixes) throws Exception {
+        try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             projector.start();
-            awaitTheWholeJournal();
+            awaitFullProjection();
             delete(suffixes.split(";", -1));
-            awaitTheWholeJournal();
+            awaitFullProjection();
             await().until(() -> projector.health().status() == Status.UP);
         }
     }
 
     @Test
-    void aStoreThatIsDeletedAgainAndAgainHasEveryRecordOnce() throws Exception {
-        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+    void repeatedlyDeletedStoreHoldsEveryRecordOnce() throws Exception {
+        try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             projector.start();
             for (int i = 0; i < 5; i++) {
-                awaitTheWholeJournal();
+                awaitFullProjection();
                 delete("", "-wal", "-shm");
-                life.grow(100);
+                randomJournal.grow(100);
             }
-            awaitTheWholeJournal();
+            awaitFullProjection();
         }
     }
 
     @Test
-    void aReplacedStoreIsNotTakenForTheOldOne() {
+    void detectsReplacedDatabaseFile() {
         try (SqliteStore other = SqliteStore.open(directory.resolve("other.db"))) {
             RandomJournal another = new RandomJournal(32, "prop");
             another.grow(500);
             StoreProjector.rebuild(another.journal, other, sequence -> {});
         }
-        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+        try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             projector.catchUp();
             StorePosition before = store.position();
             assertThat(directory.resolve("other.db").toFile().renameTo(file.toFile()))
                     .isTrue();
             assertThat(store.position()).isNotEqualTo(before);
-            life.grow(1);
+            randomJournal.grow(1);
             assertThatThrownBy(projector::catchUp).isInstanceOf(StoreException.class);
             projector.catchUp();
         }
-        StoreProjectorIT.assertSameAsBooks(store, life.journal);
+        StoreProjectorIT.assertMatchesLedger(store, randomJournal.journal);
     }
 
     @Test
-    void aFileThatIsNoStoreIsToldUntilItIsGone() throws Exception {
+    void invalidDatabaseFileIsReportedUntilDeleted() throws Exception {
         Files.write(file, List.of("a letter".repeat(1_000)));
-        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+        try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             projector.start();
             await().until(() -> projector.health().status() == Status.DEGRADED);
             assertThat(projector.health().detail()).contains("store.db is not a SQLite database: delete it");
@@ -122,20 +122,20 @@ class LostStoreIT {
             delete("");
             await().until(() -> projector.health().status() == Status.UP);
         }
-        StoreProjectorIT.assertSameAsBooks(store, life.journal);
+        StoreProjectorIT.assertMatchesLedger(store, randomJournal.journal);
     }
 
     @Test
-    void aSnapshotAnswersFromOneMomentAndCreatesNothing() {
+    void snapshotReadsAreConsistentAndCreateNoFile() {
         assertThatThrownBy(() -> SqliteStore.openSnapshot(file))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("store.db cannot be opened");
         assertThat(file).doesNotExist();
-        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+        try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             projector.catchUp();
             StorePosition before = store.position();
             try (SqliteStore snapshot = SqliteStore.openSnapshot(file)) {
-                life.grow(100);
+                randomJournal.grow(100);
                 projector.catchUp();
                 assertThat(snapshot.position()).isEqualTo(before).isNotEqualTo(store.position());
                 assertThatThrownBy(snapshot::clear).isInstanceOf(StoreException.class);
@@ -144,7 +144,7 @@ class LostStoreIT {
     }
 
     @Test
-    void aClosedStoreStaysClosed() {
+    void closedStoreDoesNotReopen() {
         store.position();
         store.close();
         assertThatThrownBy(store::position)

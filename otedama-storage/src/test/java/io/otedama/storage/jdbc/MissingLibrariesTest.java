@@ -23,26 +23,29 @@ class MissingLibrariesTest {
     Path directory;
 
     @Test
-    void sqlite() throws Exception {
-        assertSays(SqliteStore.class, "at", Path.class, directory.resolve("store.db"), "org.xerial:sqlite-jdbc");
+    void sqliteStoreNamesMissingDriver() throws Exception {
+        assertOpenFailsWith(
+                SqliteStore.class, "at", Path.class, directory.resolve("store.db"), "org.xerial:sqlite-jdbc");
     }
 
     @Test
-    void postgres() throws Exception {
-        assertSays(PostgresStore.class, "at", String.class, "postgres://db/pool", "org.postgresql:postgresql");
+    void postgresStoreNamesMissingDriver() throws Exception {
+        assertOpenFailsWith(PostgresStore.class, "at", String.class, "postgres://db/pool", "org.postgresql:postgresql");
     }
 
     /** The error names either the JVM flags or the library, whichever is found missing first. */
     @Test
-    void chronicle() throws Exception {
-        assertSays(ChronicleSessionStore.class, "open", Path.class, directory.resolve("map"), "use FileSessionStore");
+    void chronicleStoreSuggestsFileSessionStore() throws Exception {
+        assertOpenFailsWith(
+                ChronicleSessionStore.class, "open", Path.class, directory.resolve("map"), "use FileSessionStore");
     }
 
-    private <T> void assertSays(Class<?> store, String factory, Class<T> type, T where, String remedy)
+    private <T> void assertOpenFailsWith(Class<?> store, String factory, Class<T> type, T location, String remedy)
             throws Exception {
-        Class<?> anew = loader.loadClass(store.getName());
-        MethodHandle open = MethodHandles.publicLookup().findStatic(anew, factory, MethodType.methodType(anew, type));
-        assertThatThrownBy(() -> open.invoke(where))
+        Class<?> reloaded = loader.loadClass(store.getName());
+        MethodHandle open =
+                MethodHandles.publicLookup().findStatic(reloaded, factory, MethodType.methodType(reloaded, type));
+        assertThatThrownBy(() -> open.invoke(location))
                 .isInstanceOf(PoolException.class)
                 .hasMessageContaining(remedy);
     }

@@ -22,8 +22,8 @@ class PostgresAddressTest {
         "jdbc:postgresql://db/pool?currentSchema=two&user=a, jdbc:postgresql://db/pool?user=a, two",
         "jdbc:postgresql://db/pool?user=a&currentSchema=two&ssl=true, jdbc:postgresql://db/pool?user=a&ssl=true, two"
     })
-    void peopleWriteItInSeveralWays(String written, String url, String schema) {
-        assertThat(PostgresAddress.parse(written)).isEqualTo(new PostgresAddress(url, schema));
+    void parsesAllSupportedUrlForms(String text, String url, String schema) {
+        assertThat(PostgresAddress.parse(text)).isEqualTo(new PostgresAddress(url, schema));
     }
 
     @ParameterizedTest
@@ -37,8 +37,8 @@ class PostgresAddressTest {
         "jdbc:postgresql://db:5433/pool?user=a&password=50%off, a, 50%off",
         "jdbc:postgresql://db:5433/pool?user=a&password=b@c/d, a, b@c/d"
     })
-    void aPasswordReachesTheDriverWholeAndIsNotShown(String written, String user, String password) {
-        PostgresAddress address = PostgresAddress.parse(written);
+    void passwordReachesDriverIntactAndIsNotPrinted(String text, String user, String password) {
+        PostgresAddress address = PostgresAddress.parse(text);
         assertThat(address).hasToString("schema otedama of jdbc:postgresql://db:5433/pool");
         assertThat(Driver.parseURL(address.url(), address.connectionProperties()))
                 .containsEntry("user", user)
@@ -56,40 +56,40 @@ class PostgresAddressTest {
                 "jdbc:mysql://db/pool",
                 "postgres://db/p?currentSchema=a-b"
             })
-    void whatIsNoneIsRefusedWithARemedy(String written) {
-        assertThatThrownBy(() -> PostgresAddress.parse(written)).isInstanceOf(ConfigurationException.class);
+    void rejectsInvalidAddress(String text) {
+        assertThatThrownBy(() -> PostgresAddress.parse(text)).isInstanceOf(ConfigurationException.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"db:5433", "[::1]", "[::1]:5433", "one:5433,two", "one,two:5433"})
-    void anAtSignInAParameterMakesNoLoginOfTheHosts(String hosts) {
+    void atSignInParameterIsNotParsedAsUserInfo(String hosts) {
         String url = "jdbc:postgresql://" + hosts + "/pool?user=a&password=b@c/d";
         assertThat(PostgresAddress.parse(url).url()).isEqualTo(url);
     }
 
     @Test
-    void theZoneOfAnAddressReachesTheDriver() {
+    void ipv6ZoneIdReachesDriver() {
         PostgresAddress address = PostgresAddress.parse("postgres://[fe80::1%eth0]/pool");
         assertThat(Driver.parseURL(address.url(), null)).containsEntry("PGHOST", "[fe80::1%eth0]");
     }
 
     /** PgBouncer rejects a search path as a startup parameter, and may run each transaction in a different session. */
     @Test
-    void nothingIsKeptInTheServersSession() {
+    void usesNoServerSessionState() {
         assertThat(PostgresAddress.parse("postgres://db/pool").connectionProperties())
                 .doesNotContainKey("currentSchema")
                 .containsEntry("prepareThreshold", "0");
     }
 
     @Test
-    void theAddressMayAskForStatementsThatTheServerKeeps() {
+    void urlCanEnableServerSidePreparedStatements() {
         PostgresAddress address = PostgresAddress.parse("postgres://db/pool?prepareThreshold=5");
         assertThat(Driver.parseURL(address.url(), address.connectionProperties()))
                 .containsEntry("prepareThreshold", "5");
     }
 
     @Test
-    void itsTextHasNoPassword() {
+    void toStringOmitsPassword() {
         PostgresAddress address = PostgresAddress.parse("postgres://a:secret@db/pool");
         assertThat(address).hasToString("schema otedama of jdbc:postgresql://db/pool");
         assertThat(address.ofCoin("dogecoin")).hasToString("schema otedama_dogecoin of jdbc:postgresql://db/pool");

@@ -7,16 +7,16 @@ import java.time.Duration;
 /** Starts a real PostgreSQL server for a test. */
 public final class PostgresServer {
     /** The library's default of ten seconds is too short on a busy host. */
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(40);
 
     private PostgresServer() {}
 
     /** Starts a server, with one retry: another process may take the free port before the server binds it. */
     public static EmbeddedPostgres start() throws IOException {
         try {
-            return EmbeddedPostgres.builder().setPGStartupWait(PATIENCE).start();
+            return EmbeddedPostgres.builder().setPGStartupWait(STARTUP_TIMEOUT).start();
         } catch (IOException first) {
-            return EmbeddedPostgres.builder().setPGStartupWait(PATIENCE).start();
+            return EmbeddedPostgres.builder().setPGStartupWait(STARTUP_TIMEOUT).start();
         }
     }
 }

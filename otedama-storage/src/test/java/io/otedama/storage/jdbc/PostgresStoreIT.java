@@ -82,7 +82,7 @@ class PostgresStoreIT extends QueryStoreContract {
     }
 
     @Test
-    void whoMayOnlyReadMakesNoTables() {
+    void readOnlyStoreCreatesNoTables() {
         try (PostgresStore reader = PostgresStore.readOnly(url())) {
             assertThatThrownBy(reader::position)
                     .isInstanceOf(StoreException.class)
@@ -93,26 +93,26 @@ class PostgresStoreIT extends QueryStoreContract {
     }
 
     @Test
-    void whoHasNoRightIsToldWhich() throws Exception {
+    void errorNamesMissingPrivilege() throws Exception {
         assertThat(store.position()).isEqualTo(StorePosition.NONE);
         sql("CREATE USER stranger PASSWORD 'x'");
         String url = server.getJdbcUrl("stranger", "postgres") + "&currentSchema=" + schema;
-        try (PostgresStore stranger = PostgresStore.readOnly(url)) {
-            assertThatThrownBy(stranger::position).hasMessageContaining("GRANT USAGE ON SCHEMA");
+        try (PostgresStore unprivileged = PostgresStore.readOnly(url)) {
+            assertThatThrownBy(unprivileged::position).hasMessageContaining("GRANT USAGE ON SCHEMA");
             sql("GRANT USAGE ON SCHEMA " + schema + " TO stranger");
-            assertThatThrownBy(stranger::position).hasMessageContaining("user's privileges");
+            assertThatThrownBy(unprivileged::position).hasMessageContaining("user's privileges");
         }
-        try (PostgresStore stranger = PostgresStore.at(url)) {
+        try (PostgresStore unprivileged = PostgresStore.at(url)) {
             sql("GRANT SELECT ON ALL TABLES IN SCHEMA " + schema + " TO stranger");
-            assertThat(stranger.position()).isEqualTo(StorePosition.NONE);
-            assertThat(stranger.mayWrite()).isFalse();
+            assertThat(unprivileged.position()).isEqualTo(StorePosition.NONE);
+            assertThat(unprivileged.mayWrite()).isFalse();
             assertThat(((PostgresStore) store).mayWrite()).isTrue();
-            assertThatThrownBy(stranger::tryToWrite).hasMessageContaining("user's privileges");
+            assertThatThrownBy(unprivileged::tryToWrite).hasMessageContaining("user's privileges");
         }
     }
 
     @Test
-    void whetherAPoolCouldWriteIsTriedWithoutATrace() {
+    void writeProbeCreatesNoTables() {
         PostgresStore untouched = (PostgresStore) store;
         untouched.tryToWrite();
         assertThat(untouched.exists()).isFalse();
@@ -122,7 +122,7 @@ class PostgresStoreIT extends QueryStoreContract {
     }
 
     @Test
-    void severalQuestionsAreAnsweredFromOneMoment() {
+    void queriesInOneSnapshotSeeConsistentData() {
         store.apply(shares(0, 1));
         ((PostgresStore) store).atOneMoment(moment -> {
             assertThat(moment.position().sequence()).isEqualTo(1);
@@ -149,7 +149,7 @@ class PostgresStoreIT extends QueryStoreContract {
 
     /** Simulates a failover that the former leader has not noticed yet. */
     @Test
-    void ofTwoThatWriteTheSameOneIsRefused() throws Exception {
+    void rejectsOneOfTwoConcurrentWritersOfSameBatch() throws Exception {
         int batches = 20;
         assertThat(store.position()).isEqualTo(StorePosition.NONE);
         try (PostgresStore other = PostgresStore.at(url())) {
@@ -159,7 +159,7 @@ class PostgresStoreIT extends QueryStoreContract {
                     StoreBatch next = shares(i, i + 1);
                     List<Future<Boolean>> written = new ArrayList<>();
                     for (QueryStore writer : List.of(store, other)) {
-                        written.add(writers.submit(() -> isWritten(writer, next)));
+                        written.add(writers.submit(() -> tryApply(writer, next)));
                     }
                     assertThat(written.get(0).get() ^ written.get(1).get())
                             .as("batch %d", i)
@@ -173,7 +173,7 @@ class PostgresStoreIT extends QueryStoreContract {
                 .containsExactly(new StoredWork("alice", 0, new Work(0, batches), batches));
     }
 
-    private static boolean isWritten(QueryStore writer, StoreBatch batch) {
+    private static boolean tryApply(QueryStore writer, StoreBatch batch) {
         try {
             writer.apply(batch);
             return true;
@@ -185,13 +185,13 @@ class PostgresStoreIT extends QueryStoreContract {
 
     private static void sql(String statement) throws SQLException {
         try (Connection connection = server.getPostgresDatabase().getConnection();
-                Statement order = connection.createStatement()) {
-            order.execute(statement);
+                Statement sqlStatement = connection.createStatement()) {
+            sqlStatement.execute(statement);
         }
     }
 
     @Test
-    void brokenConnectionsAreMadeAnew() throws Exception {
+    void reconnectsAfterConnectionsAreTerminated() throws Exception {
         store.apply(shares(0, 1));
         sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'otedama'");
         await().ignoreExceptionsInstanceOf(StoreException.class)
@@ -200,7 +200,7 @@ class PostgresStoreIT extends QueryStoreContract {
     }
 
     @Test
-    void tablesThatSomebodyRemovedAreMadeAnew() throws Exception {
+    void recreatesDroppedTables() throws Exception {
         store.apply(shares(0, 1));
         sql("DROP SCHEMA " + schema + " CASCADE");
         await().ignoreExceptionsInstanceOf(StoreException.class)
@@ -209,7 +209,7 @@ class PostgresStoreIT extends QueryStoreContract {
     }
 
     @Test
-    void theTablesOfAnotherProgramAreLeftAlone() throws Exception {
+    void rejectsSchemaWithForeignTables() throws Exception {
         sql("CREATE SCHEMA " + schema);
         sql("CREATE TABLE " + schema + ".photos (id INTEGER)");
         assertThatThrownBy(store::position)
@@ -218,47 +218,48 @@ class PostgresStoreIT extends QueryStoreContract {
     }
 
     /** Returns the journal of a pool that was created at the given time and started the given number of times. */
-    private static InMemoryJournal journal(long beganMillis, int starts) {
+    private static InMemoryJournal journal(long createdMillis, int starts) {
         InMemoryJournal journal = new InMemoryJournal(16);
         for (int i = 0; i < starts; i++) {
             journal.append(new BootRecord()
-                    .encode(LittleEndian.bytes(RecordView.MAX_BYTES), beganMillis + i, i + 1, Hash256.ZERO, ""));
+                    .encode(LittleEndian.bytes(RecordView.MAX_BYTES), createdMillis + i, i + 1, Hash256.ZERO, ""));
         }
         journal.flush();
         return journal;
     }
 
-    private static void fill(InMemoryJournal journal, QueryStore into) {
-        try (StoreProjector projector = new StoreProjector(journal, into)) {
+    private static void project(InMemoryJournal journal, QueryStore target) {
+        try (StoreProjector projector = new StoreProjector(journal, target)) {
             projector.catchUp();
         }
     }
 
     @ParameterizedTest
     @CsvSource({"500, 1", "2000, 5", "2000, 0"})
-    void theSchemaOfAnotherPoolIsNeitherChangedNorShown(long beganMillis, int starts) {
-        fill(journal(1_000, 3), store);
+    void schemaOfAnotherPoolIsNeitherWrittenNorRead(long createdMillis, int starts) {
+        project(journal(1_000, 3), store);
         StorePosition filled = store.position();
-        InMemoryJournal other = journal(beganMillis, starts);
+        InMemoryJournal other = journal(createdMillis, starts);
         try (PostgresStore same = PostgresStore.at(url())) {
-            List<ThrowingCallable> uses = List.of(
-                    () -> fill(other, same),
+            List<ThrowingCallable> operations = List.of(
+                    () -> project(other, same),
                     () -> StoreProjector.rebuild(other, same, sequence -> {}),
                     () -> same.query().rounds(PoolQuery.NEWEST, 1),
                     () -> same.report("now", new byte[1]),
                     same::tryToWrite);
-            uses.forEach(use ->
-                    assertThatThrownBy(use).isInstanceOf(StoreException.class).hasMessageContaining("currentSchema"));
+            operations.forEach(operation -> assertThatThrownBy(operation)
+                    .isInstanceOf(StoreException.class)
+                    .hasMessageContaining("currentSchema"));
         }
         assertThat(store.position()).isEqualTo(filled);
     }
 
     @Test
-    void aRestoredBackupAndAnotherMemberGoOn() {
-        fill(journal(1_000, 3), store);
+    void restoredBackupAndOtherClusterNodeCanReuseSchema() {
+        project(journal(1_000, 3), store);
         for (int starts : new int[] {2, 5}) {
             try (PostgresStore same = PostgresStore.at(url())) {
-                fill(journal(1_000, starts), same);
+                project(journal(1_000, starts), same);
                 assertThat(same.position().sequence()).isEqualTo(starts);
             }
         }
@@ -266,7 +267,7 @@ class PostgresStoreIT extends QueryStoreContract {
 
     /** Matches how SQL treats unquoted identifiers. */
     @Test
-    void capitalsInTheSchemaAreSmallLetters() {
+    void schemaNameIsFoldedToLowerCase() {
         try (PostgresStore capitals = PostgresStore.at(url().replace("=pool", "=Pool"))) {
             capitals.apply(shares(0, 1));
         }
@@ -274,7 +275,7 @@ class PostgresStoreIT extends QueryStoreContract {
     }
 
     @Test
-    void whatCannotBeReachedIsNamedWithoutItsPassword() {
+    void connectionErrorNamesHostButNotPassword() {
         try (PostgresStore wrong = PostgresStore.at(server.getJdbcUrl("nobody", "postgres") + "&password=secret")) {
             assertThatThrownBy(wrong::position)
                     .isInstanceOf(StoreException.class)
@@ -286,7 +287,7 @@ class PostgresStoreIT extends QueryStoreContract {
 
     /** Grafana and ad hoc SQL queries read this view. */
     @Test
-    void aViewTellsHashratesInPlainNumbers() throws Exception {
+    void hashrateViewExposesPlainNumbers() throws Exception {
         store.apply(new StoreBatch(
                 StorePosition.NONE,
                 new StorePosition(1, Hash256.ZERO),
@@ -298,9 +299,10 @@ class PostgresStoreIT extends QueryStoreContract {
                 List.of(),
                 List.of(new StoredWork("alice", 600_000, new Work(1, -1), 2))));
         try (Connection connection = server.getPostgresDatabase().getConnection();
-                Statement question = connection.createStatement();
-                ResultSet row = question.executeQuery("SELECT extract(epoch FROM time), hashes_per_second * 300 FROM "
-                        + schema + ".hashrate WHERE account = 'alice'")) {
+                Statement queryStatement = connection.createStatement();
+                ResultSet row =
+                        queryStatement.executeQuery("SELECT extract(epoch FROM time), hashes_per_second * 300 FROM "
+                                + schema + ".hashrate WHERE account = 'alice'")) {
             assertThat(row.next()).isTrue();
             assertThat(row.getLong(1)).isEqualTo(600);
             assertThat(row.getBigDecimal(2))
@@ -309,7 +311,7 @@ class PostgresStoreIT extends QueryStoreContract {
     }
 
     @Test
-    void reportsAreHeardElsewhere() throws Exception {
+    void reportsAreVisibleToOtherConnections() throws Exception {
         PostgresStore pool = (PostgresStore) store;
         assertThat(pool.newest("now", 0)).isEmpty();
         try (PostgresStore gateway = PostgresStore.readOnly(url())) {
@@ -318,17 +320,17 @@ class PostgresStoreIT extends QueryStoreContract {
             for (byte i = 1; i <= 5; i++) {
                 pool.report("now", new byte[] {i});
                 gateway.awaitReport(Duration.ofMinutes(1));
-                Report heard = gateway.newest("now", before).orElseThrow();
-                assertThat(heard.content()).containsExactly(i);
-                assertThat(heard.number()).isGreaterThan(before);
-                before = heard.number();
+                Report received = gateway.newest("now", before).orElseThrow();
+                assertThat(received.content()).containsExactly(i);
+                assertThat(received.number()).isGreaterThan(before);
+                before = received.number();
                 assertThat(gateway.newest("now", before)).isEmpty();
             }
         }
     }
 
     @Test
-    void statementsAddUp() {
+    void accountStatementsAddUp() {
         StatementsTest.check(store, query(), "pps:fee=200,reserve=9000000000");
     }
 }

@@ -47,7 +47,7 @@ final class RandomJournal {
 
     RandomJournal(long seed, String terms) {
         random = new Random(seed);
-        journal.append(new BootRecord().encode(bytes, millis, 1, hash(), "pool" + seed));
+        journal.append(new BootRecord().encode(bytes, millis, 1, randomHash(), "pool" + seed));
         PayoutTerms t = PayoutTerms.parse(terms);
         journal.append(new ConfigRecord()
                 .encode(bytes, millis, t.scheme(), t.parameterText(), t.feeBasisPoints(), 0, t.donationAccount()));
@@ -60,50 +60,50 @@ final class RandomJournal {
         return "miner" + miner;
     }
 
-    private Hash256 hash() {
+    private Hash256 randomHash() {
         byte[] hash = new byte[Hash256.BYTES];
         random.nextBytes(hash);
         return Hash256.ofInternal(hash);
     }
 
     /** Appends a job on a new tip, which is when per-share schemes credit shares. */
-    void job(long number) {
-        journal.append(
-                new JobRecord().encode(bytes, millis, new PlainJob(number, hash(), BITS), BLOCK_VALUE, BLOCK_VALUE, 0));
+    void appendJob(long number) {
+        journal.append(new JobRecord()
+                .encode(bytes, millis, new PlainJob(number, randomHash(), BITS), BLOCK_VALUE, BLOCK_VALUE, 0));
     }
 
-    void pause(Duration length) {
+    void advanceClock(Duration length) {
         millis += length.toMillis();
     }
 
     void grow(int steps) {
         for (int i = 0; i < steps; i++) {
             millis += random.nextInt(20_000);
-            int dice = random.nextInt(100);
-            if (dice < 80) {
-                share(hash(), 0);
-            } else if (dice < 85) {
-                find();
-            } else if (dice < 94) {
+            int roll = random.nextInt(100);
+            if (roll < 80) {
+                appendShare(randomHash(), 0);
+            } else if (roll < 85) {
+                findBlock();
+            } else if (roll < 94) {
                 changeBlock();
-            } else if (dice < 96) {
+            } else if (roll < 96) {
                 pay();
-            } else if (dice < 99) {
+            } else if (roll < 99) {
                 changePayment();
             } else {
-                correct();
+                appendCorrection();
             }
         }
     }
 
-    private void share(Hash256 hash, int flags) {
+    private void appendShare(Hash256 hash, int flags) {
         ShareTarget target = ShareTarget.of(Difficulty.of(1 + random.nextInt(1_000)), 1);
         journal.append(new ShareRecord()
                 .encode(bytes, millis, 1, 1 + random.nextInt(MINERS), flags, hash.toBytes(), target, BITS));
     }
 
-    private void find() {
-        Hash256 hash = hash();
+    private void findBlock() {
+        Hash256 hash = randomHash();
         long split = 0;
         if (random.nextBoolean()) {
             split = ++lastSplit;
@@ -114,60 +114,60 @@ final class RandomJournal {
             journal.append(
                     new SplitRecord().encode(bytes, millis, split, 1, BLOCK_VALUE, 0, accounts, amounts, carried));
         }
-        share(hash, ShareRecord.FLAG_BLOCK);
+        appendShare(hash, ShareRecord.FLAG_BLOCK);
         blocks.add(hash);
-        block(hash, Status.FOUND, split);
+        appendBlock(hash, Status.FOUND, split);
     }
 
     private void changeBlock() {
         if (!blocks.isEmpty()) {
             Status[] next = {Status.IN_CHAIN, Status.IN_CHAIN, Status.MATURE, Status.ORPHANED};
-            block(blocks.get(random.nextInt(blocks.size())), next[random.nextInt(next.length)], 0);
+            appendBlock(blocks.get(random.nextInt(blocks.size())), next[random.nextInt(next.length)], 0);
         }
     }
 
-    private void block(Hash256 hash, Status status, long split) {
+    private void appendBlock(Hash256 hash, Status status, long split) {
         int height = 100 + blocks.indexOf(hash);
         journal.append(new BlockRecord().encode(bytes, millis, status, height, hash, 1, 1, 1, BLOCK_VALUE, split));
     }
 
     private void pay() {
         List<PaymentIntentRecord.Output> outputs = new ArrayList<>();
-        OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
+        OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
         for (int i = 0; i < MINERS; i++) {
-            long payable = books.balance(account(i)).orElseThrow().payable();
+            long payable = ledger.balance(account(i)).orElseThrow().payable();
             if (payable > 10_000) {
                 outputs.add(new PaymentIntentRecord.Output(FIRST_MINER + i, payable, payable - 50));
             }
         }
         if (!outputs.isEmpty()) {
             openPayments.add(++lastPayment);
-            txids.add(hash());
-            List<PaymentIntentRecord.Input> inputs = List.of(new PaymentIntentRecord.Input(hash(), 0));
+            txids.add(randomHash());
+            List<PaymentIntentRecord.Input> inputs = List.of(new PaymentIntentRecord.Input(randomHash(), 0));
             journal.append(new PaymentIntentRecord()
-                    .encode(bytes, millis, lastPayment, txid(), 300, inputs, outputs, new byte[] {1, 2, 3}));
+                    .encode(bytes, millis, lastPayment, lastTxid(), 300, inputs, outputs, new byte[] {1, 2, 3}));
         }
     }
 
-    private Hash256 txid() {
+    private Hash256 lastTxid() {
         return txids.get(txids.size() - 1);
     }
 
     private void changePayment() {
         if (!openPayments.isEmpty()) {
-            int which = random.nextInt(openPayments.size());
+            int index = random.nextInt(openPayments.size());
             PaymentStatusRecord.Status[] all = PaymentStatusRecord.Status.values();
             PaymentStatusRecord.Status status = all[random.nextInt(all.length)];
-            long id = openPayments.get(which);
+            long id = openPayments.get(index);
             journal.append(
                     new PaymentStatusRecord().encode(bytes, millis, id, status, 1, txids.get(Math.toIntExact(id - 1))));
             if (status == PaymentStatusRecord.Status.CONFIRMED || status == PaymentStatusRecord.Status.CANCELLED) {
-                openPayments.remove(which);
+                openPayments.remove(index);
             }
         }
     }
 
-    private void correct() {
+    private void appendCorrection() {
         journal.append(new CorrectionRecord().encode(bytes, millis, 17, "pool:fee", account(0), "for the test"));
     }
 }

@@ -72,7 +72,7 @@ class SqliteStoreTest extends QueryStoreContract {
 
     /** The dependencies are optional: an application that adds only this module has neither. */
     @Test
-    void missingDependenciesAreNamed() throws Exception {
+    void errorNamesMissingDependencies() throws Exception {
         List<URL> present = new ArrayList<>();
         for (Class<?> type : List.of(SqliteStore.class, StoreException.class, LoggerFactory.class)) {
             present.add(type.getProtectionDomain().getCodeSource().getLocation());
@@ -80,8 +80,9 @@ class SqliteStoreTest extends QueryStoreContract {
         try (URLClassLoader application =
                 new URLClassLoader(present.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             for (String method : List.of("at", "open", "openSnapshot")) {
-                Method made = application.loadClass(SqliteStore.class.getName()).getMethod(method, Path.class);
-                assertThatThrownBy(() -> made.invoke(null, file()))
+                Method factoryMethod =
+                        application.loadClass(SqliteStore.class.getName()).getMethod(method, Path.class);
+                assertThatThrownBy(() -> factoryMethod.invoke(null, file()))
                         .cause()
                         .hasMessageContaining("org.xerial:sqlite-jdbc and com.github.ben-manes.caffeine:caffeine");
             }
@@ -89,7 +90,7 @@ class SqliteStoreTest extends QueryStoreContract {
     }
 
     @Test
-    void aKillBeforeTheCommitLeavesNothing() {
+    void crashBeforeCommitLeavesNoPartialBatch() {
         StoreBatch batch = new StoreBatch(
                 StorePosition.NONE,
                 new StorePosition(5, Hash256.ZERO),
@@ -114,14 +115,14 @@ class SqliteStoreTest extends QueryStoreContract {
     }
 
     @Test
-    void aCoinThatIsMinedAlongHasAFileBesideThePools() {
+    void mergeMinedCoinGetsItsOwnDatabaseFile() {
         try (QueryStore coin = store.ofCoin("dogecoin").orElseThrow()) {
             assertThat(coin.position()).isEqualTo(StorePosition.NONE);
             assertThat(directory.resolve("store-dogecoin.db")).exists();
         }
     }
 
-    private static List<Object> answers(PoolQuery query) {
+    private static List<Object> queryResults(PoolQuery query) {
         long day = 24 * StoredWork.HOUR_MILLIS;
         return List.of(
                 query.credits(Hash256.ZERO),
@@ -135,7 +136,7 @@ class SqliteStoreTest extends QueryStoreContract {
     }
 
     /** Writes the same rows in an older schema. The first version had no rows for the work of the whole pool. */
-    private void writeAs(int schema, Path older) throws Exception {
+    private void writeWithSchema(int schema, Path older) throws Exception {
         try (SqliteConnection writer = SqliteConnection.writer(older, Duration.ZERO)) {
             writer.change(sql -> SqliteSchema.OWN.migrate(sql, schema));
         }
@@ -161,8 +162,8 @@ class SqliteStoreTest extends QueryStoreContract {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void aStoreOfAnEarlierVersionAnswersTheSame(int schema) throws Exception {
-        Work much = new Work(3, -1);
+    void olderSchemaReturnsSameResultsBeforeAndAfterMigration(int schema) throws Exception {
+        Work largeWork = new Work(3, -1);
         long newest = 31 * 24 * StoredWork.HOUR_MILLIS + StoredWork.HOUR_MILLIS;
         store.apply(new StoreBatch(
                 StorePosition.NONE,
@@ -180,27 +181,27 @@ class SqliteStoreTest extends QueryStoreContract {
                         List.of(new Output("alice", 100, 88), new Output("bob", 10, 9)))),
                 List.of(),
                 List.of(
-                        new StoredWork("alice", 0, much, 5),
-                        new StoredWork("bob", StoredWork.BUCKET_MILLIS, much, 7),
+                        new StoredWork("alice", 0, largeWork, 5),
+                        new StoredWork("bob", StoredWork.BUCKET_MILLIS, largeWork, 7),
                         new StoredWork("bob", StoredWork.corroboratedTo(newest), new Work(0, 9), 1),
                         new StoredWork("bob", newest, new Work(0, 9), 1))));
-        List<Object> expected = answers(query());
+        List<Object> expected = queryResults(query());
         assertThat(query().work(0, StoredWork.HOUR_MILLIS))
-                .containsExactly(new StoredWork("", 0, StoredWork.HOUR_MILLIS, much.plus(much), 12));
+                .containsExactly(new StoredWork("", 0, StoredWork.HOUR_MILLIS, largeWork.plus(largeWork), 12));
         Path older = directory.resolve("older.db");
-        writeAs(schema, older);
+        writeWithSchema(schema, older);
         if (schema > 2) {
             try (SqliteStore untouched = SqliteStore.openSnapshot(older)) {
-                assertThat(answers(untouched)).isEqualTo(expected);
+                assertThat(queryResults(untouched)).isEqualTo(expected);
             }
         }
-        try (SqliteStore renewed = SqliteStore.open(older)) {
-            assertThat(answers(renewed)).isEqualTo(expected);
+        try (SqliteStore migrated = SqliteStore.open(older)) {
+            assertThat(queryResults(migrated)).isEqualTo(expected);
         }
     }
 
     @Test
-    void aNewerSchemaIsRefusedByName() throws Exception {
+    void rejectsNewerSchemaAndNamesItsVersion() throws Exception {
         sql(file(), "PRAGMA user_version = 99");
         assertThatThrownBy(() -> SqliteStore.open(file()))
                 .isInstanceOf(StoreException.class)
@@ -208,7 +209,7 @@ class SqliteStoreTest extends QueryStoreContract {
     }
 
     @Test
-    void theDatabaseOfAnotherProgramIsLeftAlone() throws Exception {
+    void rejectsForeignDatabaseWithoutModifyingIt() throws Exception {
         Path foreign = directory.resolve("foreign.db");
         sql(foreign, "CREATE TABLE photos (id INTEGER)");
         assertThatThrownBy(() -> SqliteStore.open(foreign))
@@ -218,17 +219,17 @@ class SqliteStoreTest extends QueryStoreContract {
     }
 
     @Test
-    void aFileThatIsNoDatabaseIsSaidToBeNone() throws Exception {
-        Path letter = directory.resolve("letter.db");
-        Files.write(letter, "Dear store, ".repeat(1_000).getBytes(StandardCharsets.UTF_8));
-        assertThatThrownBy(() -> SqliteStore.open(letter))
+    void rejectsFileThatIsNotSqliteDatabase() throws Exception {
+        Path textFile = directory.resolve("letter.db");
+        Files.write(textFile, "Dear store, ".repeat(1_000).getBytes(StandardCharsets.UTF_8));
+        assertThatThrownBy(() -> SqliteStore.open(textFile))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("is not a SQLite database: delete it");
-        assertThat(letter).hasSize(12_000);
+        assertThat(textFile).hasSize(12_000);
     }
 
     @Test
-    void aMissingDirectoryIsNamed() {
+    void errorNamesMissingDirectory() {
         assertThatThrownBy(() -> SqliteStore.open(directory.resolve("nowhere").resolve("store.db")))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("nowhere");
@@ -237,21 +238,21 @@ class SqliteStoreTest extends QueryStoreContract {
     /** A long-running reader makes the write-ahead log grow; without a limit it never shrinks. */
     /** Old journal records are deleted because this state is saved, and a power loss may lose the write-ahead log. */
     @Test
-    void whatTheNextStartGoesOnWithIsNotInTheLogOfChangesAlone() throws Exception {
+    void savedStateIsCheckpointedOutOfWriteAheadLog() throws Exception {
         Path file = directory.resolve("store.db");
-        Path left = directory.resolve("left.db");
+        Path copyWithoutWal = directory.resolve("left.db");
         byte[] state = {1, 2, 3};
         try (SqliteStore store = SqliteStore.open(file)) {
             store.keep(state);
-            Files.copy(file, left);
+            Files.copy(file, copyWithoutWal);
         }
-        try (SqliteStore store = SqliteStore.open(left)) {
+        try (SqliteStore store = SqliteStore.open(copyWithoutWal)) {
             assertThat(store.kept()).hasValue(state);
         }
     }
 
     @Test
-    void theLogOfChangesShrinksAgain() {
+    void writeAheadLogSizeIsLimited() {
         try (SqliteConnection writer = SqliteConnection.writer(file(), Duration.ZERO)) {
             long limit = writer.run(sql -> sql.queryInt("PRAGMA journal_size_limit"));
             assertThat(limit).isEqualTo(64 << 20);

@@ -27,7 +27,7 @@ class StatementsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"solo:fee=100", "prop:fee=100", "pplns:fee=100", "tides", "pps:fee=200,reserve=9000000000"})
-    void theyAddUpUnderEveryScheme(String scheme) {
+    void statementsMatchLedgerUnderEveryScheme(String scheme) {
         try (SqliteStore store = SqliteStore.open(directory.resolve("store.db"), Duration.ofMillis(20))) {
             check(store, store, scheme);
         }
@@ -36,23 +36,23 @@ class StatementsTest {
     /** Checks two journals in turn. The second is a prefix of the first, as after restoring an earlier backup. */
     static void check(QueryStore store, PoolQuery query, String scheme) {
         for (int rounds : List.of(12, 7)) {
-            RandomJournal pool = new RandomJournal(SEED, scheme);
-            try (StoreProjector projector = new StoreProjector(pool.journal, store)) {
+            RandomJournal randomJournal = new RandomJournal(SEED, scheme);
+            try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
                 for (int round = 1; round <= rounds; round++) {
-                    pool.job(round);
-                    pool.grow(100);
+                    randomJournal.appendJob(round);
+                    randomJournal.grow(100);
                     projector.catchUp();
                 }
             }
-            assertThatStatementsAddUp(query, pool, scheme + ", seed " + SEED);
+            assertThatStatementsAddUp(query, randomJournal, scheme + ", seed " + SEED);
         }
     }
 
-    private static void assertThatStatementsAddUp(PoolQuery query, RandomJournal pool, String what) {
+    private static void assertThatStatementsAddUp(PoolQuery query, RandomJournal randomJournal, String description) {
         long middle = 1_700_000_000_000L + 3_500_000;
         long credits = 0;
         for (OfflineLedger.Balance balance :
-                OfflineLedger.replay(pool.journal, sequence -> {}).balances()) {
+                OfflineLedger.replay(randomJournal.journal, sequence -> {}).balances()) {
             String account = balance.account();
             if (account.equals("chain")) {
                 continue;
@@ -61,10 +61,11 @@ class StatementsTest {
             Statement second = query.statement(account, middle, Long.MAX_VALUE).orElseThrow();
 
             assertThat(first.complete()).isTrue();
-            assertThat(first.opening()).as(account + " under " + what).isZero();
+            assertThat(first.opening()).as(account + " under " + description).isZero();
             assertThat(second.opening()).isEqualTo(first.credits() + first.corrections() + first.payments());
             assertThat(second.closing()).isEqualTo(balance.payable() + balance.paying());
-            assertThat(OfflineStatements.replay(pool.journal, null, account, middle, Long.MAX_VALUE, sequence -> {}))
+            assertThat(OfflineStatements.replay(
+                            randomJournal.journal, null, account, middle, Long.MAX_VALUE, sequence -> {}))
                     .contains(second);
             List<StatementLine> hourly = Stream.concat(first.lines().stream(), second.lines().stream())
                     .filter(line -> line.event().kind() == EntryKind.SHARES)
@@ -73,6 +74,6 @@ class StatementsTest {
                     .containsExactlyInAnyOrderElementsOf(hourly);
             credits += balance.miner() ? first.credits() + second.credits() : 0;
         }
-        assertThat(credits).as("miners' credits under " + what).isPositive();
+        assertThat(credits).as("miners' credits under " + description).isPositive();
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests which differences between store and journal an audit detects. */
 class StoreAuditIT {
     private final long seed = SeededRandom.seedFor(StoreAuditIT.class);
-    private final RandomJournal life = new RandomJournal(seed, "prop:fee=150");
+    private final RandomJournal randomJournal = new RandomJournal(seed, "prop:fee=150");
 
     @TempDir
     Path directory;
@@ -30,9 +30,9 @@ class StoreAuditIT {
     @BeforeEach
     void fill() {
         file = directory.resolve("store.db");
-        life.grow(1_500);
+        randomJournal.grow(1_500);
         try (SqliteStore store = SqliteStore.open(file)) {
-            StoreProjector.rebuild(life.journal, store, sequence -> {});
+            StoreProjector.rebuild(randomJournal.journal, store, sequence -> {});
         }
     }
 
@@ -52,10 +52,10 @@ class StoreAuditIT {
     }
 
     @Test
-    void aStoreBehindItsJournalDoesNotDiffer() {
-        assertThat(audit(life.journal)).isEmpty();
-        life.grow(100);
-        assertThat(audit(life.journal)).isEmpty();
+    void laggingStorePassesAudit() {
+        assertThat(audit(randomJournal.journal)).isEmpty();
+        randomJournal.grow(100);
+        assertThat(audit(randomJournal.journal)).isEmpty();
     }
 
     @ParameterizedTest
@@ -78,14 +78,14 @@ class StoreAuditIT {
                 "UPDATE position SET digest = zeroblob(32); position: record ",
                 "UPDATE position SET sequence = sequence + 1000000; position: the store goes up to record 1"
             })
-    void oneChangedNumberIsNamed(String change, String difference) throws Exception {
+    void reportsSingleModifiedValue(String change, String difference) throws Exception {
         sql(change);
-        assertThat(audit(life.journal))
+        assertThat(audit(randomJournal.journal))
                 .hasValueSatisfying(found -> assertThat(found).startsWith(difference));
     }
 
     @Test
-    void theStoreOfAnotherJournalIsToldAtOnce() {
+    void detectsStoreOfAnotherJournal() {
         RandomJournal other = new RandomJournal(seed + 1, "prop");
         other.grow(3_000);
         assertThat(audit(other.journal))
@@ -93,10 +93,10 @@ class StoreAuditIT {
     }
 
     @Test
-    void anEmptyStoreIsBehindEverything() {
+    void emptyStorePassesAudit() {
         try (SqliteStore store = SqliteStore.open(file)) {
             store.clear();
         }
-        assertThat(audit(life.journal)).isEmpty();
+        assertThat(audit(randomJournal.journal)).isEmpty();
     }
 }

@@ -65,17 +65,17 @@ class StoreProjectorIT {
         return SqliteStore.open(directory.resolve(name), Duration.ofMillis(20));
     }
 
-    static void assertSameAsBooks(PoolQuery query, InMemoryJournal journal) {
-        OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
-        assertThat(query.position().sequence()).isEqualTo(books.sequence());
-        for (OfflineLedger.Balance b : books.balances()) {
+    static void assertMatchesLedger(PoolQuery query, InMemoryJournal journal) {
+        OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
+        assertThat(query.position().sequence()).isEqualTo(ledger.sequence());
+        for (OfflineLedger.Balance b : ledger.balances()) {
             assertThat(query.account(b.account()))
                     .contains(
                             new StoredAccount(b.account(), b.miner(), b.immature(), b.payable(), b.paying(), b.paid()));
         }
         List<StoredBlock> blocks = query.blocks(PoolQuery.NEWEST, PoolQuery.MAX_PAGE);
-        assertThat(blocks).hasSameSizeAs(books.blocks());
-        for (BlockBook.Entry entry : books.blocks()) {
+        assertThat(blocks).hasSameSizeAs(ledger.blocks());
+        for (BlockBook.Entry entry : ledger.blocks()) {
             assertThat(blocks)
                     .filteredOn(b -> b.hash().equals(entry.hash()))
                     .singleElement()
@@ -122,23 +122,23 @@ class StoreProjectorIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"prop:fee=150", "pplns:fee=100", "pps:reserve=100000000000", "solo:direct=no", "tides"})
-    void theStoreHasTheBalancesOfTheBooks(String terms) {
+    void storeBalancesMatchLedger(String terms) {
         long seed = SeededRandom.seedFor(StoreProjectorIT.class);
-        RandomJournal life = new RandomJournal(seed, terms);
-        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+        RandomJournal randomJournal = new RandomJournal(seed, terms);
+        try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             for (int i = 0; i < 5; i++) {
-                life.grow(STEPS / 5);
+                randomJournal.grow(STEPS / 5);
                 projector.catchUp();
-                assertSameAsBooks(store, life.journal);
+                assertMatchesLedger(store, randomJournal.journal);
             }
         }
     }
 
     @Test
-    void theCreditsOfABlockAddUpToItsValue() {
-        RandomJournal life = new RandomJournal(11, "prop:fee=150");
-        life.grow(STEPS);
-        StoreProjector.rebuild(life.journal, store, sequence -> {});
+    void blockCreditsAddUpToBlockValue() {
+        RandomJournal randomJournal = new RandomJournal(11, "prop:fee=150");
+        randomJournal.grow(STEPS);
+        StoreProjector.rebuild(randomJournal.journal, store, sequence -> {});
         int mature = 0;
         for (StoredBlock block : store.blocks(PoolQuery.NEWEST, PoolQuery.MAX_PAGE)) {
             List<Credit> credits = store.credits(block.hash()).credits();
@@ -154,42 +154,42 @@ class StoreProjectorIT {
     }
 
     @Test
-    void aShareDatedYearsAheadErasesNoHistoryAlsoInARebuild() {
-        RandomJournal life = new RandomJournal(13, "pplns");
-        life.grow(STEPS / 5);
+    void shareDatedYearsAheadErasesNoHistoryEvenOnRebuild() {
+        RandomJournal randomJournal = new RandomJournal(13, "pplns");
+        randomJournal.grow(STEPS / 5);
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
         ShareRecord share = new ShareRecord();
-        try (JournalCursor cursor = life.journal.readFrom(1)) {
+        try (JournalCursor cursor = randomJournal.journal.readFrom(1)) {
             while (cursor.next() && cursor.record().type() != RecordType.SHARE) {}
             cursor.record().copyTo(bytes, 0, 0);
         }
         long from = share.wrap(bytes, 0).epochMillis();
         long to = from + Duration.ofDays(20).toMillis();
         List<StoredWork> history;
-        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+        try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             projector.catchUp();
             history = store.work(from, to);
             bytes.putLong(TIME_OFFSET, from + Duration.ofDays(3_650).toMillis());
-            life.journal.append(share);
-            life.journal.flush();
+            randomJournal.journal.append(share);
+            randomJournal.journal.flush();
             projector.catchUp();
         }
         assertThat(store.work(share.epochMillis(), share.epochMillis() + 1)).hasSize(1);
         assertThat(store.work(from, to)).isNotEmpty().isEqualTo(history);
 
-        StoreProjector.rebuild(life.journal, store, sequence -> {});
+        StoreProjector.rebuild(randomJournal.journal, store, sequence -> {});
         assertThat(store.work(from, to)).isEqualTo(history);
     }
 
     @Test
-    void theHashrateHistoryHasTheWorkOfEveryShare() {
-        RandomJournal life = new RandomJournal(12, "pplns");
-        life.grow(STEPS);
-        StoreProjector.rebuild(life.journal, store, sequence -> {});
+    void hashrateHistoryIncludesWorkOfEveryShare() {
+        RandomJournal randomJournal = new RandomJournal(12, "pplns");
+        randomJournal.grow(STEPS);
+        StoreProjector.rebuild(randomJournal.journal, store, sequence -> {});
         Work credited = Work.ZERO;
         long first = 0;
         ShareRecord share = new ShareRecord();
-        try (JournalCursor cursor = life.journal.readFrom(1)) {
+        try (JournalCursor cursor = randomJournal.journal.readFrom(1)) {
             while (cursor.next()) {
                 if (cursor.record().type() == RecordType.SHARE) {
                     share.wrap(cursor.record());
@@ -209,68 +209,68 @@ class StoreProjectorIT {
     }
 
     @Test
-    void aRebuiltStoreHasTheRowsOfOneThatFollowed() throws Exception {
+    void rebuiltStoreMatchesIncrementallyProjectedStore() throws Exception {
         long seed = SeededRandom.seedFor(StoreProjectorIT.class);
-        RandomJournal life = new RandomJournal(seed, "prop:fee=150");
+        RandomJournal randomJournal = new RandomJournal(seed, "prop:fee=150");
         Random pace = new Random(seed);
         for (int grown = 0; grown < STEPS; ) {
             // Each iteration starts a new projector.
-            try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+            try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
                 for (int i = 0; i < 3; i++) {
                     int steps = 1 + pace.nextInt(120);
-                    life.grow(steps);
-                    life.pause(Duration.ofDays(pace.nextInt(50)));
+                    randomJournal.grow(steps);
+                    randomJournal.advanceClock(Duration.ofDays(pace.nextInt(50)));
                     grown += steps;
                     projector.catchUp();
                 }
             }
         }
         try (SqliteStore rebuilt = open("rebuilt.db")) {
-            StoreProjector.rebuild(life.journal, rebuilt, sequence -> {});
+            StoreProjector.rebuild(randomJournal.journal, rebuilt, sequence -> {});
         }
         assertThat(dump(directory.resolve("store.db"))).isEqualTo(dump(directory.resolve("rebuilt.db")));
     }
 
     @Test
-    void aRestartReadsOnlyWhatCameSince() {
-        RandomJournal life = new RandomJournal(7, "pps:reserve=100000000000");
-        life.grow(STEPS);
-        StoreProjector.rebuild(life.journal, store, sequence -> {});
-        long taken = life.journal.durableSequence();
-        life.grow(STEPS);
-        JournalSource rest = new JournalSource() {
+    void restartReadsOnlyNewRecords() {
+        RandomJournal randomJournal = new RandomJournal(7, "pps:reserve=100000000000");
+        randomJournal.grow(STEPS);
+        StoreProjector.rebuild(randomJournal.journal, store, sequence -> {});
+        long lastProjected = randomJournal.journal.durableSequence();
+        randomJournal.grow(STEPS);
+        JournalSource remainingRecords = new JournalSource() {
             @Override
             public JournalCursor readFrom(long sequence) {
-                assertThat(sequence).isGreaterThanOrEqualTo(taken);
-                return life.journal.readFrom(sequence);
+                assertThat(sequence).isGreaterThanOrEqualTo(lastProjected);
+                return randomJournal.journal.readFrom(sequence);
             }
 
             @Override
             public long firstSequence() {
-                return taken;
+                return lastProjected;
             }
         };
-        try (StoreProjector projector = new StoreProjector(rest, store)) {
+        try (StoreProjector projector = new StoreProjector(remainingRecords, store)) {
             projector.catchUp();
         }
-        assertSameAsBooks(store, life.journal);
+        assertMatchesLedger(store, randomJournal.journal);
     }
 
     @Test
-    void aStoreOfAnotherJournalIsFilledAgain() {
+    void storeOfAnotherJournalIsRebuilt() {
         RandomJournal other = new RandomJournal(1, "prop");
         other.grow(STEPS);
         StoreProjector.rebuild(other.journal, store, sequence -> {});
-        RandomJournal life = new RandomJournal(2, "prop");
-        life.grow(2 * STEPS);
-        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+        RandomJournal randomJournal = new RandomJournal(2, "prop");
+        randomJournal.grow(2 * STEPS);
+        try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             projector.catchUp();
         }
-        assertSameAsBooks(store, life.journal);
+        assertMatchesLedger(store, randomJournal.journal);
     }
 
     @Test
-    void aStoreAheadOfItsJournalIsFilledAgain() {
+    void storeAheadOfJournalIsRebuilt() {
         RandomJournal longer = new RandomJournal(3, "prop");
         longer.grow(STEPS);
         StoreProjector.rebuild(longer.journal, store, sequence -> {});
@@ -279,60 +279,60 @@ class StoreProjectorIT {
         try (StoreProjector projector = new StoreProjector(shorter.journal, store)) {
             projector.catchUp();
         }
-        assertSameAsBooks(store, shorter.journal);
+        assertMatchesLedger(store, shorter.journal);
     }
 
     @Test
-    void aLockedStoreIsCaughtUpLater() throws Exception {
-        RandomJournal life = new RandomJournal(4, "prop");
-        life.grow(200);
-        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+    void lockedStoreCatchesUpOnceUnlocked() throws Exception {
+        RandomJournal randomJournal = new RandomJournal(4, "prop");
+        randomJournal.grow(200);
+        try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             projector.catchUp();
             StorePosition before = store.position();
             try (Connection other = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("store.db"));
                     Statement lock = other.createStatement()) {
                 lock.execute("BEGIN IMMEDIATE");
-                life.grow(200);
+                randomJournal.grow(200);
                 assertThatThrownBy(projector::catchUp)
                         .isInstanceOf(StoreException.class)
                         .hasMessageContaining("locked by another program");
                 assertThat(store.position()).isEqualTo(before);
                 projector.start();
                 await().until(() -> projector.health().status() == ComponentHealth.Status.DEGRADED);
-                life.grow(200); // The journal keeps growing meanwhile.
+                randomJournal.grow(200); // The journal keeps growing meanwhile.
                 lock.execute("ROLLBACK");
             }
-            long end = life.journal.durableSequence();
+            long end = randomJournal.journal.durableSequence();
             await().until(() -> store.position().sequence() == end);
             await().until(() -> projector.health().status() == ComponentHealth.Status.UP);
         }
-        assertSameAsBooks(store, life.journal);
+        assertMatchesLedger(store, randomJournal.journal);
     }
 
     @Test
-    void aStoreThatSomebodyElseEmptiedIsFilledAgain() {
-        RandomJournal life = new RandomJournal(5, "prop");
-        life.grow(200);
-        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+    void externallyClearedStoreIsRebuilt() {
+        RandomJournal randomJournal = new RandomJournal(5, "prop");
+        randomJournal.grow(200);
+        try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             projector.catchUp();
             store.clear();
-            life.grow(200);
+            randomJournal.grow(200);
             assertThatThrownBy(projector::catchUp).isInstanceOf(StoreException.class);
             projector.catchUp();
         }
-        assertSameAsBooks(store, life.journal);
+        assertMatchesLedger(store, randomJournal.journal);
     }
 
     @Test
-    void theThreadFollowsAndEndsWithTheLastRecord() {
-        RandomJournal life = new RandomJournal(6, "prop");
-        life.grow(100);
-        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+    void backgroundThreadFollowsJournalAndCatchesUpOnClose() {
+        RandomJournal randomJournal = new RandomJournal(6, "prop");
+        randomJournal.grow(100);
+        try (StoreProjector projector = new StoreProjector(randomJournal.journal, store)) {
             projector.start();
-            await().until(() -> store.position().sequence() == life.journal.durableSequence());
+            await().until(() -> store.position().sequence() == randomJournal.journal.durableSequence());
             await().until(() -> projector.health().detail().contains("in sync"));
-            life.grow(100);
+            randomJournal.grow(100);
         }
-        assertSameAsBooks(store, life.journal);
+        assertMatchesLedger(store, randomJournal.journal);
     }
 }

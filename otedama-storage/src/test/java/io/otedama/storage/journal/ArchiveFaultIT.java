@@ -19,24 +19,24 @@ class ArchiveFaultIT {
 
     @ParameterizedTest
     @EnumSource(Fault.class)
-    void whicheverOperationFailsEveryRecordIsThere(Fault fault) {
+    void noRecordIsLostWhenAnyArchivingOperationFails(Fault fault) {
         boolean fired = true;
         for (long n = 1; fired; n++) {
-            for (boolean power : new boolean[] {true, false}) {
+            for (boolean powerLoss : new boolean[] {true, false}) {
                 try {
-                    fired = archive(fault, n, power);
+                    fired = archiveWithFault(fault, n, powerLoss);
                 } catch (IOException | RuntimeException | AssertionError e) {
-                    fail(fault + " at operation " + n + (power ? ", then a power loss" : ", then a kill"), e);
+                    fail(fault + " at operation " + n + (powerLoss ? ", then a power loss" : ", then a kill"), e);
                 }
             }
         }
     }
 
-    private static boolean archive(Fault fault, long n, boolean power) throws IOException {
+    private static boolean archiveWithFault(Fault fault, long n, boolean powerLoss) throws IOException {
         FaultyDisk disk = new FaultyDisk(new Random(n));
-        JournalWorkload work = new JournalWorkload(disk, new Random(1));
-        FileJournal journal = disk.openJournal(JournalWorkload.SMALL, work.clock);
-        work.run(journal, BATCHES);
+        JournalWorkload workload = new JournalWorkload(disk, new Random(1));
+        FileJournal journal = disk.openJournal(JournalWorkload.SMALL, workload.clock);
+        workload.run(journal, BATCHES);
         disk.failAt(n, fault);
         try {
             journal.archiveNow(Long.MAX_VALUE);
@@ -44,21 +44,21 @@ class ArchiveFaultIT {
             assertThat(disk.fired()).as("%s", e).isTrue();
         }
         boolean fired = disk.fired();
-        if (!disk.isOff()) {
-            work.check(journal);
+        if (!disk.isPoweredOff()) {
+            workload.check(journal);
         }
         journal.abandon();
-        if (power) {
+        if (powerLoss) {
             disk.powerLoss();
         } else {
             disk.kill();
         }
-        try (FileJournal next = disk.openJournal(JournalWorkload.SMALL, work.clock)) {
-            work.check(next);
-            next.archiveNow(Long.MAX_VALUE);
-            work.check(next);
-            work.run(next, 2);
-            work.check(next);
+        try (FileJournal reopened = disk.openJournal(JournalWorkload.SMALL, workload.clock)) {
+            workload.check(reopened);
+            reopened.archiveNow(Long.MAX_VALUE);
+            workload.check(reopened);
+            workload.run(reopened, 2);
+            workload.check(reopened);
         }
         List<String> names = disk.list();
         assertThat(names).noneMatch(name -> name.endsWith(Segment.TEMP_SUFFIX));

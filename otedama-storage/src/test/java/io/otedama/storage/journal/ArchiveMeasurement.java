@@ -35,21 +35,21 @@ final class ArchiveMeasurement {
         try (FileJournal journal = FileJournal.open(directory, config)) {
             write(journal, shares);
             print("journal", directory, read(journal));
-            long begun = cpuNanos();
+            long startNanos = cpuNanos();
             journal.archiveNow(Long.MAX_VALUE);
-            System.out.printf("archived in %.2f s of the processor%n", (cpuNanos() - begun) / 1e9);
+            System.out.printf("archived in %.2f s of the processor%n", (cpuNanos() - startNanos) / 1e9);
             print("archive", directory, read(journal));
         }
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         FileJournal.open(directory, config).close();
-        System.out.printf("opened and closed in %.3f s%n", (System.nanoTime() - begun) / 1e9);
+        System.out.printf("opened and closed in %.3f s%n", (System.nanoTime() - startNanos) / 1e9);
     }
 
     private static long cpuNanos() {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
-    private static void print(String what, Path directory, double seconds) {
+    private static void print(String label, Path directory, double seconds) {
         long bytes = 0;
         long shares = 0;
         try (JournalReader reader = JournalReader.open(directory)) {
@@ -61,11 +61,11 @@ final class ArchiveMeasurement {
         }
         System.out.printf(
                 "%s: %.2f bytes a share in closed files; all read in %.2f s of the processor%n",
-                what, (double) bytes / shares, seconds);
+                label, (double) bytes / shares, seconds);
     }
 
     private static double read(FileJournal journal) {
-        long begun = cpuNanos();
+        long startNanos = cpuNanos();
         long sum = 0;
         try (JournalCursor cursor = journal.readFrom(1)) {
             while (cursor.next()) {
@@ -75,7 +75,7 @@ final class ArchiveMeasurement {
         if (sum == 0) {
             throw new IllegalStateException("nothing was read");
         }
-        return (cpuNanos() - begun) / 1e9;
+        return (cpuNanos() - startNanos) / 1e9;
     }
 
     /**

@@ -39,12 +39,12 @@ class ArchiveTest {
      * Returns a random record: usually a share, sometimes another type, and occasionally bytes that no pool would
      * write.
      */
-    private static ByteBuffer random(Random random, long millis) {
+    private static ByteBuffer randomRecord(Random random, long millis) {
         boolean isShare = random.nextInt(10) > 0;
         int length = isShare ? ShareRecord.BYTES : RecordView.HEADER_BYTES + random.nextInt(600);
         ByteBuffer bytes = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
-        boolean isWild = random.nextInt(20) == 0;
-        if (isWild || !isShare) {
+        boolean isGarbage = random.nextInt(20) == 0;
+        if (isGarbage || !isShare) {
             random.nextBytes(bytes.array());
         } else {
             bytes.putLong(24, millis / 10_000).putInt(32, random.nextInt(500));
@@ -56,7 +56,7 @@ class ArchiveTest {
         }
         RecordType other = random.nextBoolean() ? RecordType.JOB : RecordType.PAYMENT_NOTE;
         bytes.putInt(0, length).put(4, (byte) (isShare ? RecordType.SHARE : other).code());
-        if (!isWild) {
+        if (!isGarbage) {
             bytes.putShort(6, (short) 0).put(5, (byte) 1).putLong(16, millis);
         }
         return bytes;
@@ -69,7 +69,7 @@ class ArchiveTest {
         return copy.array();
     }
 
-    private static byte[] cut(byte[] record) {
+    private static byte[] withTruncatedHash(byte[] record) {
         ShareRecord view = new ShareRecord();
         view.wrap(ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN), 0);
         if (view.type() == RecordType.SHARE) {
@@ -83,7 +83,7 @@ class ArchiveTest {
         long millis = 1_700_000_000_000L;
         for (int i = 1; i <= RECORDS; i++) {
             millis += random.nextInt(50) - 2;
-            ByteBuffer bytes = random(random, millis);
+            ByteBuffer bytes = randomRecord(random, millis);
             RecordView record = new RecordView().wrap(bytes, 0);
             journal.append(record);
             record.assignSequence(i);
@@ -103,7 +103,7 @@ class ArchiveTest {
         assertThat(cursor.next()).isFalse();
     }
 
-    private static void assertReadsOthers(JournalCursor cursor, List<byte[]> expected, int from) {
+    private static void assertReadsNonShares(JournalCursor cursor, List<byte[]> expected, int from) {
         for (int i = from; i <= expected.size(); i++) {
             if (expected.get(i - 1)[4] != RecordType.SHARE.code()) {
                 assertThat(cursor.next()).as("record %s", i).isTrue();
@@ -115,10 +115,10 @@ class ArchiveTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void everyRecordComesBackAsItWas(boolean whole) throws IOException {
+    void everyRecordRoundTripsThroughArchives(boolean wholeHashes) throws IOException {
         long seed = SeededRandom.seedFor(ArchiveTest.class);
         Random random = new Random(seed);
-        JournalConfig config = SMALL.withWholeHashes(whole);
+        JournalConfig config = SMALL.withWholeHashes(wholeHashes);
         try (FileJournal journal = disk.openJournal(config, clock)) {
             List<byte[]> written = write(journal, random);
             JournalReader before = disk.openReader();
@@ -132,8 +132,8 @@ class ArchiveTest {
             assertThat(files).hasSizeGreaterThan(4);
             assertThat(files.subList(0, files.size() - 1))
                     .allSatisfy(file -> assertThat(file.file()).endsWith(Segment.ARCHIVE_SUFFIX));
-            if (!whole) {
-                written.subList(0, (int) last - 1).forEach(ArchiveTest::cut);
+            if (!wholeHashes) {
+                written.subList(0, (int) last - 1).forEach(ArchiveTest::withTruncatedHash);
             }
             assertReads(journal.readFrom(1), written, 1);
             assertThat(before.segments())
@@ -143,78 +143,78 @@ class ArchiveTest {
             for (int i = 0; i < 10; i++) {
                 int from = 1 + random.nextInt(RECORDS);
                 assertReads(before.readFrom(from), written, from);
-                assertReadsOthers(before.readWithoutShares(from), written, from);
-                assertReadsOthers(journal.readWithoutShares(from), written, from);
+                assertReadsNonShares(before.readWithoutShares(from), written, from);
+                assertReadsNonShares(journal.readWithoutShares(from), written, from);
             }
         }
-        try (FileJournal again = disk.openJournal(config, clock)) {
-            assertThat(again.firstSequence()).isEqualTo(1);
-            assertThat(again.durableSequence()).isEqualTo(RECORDS);
+        try (FileJournal reopened = disk.openJournal(config, clock)) {
+            assertThat(reopened.firstSequence()).isEqualTo(1);
+            assertThat(reopened.durableSequence()).isEqualTo(RECORDS);
         }
     }
 
     @Test
-    void onlyWhatNoStartNeedsIsArchivedAndOldOnesCanBeDeleted() throws IOException {
+    void archivesOnlySegmentsNotNeededAtStartupAndDeletesExpiredOnes() throws IOException {
         try (FileJournal journal =
                 disk.openJournal(SMALL.withRetention(Retention.younger(Duration.ofDays(1))), clock)) {
             write(journal, new Random(2));
             long third = disk.openReader().segments().get(2).firstSequence();
             journal.archiveNow(third - 1);
-            assertThat(archives()).isEqualTo(1);
+            assertThat(archiveCount()).isEqualTo(1);
             journal.archiveNow(third);
-            assertThat(archives()).isEqualTo(2);
+            assertThat(archiveCount()).isEqualTo(2);
             journal.retain(third);
             clock.advance(Duration.ofDays(2));
             write(journal, new Random(3));
             assertThat(journal.firstSequence()).isEqualTo(third);
-            assertThat(archives()).isZero();
+            assertThat(archiveCount()).isZero();
         }
     }
 
-    private long archives() throws IOException {
+    private long archiveCount() throws IOException {
         return disk.list().stream().filter(Segment::isArchiveName).count();
     }
 
     @Test
-    void theDirectoryRemembersWhatItKeeps() throws IOException {
+    void wholeHashesSettingPersistsAcrossReopen() throws IOException {
         disk.openJournal(SMALL.withWholeHashes(true), clock).close();
         try (FileJournal journal = disk.openJournal(SMALL, clock)) {
             List<byte[]> written = write(journal, new Random(4));
             journal.archiveNow(Long.MAX_VALUE);
-            assertThat(archives()).isGreaterThan(3);
+            assertThat(archiveCount()).isGreaterThan(3);
             assertReads(journal.readFrom(1), written, 1);
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
-    void aFileWhoseNameADiskForgetsForAMomentIsFound(int which) throws IOException {
+    void findsFileTemporarilyMissingFromDirectoryListing(int which) throws IOException {
         List<byte[]> written;
         try (FileJournal journal = disk.openJournal(SMALL.withWholeHashes(true), clock)) {
             written = write(journal, new Random(7));
             journal.archiveNow(Long.MAX_VALUE);
         }
         List<JournalSegment> all = disk.openReader().segments();
-        String forgotten = Segment.archive(all.get(which).firstSequence()).name();
+        String omittedName = Segment.archive(all.get(which).firstSequence()).name();
         AtomicBoolean listed = new AtomicBoolean();
-        JournalDisk forgetful = (JournalDisk) Proxy.newProxyInstance(
+        JournalDisk flakyDisk = (JournalDisk) Proxy.newProxyInstance(
                 JournalDisk.class.getClassLoader(), new Class<?>[] {JournalDisk.class}, (proxy, method, args) -> {
-                    Object answer = method.invoke(disk, args);
+                    Object result = method.invoke(disk, args);
                     if (method.getName().equals("list") && !listed.getAndSet(true)) {
-                        ((List<?>) answer).remove(forgotten);
+                        ((List<?>) result).remove(omittedName);
                     }
-                    return answer;
+                    return result;
                 });
-        JournalReader reader = JournalReader.open(forgetful);
+        JournalReader reader = JournalReader.open(flakyDisk);
         assertThat(reader.segments()).isEqualTo(all);
         assertReads(reader.readFrom(1), written, 1);
         assertThat(listed).isTrue();
     }
 
     @Test
-    void aDamagedArchiveRefusesNoRecordWhenOldOnesAreToGo() throws IOException {
-        JournalConfig day = SMALL.withRetention(Retention.younger(Duration.ofDays(1)));
-        try (FileJournal journal = disk.openJournal(day, clock)) {
+    void corruptArchiveDoesNotBlockAppendsDuringRetentionCleanup() throws IOException {
+        JournalConfig oneDayRetention = SMALL.withRetention(Retention.younger(Duration.ofDays(1)));
+        try (FileJournal journal = disk.openJournal(oneDayRetention, clock)) {
             write(journal, new Random(8));
             journal.archiveNow(Long.MAX_VALUE);
             long second = disk.openReader().segments().get(1).firstSequence();
@@ -228,31 +228,31 @@ class ArchiveTest {
     }
 
     @Test
-    void recordsDoNotWaitUntilYearsOfOldOnesAreDeleted() throws IOException {
-        JournalConfig day = SMALL.withRetention(Retention.younger(Duration.ofDays(1)));
-        try (FileJournal journal = disk.openJournal(day, clock)) {
+    void expiredSegmentsAreDeletedInBoundedBatches() throws IOException {
+        JournalConfig oneDayRetention = SMALL.withRetention(Retention.younger(Duration.ofDays(1)));
+        try (FileJournal journal = disk.openJournal(oneDayRetention, clock)) {
             while (disk.list().size() < 3 * SegmentChain.MAX_DELETES_PER_ROLLOVER) {
                 write(journal, new Random(10));
             }
             journal.retain(Long.MAX_VALUE);
             clock.advance(Duration.ofDays(2));
             int before = disk.list().size();
-            int most = 0;
+            int maxDeleted = 0;
             for (int i = 0; i < RECORDS; i++) {
-                journal.append(new RecordView().wrap(random(new Random(i), clock.epochMillis()), 0));
+                journal.append(new RecordView().wrap(randomRecord(new Random(i), clock.epochMillis()), 0));
                 journal.flush();
                 int now = disk.list().size();
-                most = Math.max(most, before - now);
+                maxDeleted = Math.max(maxDeleted, before - now);
                 before = now;
             }
             // Minus one, because a new segment is also created.
-            assertThat(most).isEqualTo(SegmentChain.MAX_DELETES_PER_ROLLOVER - 1);
+            assertThat(maxDeleted).isEqualTo(SegmentChain.MAX_DELETES_PER_ROLLOVER - 1);
             assertThat(disk.list()).hasSizeLessThan(2 * SegmentChain.MAX_DELETES_PER_ROLLOVER);
         }
     }
 
     @Test
-    void aStartReadsNoArchive() throws IOException {
+    void startupReadsNoArchive() throws IOException {
         try (FileJournal journal = disk.openJournal(SMALL, clock)) {
             write(journal, new Random(5));
             journal.archiveNow(Long.MAX_VALUE);
@@ -270,7 +270,7 @@ class ArchiveTest {
     }
 
     @Test
-    void aDiskThatStaysFullIsSaidOnceNotInEachRound() throws IOException {
+    void persistentlyFullDiskIsLoggedOnlyOnce() throws IOException {
         try (FileJournal journal = disk.openJournal(SMALL, clock)) {
             write(journal, new Random(3));
         }
@@ -290,7 +290,7 @@ class ArchiveTest {
     }
 
     @Test
-    void aFlippedBitIsFoundAndSaidWhere() throws IOException {
+    void verifyDetectsFlippedBitAndNamesArchive() throws IOException {
         Random random = new Random(6);
         try (FileJournal journal = disk.openJournal(SMALL, clock)) {
             write(journal, random);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class BackgroundForceTest {
     @Test
-    void itGoesOnAfterAnError() throws InterruptedException {
+    void periodicTaskKeepsRunningAfterError() throws InterruptedException {
         CountDownLatch calls = new CountDownLatch(2);
         ScheduledExecutorService force = FileJournal.schedulePeriodicForce(Duration.ofMillis(1), () -> {
             calls.countDown();

@@ -23,7 +23,7 @@ class DamageIT {
     private static final int PER_BATCH = 4;
     private static final int RECORDS = BATCHES * PER_BATCH;
 
-    private final JournalWorkload work = new JournalWorkload(new FaultyDisk(new Random(1)), new Random(1));
+    private final JournalWorkload workload = new JournalWorkload(new FaultyDisk(new Random(1)), new Random(1));
     private FaultyDisk disk;
 
     @BeforeEach
@@ -32,11 +32,11 @@ class DamageIT {
     }
 
     private FileJournal open() {
-        return disk.openJournal(JournalWorkload.SMALL, work.clock);
+        return disk.openJournal(JournalWorkload.SMALL, workload.clock);
     }
 
     /** Writes a journal of three segments, the last one not full. */
-    private FileJournal written() {
+    private FileJournal writeJournal() {
         FileJournal journal = open();
         for (int i = 1; i <= RECORDS; i++) {
             journal.append(TestRecord.of(i, TestRecord.MIN_BYTES + i % 100));
@@ -54,7 +54,7 @@ class DamageIT {
     }
 
     /** Reopens the journal and returns the IDs of its records, or the exception that reports damage. */
-    private Object reopened() {
+    private Object reopenAndRead() {
         try (FileJournal journal = open()) {
             return JournalWorkload.read(journal);
         } catch (JournalDamagedException e) {
@@ -65,18 +65,18 @@ class DamageIT {
     }
 
     @Test
-    void everyChangedByteOfACleanJournalIsReportedOrWithoutEffect() throws Exception {
-        written().close();
+    void everyCorruptedByteOfCleanJournalIsReportedOrHarmless() throws Exception {
+        writeJournal().close();
         assertThat(segments()).hasSizeGreaterThan(2);
         List<Long> all = ids(RECORDS);
         int reported = 0;
         for (String name : segments()) {
             int length = disk.content(name).length;
             for (int offset = 0; offset < length; offset += STEP) {
-                FaultyDisk whole = disk;
-                disk = copyOf(whole);
+                FaultyDisk intactDisk = disk;
+                disk = copyOf(intactDisk);
                 disk.flip(name, offset, 1 << offset % 8);
-                Object found = reopened();
+                Object found = reopenAndRead();
                 if (found instanceof JournalDamagedException damage) {
                     reported++;
                     assertThat(damage.segment()).endsWith(name);
@@ -84,37 +84,37 @@ class DamageIT {
                 } else {
                     assertThat(found).as("%s, byte %d", name, offset).isEqualTo(all);
                 }
-                disk = whole;
+                disk = intactDisk;
             }
         }
         assertThat(reported).isGreaterThan(RECORDS * TestRecord.MIN_BYTES / STEP);
     }
 
     @Test
-    void withoutACleanCloseAtMostTheLastBatchIsCutOff() throws Exception {
-        written();
+    void afterUncleanShutdownAtMostLastBatchIsTruncated() throws Exception {
+        writeJournal();
         disk.kill();
         String last = segments().get(segments().size() - 1);
-        int cut = 0;
+        int truncations = 0;
         for (int offset = 0; offset < disk.content(last).length; offset += STEP) {
-            FaultyDisk whole = disk;
-            disk = copyOf(whole);
+            FaultyDisk intactDisk = disk;
+            disk = copyOf(intactDisk);
             disk.delete(DurableMark.FILE);
             disk.flip(last, offset, 0x10);
-            Object found = reopened();
+            Object found = reopenAndRead();
             if (found instanceof List<?> records) {
                 assertThat(records.size()).isGreaterThanOrEqualTo(RECORDS - PER_BATCH);
                 assertThat(records).isEqualTo(ids(records.size()));
-                cut += records.size() < RECORDS ? 1 : 0;
+                truncations += records.size() < RECORDS ? 1 : 0;
             }
-            disk = whole;
+            disk = intactDisk;
         }
-        assertThat(cut).isGreaterThan(TestRecord.MIN_BYTES / STEP);
+        assertThat(truncations).isGreaterThan(TestRecord.MIN_BYTES / STEP);
     }
 
     @Test
-    void theMarkOfAPoolThatWasKilledProvesItsLastBatch() throws Exception {
-        written();
+    void durableMarkRevealsCorruptionInLastBatchAfterKill() throws Exception {
+        writeJournal();
         disk.kill();
         String last = segments().get(segments().size() - 1);
         byte[] content = disk.content(last);
@@ -123,51 +123,51 @@ class DamageIT {
             end--;
         }
         disk.flip(last, end - 1, 1);
-        assertThat(reopened())
+        assertThat(reopenAndRead())
                 .isInstanceOf(JournalDamagedException.class)
                 .asString()
                 .contains(last, "everything up to " + RECORDS + " was durable", "nothing was changed");
     }
 
     @Test
-    void aMissingSegmentIsReported() throws Exception {
-        written().close();
+    void reportsMissingLastSegment() throws Exception {
+        writeJournal().close();
         List<String> names = segments();
         disk.delete(names.get(names.size() - 1));
-        assertThat(reopened()).isInstanceOf(JournalDamagedException.class);
+        assertThat(reopenAndRead()).isInstanceOf(JournalDamagedException.class);
     }
 
     @Test
-    void allSegmentsMissingIsReported() throws Exception {
-        written().close();
+    void reportsThatAllSegmentsAreMissing() throws Exception {
+        writeJournal().close();
         for (String name : segments()) {
             disk.delete(name);
         }
-        assertThat(reopened()).asString().contains("no segment at all", RECORDS + " records");
+        assertThat(reopenAndRead()).asString().contains("no segment at all", RECORDS + " records");
     }
 
     @Test
-    void aHoleBetweenSegmentsIsReportedWithItsPlace() throws Exception {
-        written().close();
+    void reportsGapBetweenSegmentsWithItsLocation() throws Exception {
+        writeJournal().close();
         String first = segments().get(0);
         disk.delete(segments().get(1));
-        assertThat(reopened()).asString().contains(first, "is missing or unreadable");
+        assertThat(reopenAndRead()).asString().contains(first, "is missing or unreadable");
     }
 
     @Test
-    void aHalfMadeSegmentIsNoObstacle() throws Exception {
-        written();
+    void unfinishedSegmentIsDeletedOnOpen() throws Exception {
+        writeJournal();
         disk.kill();
         try (JournalFile half = disk.create(Segment.name(RECORDS + 1) + Segment.TEMP_SUFFIX)) {
             half.write(ByteBuffer.wrap(new byte[30]), 0);
         }
-        assertThat(reopened()).isEqualTo(ids(RECORDS));
+        assertThat(reopenAndRead()).isEqualTo(ids(RECORDS));
         assertThat(disk.list()).noneMatch(name -> name.endsWith(Segment.TEMP_SUFFIX));
     }
 
     @Test
-    void aNewerFormatIsRefusedByName() throws Exception {
-        written().close();
+    void rejectsNewerFormatAndNamesSegment() throws Exception {
+        writeJournal().close();
         String name = segments().get(0);
         ByteBuffer header = ByteBuffer.wrap(disk.content(name), 0, Segment.HEADER_BYTES)
                 .slice()

@@ -25,39 +25,40 @@ final class DayBlock {
     /** The number of slots whose records fit into one archive block. */
     static final int SLOTS = 10;
 
-    private static final int MOST_PACKED_BYTES = 1 << 20;
+    private static final int MAX_COMPRESSED_BYTES = 1 << 20;
 
     private final SteadyJournal journal;
     private final int slot;
     private final boolean hasBlock;
     private final Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
     private final CRC32C crc = new CRC32C();
-    private final ByteBuffer packed = ByteBuffer.allocate(MOST_PACKED_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    private final ByteBuffer compressed =
+            ByteBuffer.allocate(MAX_COMPRESSED_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private int[] lengths = {};
     private byte[] runs = {};
     private byte[] shares = {};
     private byte[] changes = {};
-    private int others;
+    private int nonShareCount;
 
     DayBlock(SteadyJournal journal, int slot) {
         this.journal = journal;
         this.slot = slot;
         this.hasBlock = SteadyJournal.hasBlock(slot + SLOTS - 1);
-        take(0);
+        loadDay(0);
     }
 
-    private void take(int day) {
+    private void loadDay(int day) {
         ArchiveColumns columns = new ArchiveColumns();
         ByteBuffer bytes = ByteBuffer.allocate(RecordView.MAX_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         ShareRecord view = new ShareRecord();
-        others = 0;
-        try (JournalCursor records = journal.readFrom(journal.firstOf(day, slot))) {
-            for (long left = count(day); left > 0 && records.next(); left--) {
+        nonShareCount = 0;
+        try (JournalCursor records = journal.readFrom(journal.firstSequenceOf(day, slot))) {
+            for (long remaining = recordCount(day); remaining > 0 && records.next(); remaining--) {
                 records.record().copyTo(bytes, 0, records.record().sequence());
                 if (view.wrap(bytes, 0).type() == RecordType.SHARE) {
                     view.cutHash();
                 }
-                others += columns.add(bytes, 0) ? 0 : 1;
+                nonShareCount += columns.add(bytes, 0) ? 0 : 1;
             }
         }
         ByteBuffer all = ByteBuffer.wrap(columns.drainBlock()).order(ByteOrder.LITTLE_ENDIAN);
@@ -71,14 +72,14 @@ final class DayBlock {
         runs = Arrays.copyOfRange(all.array(), starts[ArchiveColumns.RUNS], starts[ArchiveColumns.RECORDS]);
         int firstTime = numberBytes(all, starts[ArchiveColumns.TIME]);
         int firstChange = numberBytes(all, starts[ArchiveColumns.CHANGED]);
-        shares = packOnce(all, starts[ArchiveColumns.TIME] + firstTime, starts[ArchiveColumns.CHANGED], false);
-        changes = packOnce(all, starts[ArchiveColumns.CHANGED] + firstChange, all.capacity(), true);
+        shares = compressToArray(all, starts[ArchiveColumns.TIME] + firstTime, starts[ArchiveColumns.CHANGED], false);
+        changes = compressToArray(all, starts[ArchiveColumns.CHANGED] + firstChange, all.capacity(), true);
         lengths[ArchiveColumns.TIME] -= firstTime;
         lengths[ArchiveColumns.CHANGED] -= firstChange;
     }
 
-    private long count(int day) {
-        return journal.firstOf(day, slot + SLOTS) - journal.firstOf(day, slot);
+    private long recordCount(int day) {
+        return journal.firstSequenceOf(day, slot + SLOTS) - journal.firstSequenceOf(day, slot);
     }
 
     private static int numberBytes(ByteBuffer all, int at) {
@@ -87,21 +88,21 @@ final class DayBlock {
         return column.position();
     }
 
-    private byte[] packOnce(ByteBuffer all, int from, int to, boolean isLast) {
-        packed.clear();
-        pack(all.array(), from, to - from, isLast);
-        return Arrays.copyOf(packed.array(), packed.position());
+    private byte[] compressToArray(ByteBuffer all, int from, int to, boolean isLast) {
+        compressed.clear();
+        compress(all.array(), from, to - from, isLast);
+        return Arrays.copyOf(compressed.array(), compressed.position());
     }
 
     /** Returns the number of records that are not shares. */
-    int others() {
-        return others;
+    int nonShareCount() {
+        return nonShareCount;
     }
 
     /** Returns the complete block for one day. The buffer is valid until the next call. */
-    ByteBuffer of(int day) {
+    ByteBuffer forDay(int day) {
         if (hasBlock) {
-            take(day);
+            loadDay(day);
         }
         Column records = new Column();
         ByteBuffer event = ByteBuffer.allocate(RecordView.MAX_BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -115,39 +116,40 @@ final class DayBlock {
         time.putSignedVarint(journal.millisOf(day, slot) + journal.firstDelay(slot));
         Column job = new Column();
         job.putSignedVarint(SteadyJournal.job(day, slot));
-        int[] now = lengths.clone();
-        now[ArchiveColumns.RECORDS] = records.length();
-        now[ArchiveColumns.TIME] += time.length();
-        now[ArchiveColumns.CHANGED] += job.length();
-        int size = Integer.BYTES * now.length + Arrays.stream(now).sum();
+        int[] dayLengths = lengths.clone();
+        dayLengths[ArchiveColumns.RECORDS] = records.length();
+        dayLengths[ArchiveColumns.TIME] += time.length();
+        dayLengths[ArchiveColumns.CHANGED] += job.length();
+        int size = Integer.BYTES * dayLengths.length + Arrays.stream(dayLengths).sum();
         ByteBuffer head = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
-        Arrays.stream(now).forEach(head::putInt);
+        Arrays.stream(dayLengths).forEach(head::putInt);
         head.put(runs);
         records.moveTo(head);
         time.moveTo(head);
 
-        packed.clear().position(ArchiveWriter.BLOCK_HEADER_BYTES);
-        pack(head.array(), 0, head.position(), false);
-        packed.put(shares);
+        compressed.clear().position(ArchiveWriter.BLOCK_HEADER_BYTES);
+        compress(head.array(), 0, head.position(), false);
+        compressed.put(shares);
         head.clear();
         job.moveTo(head);
-        pack(head.array(), 0, head.position(), false);
-        packed.put(changes);
-        return end(day, size);
+        compress(head.array(), 0, head.position(), false);
+        compressed.put(changes);
+        return finishBlock(day, size);
     }
 
-    private ByteBuffer end(int day, int size) {
-        int length = packed.position();
-        packed.putInt(4, length - ArchiveWriter.BLOCK_HEADER_BYTES)
+    private ByteBuffer finishBlock(int day, int size) {
+        int length = compressed.position();
+        compressed
+                .putInt(4, length - ArchiveWriter.BLOCK_HEADER_BYTES)
                 .putInt(8, size)
-                .putInt(12, (int) count(day));
-        packed.putLong(16, journal.firstOf(day, slot));
+                .putInt(12, (int) recordCount(day));
+        compressed.putLong(16, journal.firstSequenceOf(day, slot));
         crc.reset();
-        crc.update(packed.array(), Integer.BYTES, length - Integer.BYTES);
-        return packed.putInt(0, (int) crc.getValue()).flip();
+        crc.update(compressed.array(), Integer.BYTES, length - Integer.BYTES);
+        return compressed.putInt(0, (int) crc.getValue()).flip();
     }
 
-    private void pack(byte[] bytes, int from, int length, boolean isLast) {
+    private void compress(byte[] bytes, int from, int length, boolean isLast) {
         deflater.reset();
         deflater.setInput(bytes, from, length);
         if (isLast) {
@@ -156,11 +158,11 @@ final class DayBlock {
         int written;
         do {
             written = deflater.deflate(
-                    packed.array(),
-                    packed.position(),
-                    packed.remaining(),
+                    compressed.array(),
+                    compressed.position(),
+                    compressed.remaining(),
                     isLast ? Deflater.NO_FLUSH : Deflater.FULL_FLUSH);
-            packed.position(packed.position() + written);
-        } while (written > 0 && packed.hasRemaining() && isLast && !deflater.finished());
+            compressed.position(compressed.position() + written);
+        } while (written > 0 && compressed.hasRemaining() && isLast && !deflater.finished());
     }
 }

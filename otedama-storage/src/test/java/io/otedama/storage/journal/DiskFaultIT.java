@@ -29,63 +29,63 @@ class DiskFaultIT {
 
     @ParameterizedTest
     @EnumSource(Fault.class)
-    void whicheverOperationFailsNothingAcknowledgedIsLost(Fault fault) {
+    void noAcknowledgedRecordIsLostWhenAnyOperationFails(Fault fault) {
         long n = 1L + FIRST - STEP;
         boolean fired = true;
         while (fired) {
             n += STEP;
             FaultyDisk disk = new FaultyDisk(new Random(n));
-            JournalWorkload work = new JournalWorkload(disk, new Random(1));
-            fired = inTwoLives(disk, work, n, fault, JournalWorkload.SMALL);
+            JournalWorkload workload = new JournalWorkload(disk, new Random(1));
+            fired = runTwiceWithFault(disk, workload, n, fault, JournalWorkload.SMALL);
         }
         assertThat(n).as("operations of a whole life").isGreaterThan(100);
     }
 
     /** Opens and uses the journal twice. The fault may occur in either run, including during recovery. */
-    private static boolean inTwoLives(
-            FaultyDisk disk, JournalWorkload work, long n, Fault fault, JournalConfig config) {
-        String where = fault + " at operation " + n;
+    private static boolean runTwiceWithFault(
+            FaultyDisk disk, JournalWorkload workload, long n, Fault fault, JournalConfig config) {
+        String description = fault + " at operation " + n;
         disk.failAt(n, fault);
         try {
-            for (int life = 1; life <= 2; life++) {
-                FileJournal journal = live(disk, work, config);
-                if (journal != null && life == 1) {
+            for (int run = 1; run <= 2; run++) {
+                FileJournal journal = runOnce(disk, workload, config);
+                if (journal != null && run == 1) {
                     journal.close();
                 }
             }
             boolean fired = disk.fired();
             disk.powerLoss();
-            FileJournal last = disk.openJournal(config, work.clock);
-            work.check(last);
-            work.run(last, 2);
-            work.check(last);
+            FileJournal last = disk.openJournal(config, workload.clock);
+            workload.check(last);
+            workload.run(last, 2);
+            workload.check(last);
             last.close();
             return fired;
         } catch (RuntimeException | AssertionError e) {
-            return fail(where, e);
+            return fail(description, e);
         }
     }
 
     /** Opens the journal and runs the workload. Returns null if the power fails before the journal is open. */
-    private static @Nullable FileJournal live(FaultyDisk disk, JournalWorkload work, JournalConfig config) {
+    private static @Nullable FileJournal runOnce(FaultyDisk disk, JournalWorkload workload, JournalConfig config) {
         FileJournal journal = null;
-        while (journal == null && !disk.isOff()) {
-            disk.makeRoom();
-            journal = tryOpen(disk, work, config);
+        while (journal == null && !disk.isPoweredOff()) {
+            disk.freeUpSpace();
+            journal = tryOpen(disk, workload, config);
         }
         if (journal != null) {
-            work.run(journal, BATCHES);
-            if (!disk.isOff()) {
-                work.check(journal);
+            workload.run(journal, BATCHES);
+            if (!disk.isPoweredOff()) {
+                workload.check(journal);
             }
             journal.abandon();
         }
         return journal;
     }
 
-    private static @Nullable FileJournal tryOpen(FaultyDisk disk, JournalWorkload work, JournalConfig config) {
+    private static @Nullable FileJournal tryOpen(FaultyDisk disk, JournalWorkload workload, JournalConfig config) {
         try {
-            return disk.openJournal(config, work.clock);
+            return disk.openJournal(config, workload.clock);
         } catch (JournalDamagedException e) {
             throw e;
         } catch (JournalException e) {
@@ -94,25 +94,25 @@ class DiskFaultIT {
     }
 
     @Test
-    void thePowerGoesAtRandomInstants() {
+    void acknowledgedRecordsSurviveRandomPowerLosses() {
         for (int round = FIRST; round < 300; round += STEP) {
             long seed = 7_000L + round;
-            throughPowerLosses(seed, JournalWorkload.SMALL, false);
+            runThroughPowerLosses(seed, JournalWorkload.SMALL, false);
         }
     }
 
     @Test
-    void weakerModesLoseOnlyTheEnd() {
+    void weakerDurabilityModesLoseOnlyTheTail() {
         for (int round = FIRST; round < 100; round += STEP) {
             JournalConfig os = JournalWorkload.SMALL.withDurability(Durability.OPERATING_SYSTEM);
             JournalConfig interval = JournalWorkload.SMALL.withDurability(INTERVAL);
-            throughPowerLosses(9_000 + round, round % 2 == 0 ? os : interval, true);
+            runThroughPowerLosses(9_000 + round, round % 2 == 0 ? os : interval, true);
         }
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void whatIsForcedOnDemandSurvivesInEveryMode(long seed) {
+    void explicitlyForcedRecordsSurvivePowerLossInEveryMode(long seed) {
         for (Durability mode : List.of(Durability.OPERATING_SYSTEM, INTERVAL, Durability.EVERY_BATCH)) {
             FaultyDisk disk = new FaultyDisk(new Random(seed));
             JournalConfig config = JournalWorkload.SMALL.withDurability(mode);
@@ -124,40 +124,40 @@ class DiskFaultIT {
             journal.force();
             journal.abandon();
             disk.powerLoss();
-            try (FileJournal again = disk.openJournal(config, PoolClock.system())) {
-                assertThat(again.durableSequence()).as("%s", mode).isEqualTo(50);
+            try (FileJournal reopened = disk.openJournal(config, PoolClock.system())) {
+                assertThat(reopened.durableSequence()).as("%s", mode).isEqualTo(50);
             }
         }
     }
 
     @Test
-    void theseTestsSeeADiskThatForcesNothing() {
-        int seen = 0;
+    void harnessDetectsDiskThatIgnoresFsync() {
+        int lossesDetected = 0;
         for (int round = 0; round < 20; round++) {
             try {
                 Random random = new Random(round);
                 FaultyDisk disk = new FaultyDisk(random);
                 disk.ignoresForce = true;
-                lives(disk, random, JournalWorkload.SMALL, false);
+                runWithRandomFaults(disk, random, JournalWorkload.SMALL, false);
             } catch (RuntimeException | AssertionError e) {
-                seen++;
+                lossesDetected++;
             }
         }
-        assertThat(seen).as("rounds in which a loss was noticed").isGreaterThan(15);
+        assertThat(lossesDetected).as("rounds in which a loss was noticed").isGreaterThan(15);
     }
 
-    private static void throughPowerLosses(long seed, JournalConfig config, boolean mayLoseEnd) {
+    private static void runThroughPowerLosses(long seed, JournalConfig config, boolean mayLoseTail) {
         Random random = new Random(seed);
         try {
-            lives(new FaultyDisk(random), random, config, mayLoseEnd);
+            runWithRandomFaults(new FaultyDisk(random), random, config, mayLoseTail);
         } catch (RuntimeException | AssertionError e) {
             fail("seed " + seed, e);
         }
     }
 
-    private static void lives(FaultyDisk disk, Random random, JournalConfig config, boolean mayLoseEnd) {
-        JournalWorkload work = new JournalWorkload(disk, random);
-        for (int life = 0; life < 6; life++) {
+    private static void runWithRandomFaults(FaultyDisk disk, Random random, JournalConfig config, boolean mayLoseTail) {
+        JournalWorkload workload = new JournalWorkload(disk, random);
+        for (int run = 0; run < 6; run++) {
             if (random.nextBoolean()) {
                 Fault first = Fault.values()[random.nextInt(3)];
                 disk.beforeOperation = secondFault(disk, random);
@@ -165,20 +165,20 @@ class DiskFaultIT {
             } else {
                 disk.failAt(1 + random.nextInt(100), Fault.POWER);
             }
-            FileJournal journal = live(disk, work, config);
-            if (random.nextInt(3) == 0 && journal != null && !disk.isOff()) {
-                close(journal, mayLoseEnd);
+            FileJournal journal = runOnce(disk, workload, config);
+            if (random.nextInt(3) == 0 && journal != null && !disk.isPoweredOff()) {
+                close(journal, mayLoseTail);
             }
-            if (random.nextBoolean() && !disk.isOff()) {
-                killAndCheck(disk, work, config);
+            if (random.nextBoolean() && !disk.isPoweredOff()) {
+                killAndCheck(disk, workload, config);
             }
             disk.powerLoss();
             disk.beforeOperation = n -> {};
-            FileJournal found = disk.openJournal(config, work.clock);
-            if (mayLoseEnd) {
-                work.checkPrefix(found);
+            FileJournal found = disk.openJournal(config, workload.clock);
+            if (mayLoseTail) {
+                workload.checkPrefix(found);
             } else {
-                work.check(found);
+                workload.check(found);
             }
             found.close();
         }
@@ -188,21 +188,21 @@ class DiskFaultIT {
      * Closes the journal. This may fail only in modes that acknowledge records before the fsync, and the error then
      * names the records at risk.
      */
-    private static void close(FileJournal journal, boolean mayLoseEnd) {
+    private static void close(FileJournal journal, boolean mayLoseTail) {
         try {
             journal.close();
         } catch (JournalException e) {
-            assertThat(mayLoseEnd).as("a close fails: %s", e).isTrue();
+            assertThat(mayLoseTail).as("a close fails: %s", e).isTrue();
             assertThat(e).hasMessageContaining("their fsync failed");
         }
     }
 
     /** A kill loses nothing that was written, and whatever the next start finds must be durable from then on. */
-    private static void killAndCheck(FaultyDisk disk, JournalWorkload work, JournalConfig config) {
+    private static void killAndCheck(FaultyDisk disk, JournalWorkload workload, JournalConfig config) {
         disk.kill();
-        FileJournal found = tryOpen(disk, work, config);
+        FileJournal found = tryOpen(disk, workload, config);
         if (found != null) {
-            work.check(found);
+            workload.check(found);
             found.abandon();
         }
     }
@@ -223,42 +223,42 @@ class DiskFaultIT {
     @EnumSource(
             value = Fault.class,
             names = {"FAIL", "TEAR", "FULL"})
-    void whatNoForceHasCoveredIsWrittenAgain(Fault fault) {
-        writesAgain(fault, JournalWorkload.SMALL.withDurability(INTERVAL));
-        writesAgain(fault, JournalWorkload.SMALL.withDurability(Durability.OPERATING_SYSTEM));
+    void unsyncedRecordsAreRewrittenAfterFault(Fault fault) {
+        assertRewritesUnsyncedRecords(fault, JournalWorkload.SMALL.withDurability(INTERVAL));
+        assertRewritesUnsyncedRecords(fault, JournalWorkload.SMALL.withDurability(Durability.OPERATING_SYSTEM));
     }
 
-    private static void writesAgain(Fault fault, JournalConfig config) {
+    private static void assertRewritesUnsyncedRecords(Fault fault, JournalConfig config) {
         boolean fired = true;
         for (long n = 1; fired; n++) {
             FaultyDisk disk = new FaultyDisk(new Random(n));
-            JournalWorkload work = new JournalWorkload(disk, new Random(2));
+            JournalWorkload workload = new JournalWorkload(disk, new Random(2));
             disk.failAt(n, fault);
-            try (FileJournal journal = reopened(disk, work, config)) {
+            try (FileJournal journal = openWithRetry(disk, workload, config)) {
                 for (int i = 0; i < 10; i++) {
-                    work.run(journal, 3);
+                    workload.run(journal, 3);
                     journal.forceAcknowledged();
                 }
-                work.check(journal);
-                disk.makeRoom();
-                work.clock.advance(Duration.ofSeconds(1));
+                workload.check(journal);
+                disk.freeUpSpace();
+                workload.clock.advance(Duration.ofSeconds(1));
                 journal.forceAcknowledged();
                 fired = disk.fired();
             } catch (AssertionError e) {
                 fail(fault + " at operation " + n, e);
             }
             disk.powerLoss();
-            try (FileJournal journal = disk.openJournal(config, work.clock)) {
-                work.check(journal);
+            try (FileJournal journal = disk.openJournal(config, workload.clock)) {
+                workload.check(journal);
             } catch (RuntimeException | AssertionError e) {
                 fail(fault + " at operation " + n, e);
             }
         }
     }
 
-    private static FileJournal reopened(FaultyDisk disk, JournalWorkload work, JournalConfig config) {
-        FileJournal first = tryOpen(disk, work, config);
-        disk.makeRoom();
-        return first == null ? disk.openJournal(config, work.clock) : first;
+    private static FileJournal openWithRetry(FaultyDisk disk, JournalWorkload workload, JournalConfig config) {
+        FileJournal first = tryOpen(disk, workload, config);
+        disk.freeUpSpace();
+        return first == null ? disk.openJournal(config, workload.clock) : first;
     }
 }

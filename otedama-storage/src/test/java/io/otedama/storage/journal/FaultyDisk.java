@@ -26,7 +26,7 @@ public final class FaultyDisk implements JournalDisk {
         FAIL,
         /** A write completes only partially and fails; any other operation just fails. */
         TEAR,
-        /** The disk is full from this operation on, until {@link #makeRoom()}. */
+        /** The disk is full from this operation on, until {@link #freeUpSpace()}. */
         FULL,
         /**
          * The operation takes effect but is not durable, and all further operations fail until {@link #powerLoss()}.
@@ -36,7 +36,7 @@ public final class FaultyDisk implements JournalDisk {
 
     private final Random random;
     private Map<String, FaultyFile> names = new TreeMap<>();
-    private Map<String, FaultyFile> stableNames = new TreeMap<>();
+    private Map<String, FaultyFile> durableNames = new TreeMap<>();
     private final List<NameChange> changes = new ArrayList<>();
     private long operations;
     private long faultAt;
@@ -47,9 +47,9 @@ public final class FaultyDisk implements JournalDisk {
     /** The free space reported while the disk is not full. */
     volatile long freeBytes = 1L << 40;
 
-    private boolean off;
+    private boolean poweredOff;
     private boolean locked;
-    private int power;
+    private int generation;
 
     /** Called before each counted operation, with its number; may delay it. */
     public volatile LongConsumer beforeOperation = n -> {};
@@ -62,15 +62,15 @@ public final class FaultyDisk implements JournalDisk {
     }
 
     private record NameChange(
-            @Nullable String gone,
-            @Nullable String bound,
+            @Nullable String removedName,
+            @Nullable String addedName,
             @Nullable FaultyFile file) {
         void applyTo(Map<String, FaultyFile> map) {
-            if (gone != null) {
-                map.remove(gone);
+            if (removedName != null) {
+                map.remove(removedName);
             }
-            if (bound != null && file != null) {
-                map.put(bound, file);
+            if (addedName != null && file != null) {
+                map.put(addedName, file);
             }
         }
     }
@@ -89,9 +89,9 @@ public final class FaultyDisk implements JournalDisk {
     }
 
     /** Injects a fault at the n-th operation from now. */
-    public synchronized void failAt(long n, Fault what) {
+    public synchronized void failAt(long n, Fault fault) {
         faultAt = operations + n;
-        fault = what;
+        this.fault = fault;
         fired = false;
     }
 
@@ -99,11 +99,11 @@ public final class FaultyDisk implements JournalDisk {
         return fired;
     }
 
-    public synchronized boolean isOff() {
-        return off;
+    public synchronized boolean isPoweredOff() {
+        return poweredOff;
     }
 
-    public synchronized void makeRoom() {
+    public synchronized void freeUpSpace() {
         full = false;
     }
 
@@ -111,11 +111,11 @@ public final class FaultyDisk implements JournalDisk {
     public synchronized void powerLoss() {
         for (NameChange change : changes) {
             if (random.nextBoolean()) {
-                change.applyTo(stableNames);
+                change.applyTo(durableNames);
             }
         }
         changes.clear();
-        names = new TreeMap<>(stableNames);
+        names = new TreeMap<>(durableNames);
         names.values().forEach(file -> file.powerLoss(random));
         restart();
     }
@@ -128,9 +128,9 @@ public final class FaultyDisk implements JournalDisk {
     private void restart() {
         fault = null;
         full = false;
-        off = false;
+        poweredOff = false;
         locked = false;
-        power++;
+        generation++;
     }
 
     /** Corrupts one byte of a file, bypassing the operation count and fault injection. */
@@ -154,10 +154,10 @@ public final class FaultyDisk implements JournalDisk {
      * Counts an operation and throws if it must fail outright. Returns true if it must take partial effect and then
      * fail.
      */
-    private boolean begin(boolean grows) throws IOException {
+    private boolean beginOperation(boolean grows) throws IOException {
         operations++;
         beforeOperation.accept(operations);
-        check();
+        checkPowerOn();
         if (fault != null && operations == faultAt) {
             fired = true;
             switch (fault) {
@@ -167,7 +167,7 @@ public final class FaultyDisk implements JournalDisk {
                 }
                 case FULL -> full = true;
                 case POWER -> {
-                    off = true;
+                    poweredOff = true;
                     return true;
                 }
             }
@@ -178,15 +178,15 @@ public final class FaultyDisk implements JournalDisk {
         return false;
     }
 
-    private void check() throws IOException {
-        if (off) {
+    private void checkPowerOn() throws IOException {
+        if (poweredOff) {
             throw new IOException("the power is off");
         }
     }
 
-    private void end(boolean fails) throws IOException {
+    private void endOperation(boolean fails) throws IOException {
         if (fails) {
-            throw new IOException("operation " + operations + (off ? ": the power went" : " fails as told"));
+            throw new IOException("operation " + operations + (poweredOff ? ": the power went" : " fails as told"));
         }
     }
 
@@ -202,22 +202,22 @@ public final class FaultyDisk implements JournalDisk {
 
     @Override
     public synchronized List<String> list() throws IOException {
-        check();
+        checkPowerOn();
         return new ArrayList<>(names.keySet());
     }
 
     @Override
     public synchronized JournalFile create(String name) throws IOException {
-        boolean fails = begin(true);
+        boolean fails = beginOperation(true);
         FaultyFile file = new FaultyFile();
         change(new NameChange(null, name, file));
-        end(fails);
+        endOperation(fails);
         return new Handle(file);
     }
 
     @Override
     public synchronized JournalFile open(String name, boolean writable) throws IOException {
-        check();
+        checkPowerOn();
         FaultyFile file = names.get(name);
         if (file == null) {
             throw new NoSuchFileException(name);
@@ -227,27 +227,27 @@ public final class FaultyDisk implements JournalDisk {
 
     @Override
     public synchronized void rename(String from, String to) throws IOException {
-        boolean fails = begin(false);
-        if (!fails || off) {
+        boolean fails = beginOperation(false);
+        if (!fails || poweredOff) {
             change(new NameChange(from, to, file(from)));
         }
-        end(fails);
+        endOperation(fails);
     }
 
     @Override
     public synchronized void delete(String name) throws IOException {
-        boolean fails = begin(false);
-        if (!fails || off) {
+        boolean fails = beginOperation(false);
+        if (!fails || poweredOff) {
             change(new NameChange(name, null, null));
         }
-        end(fails);
+        endOperation(fails);
     }
 
     @Override
     public synchronized void forceDirectory() throws IOException {
-        end(begin(false));
+        endOperation(beginOperation(false));
         if (!ignoresForce) {
-            stableNames = new TreeMap<>(names);
+            durableNames = new TreeMap<>(names);
             changes.clear();
         }
     }
@@ -263,10 +263,10 @@ public final class FaultyDisk implements JournalDisk {
             throw new JournalException("in use");
         }
         locked = true;
-        int mine = power;
+        int lockGeneration = generation;
         return () -> {
             synchronized (this) {
-                if (power == mine) {
+                if (generation == lockGeneration) {
                     locked = false;
                 }
             }
@@ -286,15 +286,15 @@ public final class FaultyDisk implements JournalDisk {
     /** An open file, which becomes invalid after a power loss or kill. */
     private final class Handle implements JournalFile {
         private final FaultyFile file;
-        private final int opened = power;
+        private final int openedGeneration = generation;
 
         private Handle(FaultyFile file) {
             this.file = file;
         }
 
         private void checkOpen() throws IOException {
-            check();
-            if (opened != power) {
+            checkPowerOn();
+            if (openedGeneration != generation) {
                 throw new IOException("the file was opened before the power loss");
             }
         }
@@ -303,12 +303,12 @@ public final class FaultyDisk implements JournalDisk {
         public void write(ByteBuffer bytes, long position) throws IOException {
             synchronized (FaultyDisk.this) {
                 checkOpen();
-                boolean fails = begin(position + bytes.remaining() > file.size());
+                boolean fails = beginOperation(position + bytes.remaining() > file.size());
                 int length = bytes.remaining();
-                byte[] part = new byte[fails && !off ? random.nextInt(length) : length];
+                byte[] part = new byte[fails && !poweredOff ? random.nextInt(length) : length];
                 bytes.get(part);
                 file.write(part, (int) position);
-                end(fails);
+                endOperation(fails);
             }
         }
 
@@ -325,9 +325,9 @@ public final class FaultyDisk implements JournalDisk {
             synchronized (FaultyDisk.this) {
                 checkOpen();
                 try {
-                    end(begin(false));
+                    endOperation(beginOperation(false));
                 } catch (IOException e) {
-                    if (!off) {
+                    if (!poweredOff) {
                         file.forceFailed(random);
                     }
                     throw e;
@@ -342,11 +342,11 @@ public final class FaultyDisk implements JournalDisk {
         public void truncate(long size) throws IOException {
             synchronized (FaultyDisk.this) {
                 checkOpen();
-                boolean fails = begin(false);
-                if (!fails || off) {
+                boolean fails = beginOperation(false);
+                if (!fails || poweredOff) {
                     file.truncate((int) size);
                 }
-                end(fails);
+                endOperation(fails);
             }
         }
 

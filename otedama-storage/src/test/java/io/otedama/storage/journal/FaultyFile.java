@@ -15,8 +15,8 @@ import java.util.TreeMap;
 final class FaultyFile {
     private static final int SECTOR = 512;
 
-    private byte[] seen = new byte[0];
-    private byte[] stable = new byte[0];
+    private byte[] visible = new byte[0];
+    private byte[] durable = new byte[0];
 
     /** Versions of each sector since the last force, oldest first. */
     private final Map<Integer, List<byte[]>> sectors = new TreeMap<>();
@@ -24,86 +24,87 @@ final class FaultyFile {
     private final List<Integer> sizes = new ArrayList<>();
 
     int size() {
-        return seen.length;
+        return visible.length;
     }
 
     byte[] content() {
-        return seen.clone();
+        return visible.clone();
     }
 
     void flip(int offset, int mask) {
-        seen[offset] ^= (byte) mask;
+        visible[offset] ^= (byte) mask;
         forced();
     }
 
     void write(byte[] bytes, int position) {
-        if (position + bytes.length > seen.length) {
-            seen = Arrays.copyOf(seen, position + bytes.length);
-            sizes.add(seen.length);
+        if (position + bytes.length > visible.length) {
+            visible = Arrays.copyOf(visible, position + bytes.length);
+            sizes.add(visible.length);
         }
-        System.arraycopy(bytes, 0, seen, position, bytes.length);
-        remember(position, position + bytes.length);
+        System.arraycopy(bytes, 0, visible, position, bytes.length);
+        recordSectorVersions(position, position + bytes.length);
     }
 
     void truncate(int size) {
-        if (size >= seen.length) {
+        if (size >= visible.length) {
             return;
         }
-        int before = seen.length;
-        seen = Arrays.copyOf(seen, size);
+        int before = visible.length;
+        visible = Arrays.copyOf(visible, size);
         sizes.add(size);
-        remember(size, before);
+        recordSectorVersions(size, before);
     }
 
-    private void remember(int from, int to) {
+    private void recordSectorVersions(int from, int to) {
         for (int sector = from / SECTOR; sector * SECTOR < to; sector++) {
-            byte[] version = sector * SECTOR < seen.length
-                    ? Arrays.copyOfRange(seen, sector * SECTOR, (sector + 1) * SECTOR)
+            byte[] version = sector * SECTOR < visible.length
+                    ? Arrays.copyOfRange(visible, sector * SECTOR, (sector + 1) * SECTOR)
                     : new byte[SECTOR];
             sectors.computeIfAbsent(sector, s -> new ArrayList<>()).add(version);
         }
     }
 
     int read(ByteBuffer target, int position) {
-        int length = Math.max(0, Math.min(target.remaining(), seen.length - position));
-        target.put(seen, Math.min(position, seen.length), length);
+        int length = Math.max(0, Math.min(target.remaining(), visible.length - position));
+        target.put(visible, Math.min(position, visible.length), length);
         return length;
     }
 
     void forced() {
         // Only sectors changed since the last fsync are written, not those that an earlier failed fsync dropped.
-        byte[] next = Arrays.copyOf(stable, seen.length);
-        sectors.keySet().forEach(sector -> copySector(seen, next, sector));
-        stable = next;
+        byte[] next = Arrays.copyOf(durable, visible.length);
+        sectors.keySet().forEach(sector -> copySector(visible, next, sector));
+        durable = next;
         sectors.clear();
         sizes.clear();
     }
 
     /** Simulates a failed fsync: each dirty sector may or may not have been written, and all count as clean. */
     void forceFailed(Random random) {
-        stable = survivor(random);
+        durable = randomSurvivingContent(random);
         sectors.clear();
         sizes.clear();
     }
 
     void powerLoss(Random random) {
-        seen = survivor(random);
-        stable = seen.clone();
+        visible = randomSurvivingContent(random);
+        durable = visible.clone();
         sectors.clear();
         sizes.clear();
     }
 
-    private byte[] survivor(Random random) {
+    private byte[] randomSurvivingContent(Random random) {
         int choice = random.nextInt(sizes.size() + 1);
-        byte[] left = Arrays.copyOf(stable, choice == 0 ? stable.length : sizes.get(choice - 1));
+        byte[] surviving = Arrays.copyOf(durable, choice == 0 ? durable.length : sizes.get(choice - 1));
         sectors.forEach((sector, versions) -> {
             int version = random.nextInt(versions.size() + 1);
-            if (version > 0 && sector * SECTOR < left.length) {
+            if (version > 0 && sector * SECTOR < surviving.length) {
                 byte[] bytes = versions.get(version - 1);
-                System.arraycopy(bytes, 0, left, sector * SECTOR, Math.min(SECTOR, left.length - sector * SECTOR));
+                System.arraycopy(
+                        bytes, 0, surviving, sector * SECTOR, Math.min(SECTOR, surviving.length - sector * SECTOR));
             }
         });
-        return left;
+        return surviving;
     }
 
     private static void copySector(byte[] from, byte[] to, int sector) {

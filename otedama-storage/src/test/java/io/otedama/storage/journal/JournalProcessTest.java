@@ -35,7 +35,7 @@ class JournalProcessTest {
                         directory.toString()))
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        assertThat(answer()).isZero();
+        assertThat(readRecordCount()).isZero();
     }
 
     @AfterEach
@@ -45,7 +45,7 @@ class JournalProcessTest {
     }
 
     /** Reads the writer's record count, which is the first non-text byte; log lines may precede it. */
-    private int answer() throws IOException {
+    private int readRecordCount() throws IOException {
         int read = writer.getInputStream().read();
         while (read >= ' ' || read == '\n') {
             read = writer.getInputStream().read();
@@ -53,24 +53,24 @@ class JournalProcessTest {
         return read;
     }
 
-    private int batch() throws IOException {
+    private int writeBatch() throws IOException {
         writer.getOutputStream().write(1);
         writer.getOutputStream().flush();
-        return answer();
+        return readRecordCount();
     }
 
     @Test
-    void oneProcessWritesOthersFollowAndWhatItAcknowledgedOutlivesIt() throws Exception {
+    void readerFollowsWriterProcessAndAcknowledgedRecordsSurviveKill() throws Exception {
         try (JournalReader reader = JournalReader.open(directory);
                 JournalCursor cursor = reader.readFrom(1)) {
             assertThat(reader.isLive()).isTrue();
-            assertThat(batch()).isEqualTo(3);
+            assertThat(writeBatch()).isEqualTo(3);
             assertThat(JournalWorkload.read(cursor)).containsExactly(1L, 2L, 3L);
             assertThatThrownBy(() -> FileJournal.open(directory, JournalWorkload.SMALL))
                     .isInstanceOf(JournalException.class)
                     .hasMessageContaining(directory.toString())
                     .hasMessageContaining("another process holds LOCK");
-            assertThat(batch()).isEqualTo(6);
+            assertThat(writeBatch()).isEqualTo(6);
             kill();
             assertThat(JournalWorkload.read(cursor)).containsExactly(4L, 5L, 6L);
         }

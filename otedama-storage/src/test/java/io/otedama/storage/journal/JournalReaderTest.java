@@ -35,7 +35,7 @@ class JournalReaderTest {
 
     /** A disk may lose data after a failed fsync, so the journal has rewritten those records. */
     @Test
-    void whatAFailedForceHasLostIsReadWhereItWasWrittenAgain() {
+    void readsRewrittenCopyOfRecordsLostByFailedFsync() {
         FaultyDisk faulty = new FaultyDisk(new Random(3));
         JournalConfig config = JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM);
         int length = 20_000;
@@ -62,7 +62,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void aDirectoryWithoutAJournalIsRefused() {
+    void rejectsDirectoryWithoutJournal() {
         assertThatThrownBy(() -> JournalReader.open(directory.resolve("none")))
                 .isInstanceOf(JournalException.class)
                 .hasMessageContaining("no journal in")
@@ -70,7 +70,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void whetherThereIsAnyRecordIsKnownWithoutTheLastOne() throws IOException {
+    void hasRecordsWorksEvenIfLastSegmentIsCorrupt() throws IOException {
         assertThat(JournalReader.hasRecords(directory.resolve("none"))).isFalse();
         try (FileJournal journal = FileJournal.open(directory, SMALL)) {
             assertThat(JournalReader.hasRecords(directory)).isFalse();
@@ -87,13 +87,13 @@ class JournalReaderTest {
     }
 
     @Test
-    void aStoppedJournalIsReadWithoutChangingAnything() throws IOException {
+    void readingClosedJournalModifiesNoFile() throws IOException {
         try (FileJournal journal = FileJournal.open(directory, SMALL)) {
             for (int batch = 0; batch < 10; batch++) {
                 append(journal, batch * 10 + 1, batch * 10 + 10);
             }
         }
-        Map<Path, FileTime> before = files();
+        Map<Path, FileTime> before = modificationTimes();
         try (JournalReader reader = JournalReader.open(directory);
                 JournalCursor cursor = reader.readFrom(1)) {
             assertThat(reader.isLive()).isFalse();
@@ -110,10 +110,10 @@ class JournalReaderTest {
             }
             assertThat(segments.get(segments.size() - 1).lastSequence()).isEqualTo(100);
         }
-        assertThat(files()).isEqualTo(before);
+        assertThat(modificationTimes()).isEqualTo(before);
     }
 
-    private Map<Path, FileTime> files() throws IOException {
+    private Map<Path, FileTime> modificationTimes() throws IOException {
         Map<Path, FileTime> times = new TreeMap<>();
         try (Stream<Path> all = Files.list(directory)) {
             for (Path file : (Iterable<Path>) all::iterator) {
@@ -124,7 +124,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void aRunningPoolIsFollowedAcrossSegmentsUpToWhatItAcknowledged() {
+    void followsLiveJournalAcrossSegmentsUpToAcknowledgedRecords() {
         try (FileJournal journal = FileJournal.open(directory, SMALL);
                 JournalReader reader = JournalReader.open(directory);
                 JournalCursor cursor = reader.readFrom(1)) {
@@ -143,7 +143,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void aReaderDoesNotTakeTheLockAway() {
+    void closingReaderDoesNotReleaseWriterLock() {
         try (FileJournal journal = FileJournal.open(directory, SMALL)) {
             JournalReader.open(directory).close();
             assertThatThrownBy(() -> FileJournal.open(directory, SMALL))
@@ -156,7 +156,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void aReaderThatWasThereBeforeThePoolFollowsIt() {
+    void readerOpenedBeforeWriterSeesNewRecords() {
         try (FileJournal journal = FileJournal.open(directory, SMALL)) {
             append(journal, 1, 5);
         }
@@ -171,10 +171,10 @@ class JournalReaderTest {
     }
 
     @Test
-    void aFollowerNeverSeesWhatWasTakenBack() {
+    void readerNeverSeesRolledBackRecords() {
         FaultyDisk disk = new FaultyDisk(new Random(3));
-        JournalWorkload work = new JournalWorkload(disk, new Random(3));
-        try (FileJournal journal = disk.openJournal(SMALL, work.clock)) {
+        JournalWorkload workload = new JournalWorkload(disk, new Random(3));
+        try (FileJournal journal = disk.openJournal(SMALL, workload.clock)) {
             append(journal, 1, 3);
             JournalReader reader = disk.openReader();
             JournalCursor cursor = reader.readFrom(1);
@@ -189,7 +189,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void aTornTailIsShownAndCutOffByTheNextStart() throws IOException {
+    void tornTailIsReportedAndTruncatedOnNextOpen() throws IOException {
         try (FileJournal journal = FileJournal.open(directory, JournalConfig.defaults())) {
             append(journal, 1, 5);
         }
@@ -217,7 +217,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void damageIsFoundWhereItIsAndReadUpTo() throws IOException {
+    void readsUpToCorruptionAndReportsItsOffset() throws IOException {
         try (FileJournal journal = FileJournal.open(directory, JournalConfig.defaults())) {
             append(journal, 1, 5);
         }

@@ -31,7 +31,7 @@ class JournalUpkeepTest {
     @TempDir
     Path directory;
 
-    private static void batch(FileJournal journal) {
+    private static void writeBatch(FileJournal journal) {
         for (int i = 0; i < 8; i++) {
             journal.append(TestRecord.of(i, 200));
         }
@@ -39,14 +39,14 @@ class JournalUpkeepTest {
     }
 
     @Test
-    void aFullDiskIsSaidAndThePoolResumesByItself() {
+    void fullDiskIsReportedAndJournalRecoversAutomatically() {
         try (FileJournal journal = disk.openJournal(SMALL, clock)) {
-            batch(journal);
+            writeBatch(journal);
             assertThat(journal.health().status()).isEqualTo(ComponentHealth.Status.UP);
             disk.failAt(1, Fault.FULL);
             assertThatThrownBy(() -> {
-                        batch(journal);
-                        batch(journal);
+                        writeBatch(journal);
+                        writeBatch(journal);
                     })
                     .isInstanceOf(JournalException.class)
                     .hasMessageContaining(
@@ -54,9 +54,9 @@ class JournalUpkeepTest {
             assertThat(journal.health().status()).isEqualTo(ComponentHealth.Status.DOWN);
             assertThat(journal.health().detail()).startsWith("journal disk full");
             long before = journal.durableSequence();
-            disk.makeRoom();
+            disk.freeUpSpace();
             clock.advance(Duration.ofSeconds(1));
-            batch(journal);
+            writeBatch(journal);
             assertThat(journal.durableSequence()).isEqualTo(before + 8);
             assertThat(journal.health().status()).isEqualTo(ComponentHealth.Status.UP);
             assertThat(JournalWorkload.read(journal)).hasSize((int) before + 8);
@@ -64,9 +64,9 @@ class JournalUpkeepTest {
     }
 
     @Test
-    void rule31_aDiskThatIsNearlyFullIsSaidBeforeItIs() {
+    void rule31_lowDiskSpaceIsReportedBeforeDiskIsFull() {
         try (FileJournal journal = disk.openJournal(SMALL, clock)) {
-            batch(journal);
+            writeBatch(journal);
             assertThat(journal.health().facts())
                     .containsEntry("durableSequence", "8")
                     .containsEntry("freeBytes", "" + (1L << 40));
@@ -74,7 +74,7 @@ class JournalUpkeepTest {
             clock.advance(Duration.ofMillis(FreeSpace.FRESH_MS + 1));
             assertThat(journal.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
             assertThat(journal.health().detail()).contains("nearly full");
-            batch(journal);
+            writeBatch(journal);
             assertThat(journal.durableSequence()).isEqualTo(16);
             disk.freeBytes = FreeSpace.LOW_BYTES;
             clock.advance(Duration.ofMillis(FreeSpace.FRESH_MS + 1));
@@ -83,32 +83,32 @@ class JournalUpkeepTest {
     }
 
     @Test
-    void refusedAppendsDoNotHammerTheDisk() {
+    void rejectedAppendsDoNotHammerTheDisk() {
         try (FileJournal journal = disk.openJournal(SMALL, clock)) {
             disk.failAt(1, Fault.FULL);
             assertThatThrownBy(() -> {
-                        batch(journal);
-                        batch(journal);
+                        writeBatch(journal);
+                        writeBatch(journal);
                     })
                     .isInstanceOf(JournalException.class);
             long operations = disk.operations();
             for (int i = 0; i < 1_000; i++) {
-                assertThatThrownBy(() -> batch(journal)).hasMessageContaining("disk full");
+                assertThatThrownBy(() -> writeBatch(journal)).hasMessageContaining("disk full");
             }
             assertThat(disk.operations()).isEqualTo(operations);
             clock.advance(Duration.ofNanos(DiskFailure.RETRY_NANOS));
-            assertThatThrownBy(() -> batch(journal)).hasMessageContaining("disk full");
+            assertThatThrownBy(() -> writeBatch(journal)).hasMessageContaining("disk full");
             assertThat(disk.operations()).isBetween(operations + 1, operations + 3);
-            disk.makeRoom();
+            disk.freeUpSpace();
         }
     }
 
     @Test
-    void nothingIsDeletedBeforeRetainIsCalledAndNothingThatItAsksFor() {
-        JournalConfig two = SMALL.withRetention(Retention.segments(2));
-        try (FileJournal journal = disk.openJournal(two, clock)) {
+    void deletesNothingBeforeRetainAndNeverRetainedRecords() {
+        JournalConfig keepTwoSegments = SMALL.withRetention(Retention.segments(2));
+        try (FileJournal journal = disk.openJournal(keepTwoSegments, clock)) {
             for (int i = 0; i < 20; i++) {
-                batch(journal);
+                writeBatch(journal);
             }
             assertThat(journal.firstSequence()).isEqualTo(1);
             journal.deleteBefore(100);
@@ -117,9 +117,9 @@ class JournalUpkeepTest {
             journal.deleteBefore(1_000);
             assertThat(journal.firstSequence()).isBetween(30L, 50L);
             journal.retain(Long.MAX_VALUE);
-            batch(journal);
-            batch(journal);
-            batch(journal);
+            writeBatch(journal);
+            writeBatch(journal);
+            writeBatch(journal);
             assertThat(journal.firstSequence()).isGreaterThan(100);
             assertThat(disk.openReader().segments()).hasSize(3);
             long first = journal.firstSequence();
@@ -127,43 +127,43 @@ class JournalUpkeepTest {
                     .isInstanceOf(JournalException.class)
                     .hasMessageContaining("it holds " + first);
         }
-        try (FileJournal again = disk.openJournal(two, clock)) {
-            assertThat(again.durableSequence()).isEqualTo(23 * 8);
-            assertThat(again.firstSequence()).isGreaterThan(100);
+        try (FileJournal reopened = disk.openJournal(keepTwoSegments, clock)) {
+            assertThat(reopened.durableSequence()).isEqualTo(23 * 8);
+            assertThat(reopened.firstSequence()).isGreaterThan(100);
         }
     }
 
     @Test
-    void youngSegmentsStay() {
-        JournalConfig day = SMALL.withRetention(Retention.younger(Duration.ofDays(1)));
-        try (FileJournal journal = disk.openJournal(day, clock)) {
+    void keepsSegmentsYoungerThanRetentionPeriod() {
+        JournalConfig oneDayRetention = SMALL.withRetention(Retention.younger(Duration.ofDays(1)));
+        try (FileJournal journal = disk.openJournal(oneDayRetention, clock)) {
             journal.retain(Long.MAX_VALUE);
             for (int i = 0; i < 10; i++) {
-                batch(journal);
+                writeBatch(journal);
             }
             assertThat(journal.firstSequence()).isEqualTo(1);
             clock.advance(Duration.ofDays(2));
-            batch(journal);
-            batch(journal);
-            batch(journal);
+            writeBatch(journal);
+            writeBatch(journal);
+            writeBatch(journal);
             assertThat(journal.firstSequence()).isGreaterThan(40);
         }
     }
 
     @Test
-    void aClosedJournalTakesNothingAndForgetsWhatWasNotFlushed() {
+    void closedJournalRejectsAppendsAndDiscardsUnflushedRecords() {
         FileJournal journal = FileJournal.open(directory, SMALL.withDurability(Durability.every(Duration.ofMillis(5))));
-        batch(journal);
+        writeBatch(journal);
         journal.append(TestRecord.of(9, 100));
         journal.close();
         assertThatThrownBy(() -> journal.append(TestRecord.of(10, 100))).hasMessageContaining("is closed");
-        try (FileJournal again = FileJournal.open(directory, SMALL)) {
-            assertThat(again.durableSequence()).isEqualTo(8);
+        try (FileJournal reopened = FileJournal.open(directory, SMALL)) {
+            assertThat(reopened.durableSequence()).isEqualTo(8);
         }
     }
 
     @Test
-    void aBatchWithoutEndIsRefusedAndTheRestOfItIsTaken() {
+    void rejectsAppendToOversizedBatchUntilFlushed() {
         try (FileJournal journal = FileJournal.open(directory, JournalConfig.defaults())) {
             TestRecord large = TestRecord.of(1, TestRecord.HEADER_BYTES + 500_000);
             int fits = FrameBatch.MAX_BYTES / FrameFormat.frameBytes(large.length());
@@ -177,7 +177,7 @@ class JournalUpkeepTest {
     }
 
     @Test
-    void durabilityIsReadFromText() {
+    void parsesDurabilitySetting() {
         assertThat(Durability.parse("batch")).isEqualTo(Durability.EVERY_BATCH);
         assertThat(Durability.parse("os")).isEqualTo(Durability.OPERATING_SYSTEM);
         assertThat(Durability.parse("interval:100ms")).isEqualTo(Durability.every(Duration.ofMillis(100)));
@@ -191,7 +191,7 @@ class JournalUpkeepTest {
     }
 
     @Test
-    void everySettingOutOfRangeIsListed() {
+    void errorListsEveryOutOfRangeSetting() {
         assertThatThrownBy(() -> new JournalConfig(1, 1, Durability.EVERY_BATCH, Retention.KEEP_ALL))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("segment size")
@@ -201,8 +201,8 @@ class JournalUpkeepTest {
     }
 
     @Test
-    void whatAKilledProcessLeftIsForcedBeforeItIsCalledDurable() {
-        batch(disk.openJournal(SMALL.withDurability(Durability.OPERATING_SYSTEM), clock));
+    void recordsOfKilledProcessAreSyncedBeforeBeingReportedDurable() {
+        writeBatch(disk.openJournal(SMALL.withDurability(Durability.OPERATING_SYSTEM), clock));
         disk.kill();
         assertThat(disk.openJournal(SMALL, clock).durableSequence()).isEqualTo(8);
         disk.powerLoss();
@@ -210,25 +210,25 @@ class JournalUpkeepTest {
     }
 
     @Test
-    void nothingIsCalledDurableWhileTheForceLasts() throws Exception {
-        CountDownLatch inForce = new CountDownLatch(1);
-        CountDownLatch goOn = new CountDownLatch(1);
+    void recordsAreNotDurableUntilFsyncCompletes() throws Exception {
+        CountDownLatch fsyncStarted = new CountDownLatch(1);
+        CountDownLatch resume = new CountDownLatch(1);
         try (FileJournal journal = disk.openJournal(SMALL, clock);
                 JournalCursor cursor = journal.readFrom(1)) {
             long force = disk.operations() + 2;
             disk.beforeOperation = n -> {
                 if (n == force) {
-                    inForce.countDown();
-                    await(goOn);
+                    fsyncStarted.countDown();
+                    await(resume);
                 }
             };
-            Thread writer = new Thread(() -> batch(journal));
+            Thread writer = new Thread(() -> writeBatch(journal));
             writer.start();
-            await(inForce);
+            await(fsyncStarted);
             assertThat(journal.durableSequence()).isZero();
             assertThat(cursor.next()).isFalse();
             assertThat(journal.health().status()).isEqualTo(ComponentHealth.Status.UP);
-            goOn.countDown();
+            resume.countDown();
             writer.join(60_000);
             assertThat(journal.durableSequence()).isEqualTo(8);
             assertThat(cursor.next()).isTrue();
@@ -244,27 +244,27 @@ class JournalUpkeepTest {
     }
 
     @Test
-    void inIntervalModeAForceFollowsByItself() {
+    void intervalModeSyncsAutomatically() {
         JournalConfig config = SMALL.withDurability(Durability.every(Duration.ofMillis(2)));
         try (FileJournal journal = FileJournal.open(directory, config)) {
-            batch(journal);
+            writeBatch(journal);
             assertThat(journal.durableSequence()).isEqualTo(8);
-            Awaitility.await().until(() -> forced() == 8);
+            Awaitility.await().until(() -> forcedSequence() == 8);
         }
     }
 
-    private long forced() throws IOException {
+    private long forcedSequence() throws IOException {
         DurableMark.Position mark = DurableMark.read(new NioDisk(directory));
         return mark == null ? -1 : mark.forced();
     }
 
     @Test
-    void anInterruptedThreadBeginsTheNextSegment() throws IOException {
+    void interruptedThreadCanRollOverToNextSegment() throws IOException {
         try (FileJournal journal = FileJournal.open(directory, SMALL)) {
             Thread.currentThread().interrupt();
             try {
                 while (journal.durableSequence() * 200 < 2 * SMALL.segmentBytes()) {
-                    batch(journal);
+                    writeBatch(journal);
                 }
             } finally {
                 assertThat(Thread.interrupted()).as("still says so").isTrue();
@@ -275,10 +275,10 @@ class JournalUpkeepTest {
     }
 
     @Test
-    void anInterruptedThreadLosesNothing() {
+    void interruptedThreadLosesNoRecords() {
         try (FileJournal journal = FileJournal.open(directory, SMALL)) {
             Thread.currentThread().interrupt();
-            batch(journal);
+            writeBatch(journal);
             assertThat(Thread.interrupted()).as("still says so").isTrue();
             assertThat(journal.durableSequence()).isEqualTo(8);
             assertThat(JournalWorkload.read(journal)).hasSize(8);

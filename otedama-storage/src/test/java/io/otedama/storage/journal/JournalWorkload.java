@@ -24,7 +24,7 @@ final class JournalWorkload {
     private final FaultyDisk disk;
     private final Random random;
     private final List<Long> acknowledged = new ArrayList<>();
-    private final Set<Long> refused = new HashSet<>();
+    private final Set<Long> rejected = new HashSet<>();
     private long nextId = 1;
 
     JournalWorkload(FaultyDisk disk, Random random) {
@@ -38,16 +38,16 @@ final class JournalWorkload {
 
     /** Appends the given number of batches, or fewer if the power fails. */
     void run(FileJournal journal, int batches) {
-        for (int i = 0; i < batches && !disk.isOff(); i++) {
-            batch(journal);
+        for (int i = 0; i < batches && !disk.isPoweredOff(); i++) {
+            writeBatch(journal);
             clock.advance(Duration.ofSeconds(1));
             if (random.nextInt(4) == 0) {
-                disk.makeRoom();
+                disk.freeUpSpace();
             }
         }
     }
 
-    private void batch(FileJournal journal) {
+    private void writeBatch(FileJournal journal) {
         List<Long> appended = new ArrayList<>();
         for (int i = 1 + random.nextInt(6); i > 0; i--) {
             long id = nextId++;
@@ -56,16 +56,16 @@ final class JournalWorkload {
                 appended.add(id);
                 assertThat(sequence).isEqualTo(acknowledged.size() + appended.size());
             } catch (JournalException e) {
-                refused.add(id);
+                rejected.add(id);
             }
         }
         try {
             journal.flush();
             acknowledged.addAll(appended);
         } catch (JournalException e) {
-            if (!disk.isOff()) {
+            if (!disk.isPoweredOff()) {
                 // After a power loss the caller would get no response, so the outcome is unknown.
-                refused.addAll(appended);
+                rejected.addAll(appended);
             }
         }
         assertThat(journal.durableSequence()).isEqualTo(acknowledged.size());
@@ -87,9 +87,9 @@ final class JournalWorkload {
     }
 
     private void checkConsistent(List<Long> found) {
-        int both = Math.min(found.size(), acknowledged.size());
-        assertThat(found.subList(0, both)).isEqualTo(acknowledged.subList(0, both));
-        assertThat(found).as("records that were refused").noneMatch(refused::contains);
+        int commonLength = Math.min(found.size(), acknowledged.size());
+        assertThat(found.subList(0, commonLength)).isEqualTo(acknowledged.subList(0, commonLength));
+        assertThat(found).as("records that were refused").noneMatch(rejected::contains);
         acknowledged.clear();
         acknowledged.addAll(found);
     }

@@ -13,28 +13,28 @@ import org.junit.jupiter.api.io.TempDir;
 class NioDiskTest {
     /** Each of these parents is fsynced; otherwise a power loss could remove the new directory. */
     @Test
-    void aNewDirectoryIsANameInItsParent(@TempDir Path there) {
-        Path data = there.resolve("data");
-        assertThat(NioDisk.parentsToSync(data.resolve("journal"))).containsExactly(data, there);
-        assertThat(NioDisk.parentsToSync(there)).isEmpty();
+    void creatingDirectoryChangesItsParents(@TempDir Path directory) {
+        Path data = directory.resolve("data");
+        assertThat(NioDisk.parentsToSync(data.resolve("journal"))).containsExactly(data, directory);
+        assertThat(NioDisk.parentsToSync(directory)).isEmpty();
     }
 
     /** This happens when the data disk is mounted while the pool is running. */
     @Test
-    void aDirectoryThatTakesThePlaceOfAnOpenJournalIsLeftAlone(@TempDir Path there) throws Exception {
-        Path place = there.resolve("journal");
-        Path mounted = there.resolve("mounted");
+    void doesNotWriteToDirectoryThatReplacedOpenJournal(@TempDir Path directory) throws Exception {
+        Path journalPath = directory.resolve("journal");
+        Path mounted = directory.resolve("mounted");
         write(FileJournal.open(mounted, JournalWorkload.SMALL), 2);
         List<String> before = new NioDisk(mounted).list();
-        try (FileJournal early = FileJournal.open(place, JournalWorkload.SMALL)) {
-            Files.move(place, there.resolve("below"));
-            Files.move(mounted, place);
+        try (FileJournal early = FileJournal.open(journalPath, JournalWorkload.SMALL)) {
+            Files.move(journalPath, directory.resolve("below"));
+            Files.move(mounted, journalPath);
             assertThatThrownBy(() -> write(early, 100))
                     .isInstanceOf(JournalException.class)
-                    .hasMessageContaining("another directory is now at " + place);
-            assertThat(early.health().detail()).startsWith("another directory is now at " + place);
+                    .hasMessageContaining("another directory is now at " + journalPath);
+            assertThat(early.health().detail()).startsWith("another directory is now at " + journalPath);
         }
-        assertThat(new NioDisk(place).list()).containsExactlyInAnyOrderElementsOf(before);
+        assertThat(new NioDisk(journalPath).list()).containsExactlyInAnyOrderElementsOf(before);
     }
 
     private static void write(FileJournal journal, int batches) {

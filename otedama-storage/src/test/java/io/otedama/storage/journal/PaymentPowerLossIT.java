@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PaymentPowerLossIT {
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
     private static final int MINERS = 3;
-    private static final int LIVES = 8;
+    private static final int RESTARTS = 8;
     private static final int STEP = Integer.getInteger("kills") == null ? 9 : 1;
     private static final int FIRST =
             SeededRandom.forTest(PaymentPowerLossIT.class).nextInt(STEP) + 1;
@@ -48,7 +48,7 @@ class PaymentPowerLossIT {
 
     @ParameterizedTest
     @MethodSource("faultsAndModes")
-    void everybodyIsPaidOnceWhicheverOperationFails(Fault fault, String mode) {
+    void everyMinerIsPaidOnceWhenAnyDiskOperationFails(Fault fault, String mode) {
         JournalConfig config = JournalWorkload.SMALL.withDurability(Durability.parse(mode));
         int n = FIRST - STEP;
         boolean fired = true;
@@ -58,14 +58,14 @@ class PaymentPowerLossIT {
             FakeWallet wallet = new FakeWallet();
             wallet.fund(1_000_000);
             wallet.fund(1_000_000);
-            oweEverybody(disk);
+            creditAllMiners(disk);
             disk.failAt(n, fault);
-            for (int life = 0; life < LIVES; life++) {
-                live(disk, wallet, config);
+            for (int restart = 0; restart < RESTARTS; restart++) {
+                runPayouts(disk, wallet, config);
             }
             fired = disk.fired();
-            live(disk, wallet, config); // Runs once more without any fault.
-            check(disk, wallet, fault + " at operation " + n);
+            runPayouts(disk, wallet, config); // Runs once more without any fault.
+            assertPaidOnce(disk, wallet, fault + " at operation " + n);
         }
         assertThat(n).as("operations while everybody is paid").isGreaterThan(20);
     }
@@ -73,13 +73,13 @@ class PaymentPowerLossIT {
     /** The power fails at an arbitrary instant after the run, so nothing is closed cleanly. */
     @ParameterizedTest
     @ValueSource(strings = {"batch", "interval:60s", "os"})
-    void powerThatGoesRightAfterARunPaysNobodyTwice(String mode) {
+    void powerLossRightAfterPayoutRunPaysNobodyTwice(String mode) {
         for (int round = 0; round < 50; round += STEP) {
             FaultyDisk disk = new FaultyDisk(new Random(round));
             FakeWallet wallet = new FakeWallet();
             wallet.fund(1_000_000);
             wallet.fund(1_000_000);
-            oweEverybody(disk);
+            creditAllMiners(disk);
             JournalConfig config = JournalWorkload.SMALL.withDurability(Durability.parse(mode));
             FileJournal journal = disk.openJournal(config, PoolClock.system());
             OfflinePayouts payouts = OfflinePayouts.open(journal, null, network -> wallet, POLICY, s -> {});
@@ -87,12 +87,12 @@ class PaymentPowerLossIT {
             disk.powerLoss();
             payouts.close();
             wallet.mine(2);
-            live(disk, wallet, config);
-            check(disk, wallet, mode + ", round " + round);
+            runPayouts(disk, wallet, config);
+            assertPaidOnce(disk, wallet, mode + ", round " + round);
         }
     }
 
-    private static void oweEverybody(FaultyDisk disk) {
+    private static void creditAllMiners(FaultyDisk disk) {
         try (FileJournal journal = disk.openJournal(JournalWorkload.SMALL, PoolClock.system())) {
             ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
             journal.append(new BootRecord().encode(bytes, 0, 1, NETWORK.genesis(), "pool"));
@@ -105,7 +105,7 @@ class PaymentPowerLossIT {
     }
 
     /** Performs one payout run and mines the blocks after it. After a fault, resets the disk for the next start. */
-    private static void live(FaultyDisk disk, FakeWallet wallet, JournalConfig config) {
+    private static void runPayouts(FaultyDisk disk, FakeWallet wallet, JournalConfig config) {
         try (OfflinePayouts payouts = OfflinePayouts.open(
                 disk.openJournal(config, PoolClock.system()), null, network -> wallet, POLICY, s -> {})) {
             payouts.run().runNow().join();
@@ -115,24 +115,24 @@ class PaymentPowerLossIT {
             assertThat(disk.fired()).as(String.valueOf(e.getMessage())).isTrue();
         }
         wallet.mine(2);
-        if (disk.isOff()) {
+        if (disk.isPoweredOff()) {
             disk.powerLoss();
         } else if (disk.fired()) {
             disk.kill(); // Releases the lock that a failed start may have left.
         }
     }
 
-    private static void check(FaultyDisk disk, FakeWallet wallet, String where) {
+    private static void assertPaidOnce(FaultyDisk disk, FakeWallet wallet, String description) {
         try (JournalReader journal = disk.openReader()) {
-            OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
+            OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
             for (int miner = 1; miner <= MINERS; miner++) {
                 String account = FakeAddresses.of(miner);
                 long received = wallet.received(Address.parse(account, NETWORK).script());
-                Balance balance = books.balance(account).orElseThrow();
-                assertThat(received).as(where).isEqualTo(10_000L * miner);
-                assertThat(balance).as(where).isEqualTo(new Balance(account, true, 0, 0, 0, received));
+                Balance balance = ledger.balance(account).orElseThrow();
+                assertThat(received).as(description).isEqualTo(10_000L * miner);
+                assertThat(balance).as(description).isEqualTo(new Balance(account, true, 0, 0, 0, received));
             }
-            assertThat(books.payments()).as(where).isEmpty();
+            assertThat(ledger.payments()).as(description).isEmpty();
         }
     }
 }

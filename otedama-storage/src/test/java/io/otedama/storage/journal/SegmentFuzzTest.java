@@ -36,7 +36,7 @@ class SegmentFuzzTest {
                 file.write(ByteBuffer.wrap(input), Segment.HEADER_BYTES);
             }
         } else {
-            change(disk, name, input);
+            applyEdits(disk, name, input);
         }
         try (FileJournal found = disk.openJournal(JournalWorkload.SMALL, clock)) {
             List<Long> ids = JournalWorkload.read(found);
@@ -49,7 +49,7 @@ class SegmentFuzzTest {
         }
     }
 
-    private static void change(FaultyDisk disk, String name, byte[] input) {
+    private static void applyEdits(FaultyDisk disk, String name, byte[] input) {
         int size = disk.content(name).length;
         for (int i = 0; i + 2 < input.length; i += 3) {
             disk.flip(name, (((input[i] & 0xff) << 8) | (input[i + 1] & 0xff)) % size, input[i + 2]);

@@ -44,12 +44,12 @@ class ShareFeedTest {
 
     private final ByteBuffer bytes = LittleEndian.bytes(512);
     private final List<Share> written = new ArrayList<>();
-    private long beginMillis = 1_700_000_000_000L;
+    private long startMillis = 1_700_000_000_000L;
     private FileJournal journal;
     private FileLedgerStore snapshots;
 
     @BeforeEach
-    void begin() {
+    void setUp() {
         journal = open();
         snapshots = FileLedgerStore.open(directory.resolve("snapshots"));
     }
@@ -64,7 +64,7 @@ class ShareFeedTest {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         journal.close();
     }
 
@@ -77,7 +77,7 @@ class ShareFeedTest {
             int i = written.size();
             int id = i % WORKERS == 0 ? i : i % WORKERS;
             String account = "miner" + i % WORKERS;
-            long millis = beginMillis + i % 17 * 1_000L + i;
+            long millis = startMillis + i % 17 * 1_000L + i;
             if (id == i) {
                 journal.append(new WorkerRecord().encode(bytes, millis, id, account + ".rig", account));
             }
@@ -106,21 +106,21 @@ class ShareFeedTest {
     }
 
     private void snapshot() {
-        try (Accounting books = new Accounting(journal);
+        try (Accounting accounting = new Accounting(journal);
                 JournalCursor all = journal.readFrom(1)) {
             while (all.next()) {
-                books.apply(all.record());
+                accounting.apply(all.record());
             }
-            long last = books.lastSequence();
+            long last = accounting.lastSequence();
             snapshots.save(new LedgerSnapshot(
                     last,
-                    books.stateFormat(),
+                    accounting.stateFormat(),
                     "pool",
                     Hash256.ZERO,
-                    LedgerSnapshot.digest(books.state()),
+                    LedgerSnapshot.digest(accounting.state()),
                     last,
                     last,
-                    books.state()));
+                    accounting.state()));
         }
     }
 
@@ -144,12 +144,12 @@ class ShareFeedTest {
                 .toList();
     }
 
-    private List<Share> behind(long position) {
+    private List<Share> sharesAfter(long position) {
         return written.stream().filter(share -> share.sequence() > position).toList();
     }
 
     @Test
-    void itFollowsThePoolOverItsRestartAndGivesOnlyWhatIsAcknowledged() {
+    void followsJournalAcrossRestartAndReturnsOnlyAcknowledgedShares() {
         try (ShareFeed feed = feed(0)) {
             assertThat(feed.poll()).isEmpty();
             write(100);
@@ -160,12 +160,12 @@ class ShareFeedTest {
             journal.close();
             journal = open();
             write(50);
-            assertThat(drain(feed)).hasSize(50).isEqualTo(behind(position));
+            assertThat(drain(feed)).hasSize(50).isEqualTo(sharesAfter(position));
         }
     }
 
     @Test
-    void itGoesOnFromEveryPositionInSegmentsAndArchives() {
+    void resumesFromEveryPositionInSegmentsAndArchives() {
         write(60);
         snapshot();
         write(60);
@@ -179,15 +179,17 @@ class ShareFeedTest {
         await().until(() -> Files.notExists(directory.resolve("journal").resolve(Segment.name(1))));
         for (Position position : saved) {
             try (ShareFeed feed = feed(position);
-                    ShareFeed inThePool = ShareFeed.open(journal, null, Position.behind(position.sequence()))) {
-                assertThat(inThePool.position()).isEqualTo(position);
-                assertThat(drain(feed)).isEqualTo(behind(position.sequence())).isEqualTo(drain(inThePool));
+                    ShareFeed inProcessFeed = ShareFeed.open(journal, null, Position.behind(position.sequence()))) {
+                assertThat(inProcessFeed.position()).isEqualTo(position);
+                assertThat(drain(feed))
+                        .isEqualTo(sharesAfter(position.sequence()))
+                        .isEqualTo(drain(inProcessFeed));
             }
         }
     }
 
     @Test
-    void itSaysWhatWasDeletedAndKnowsTheWorkersFromThen() throws IOException {
+    void reportsDeletedRangeAndLoadsWorkerNamesFromSnapshot() throws IOException {
         write(150);
         snapshot();
         write(20);
@@ -202,14 +204,14 @@ class ShareFeedTest {
         assertThat(gap).hasMessageStartingWith("records 11 to " + (first - 1) + " ");
         assertThat(gap.firstMissing()).isEqualTo(11);
         try (ShareFeed feed = feed(gap.lastMissing())) {
-            assertThat(drain(feed)).isEqualTo(behind(first - 1));
+            assertThat(drain(feed)).isEqualTo(sharesAfter(first - 1));
         }
         assertThatThrownBy(() -> ShareFeed.open(journal, null, Position.behind(first)))
                 .hasMessageContaining("no snapshot has the worker names");
     }
 
     @Test
-    void aSlowFeedIsToldWhenThePoolDeletesAheadOfIt() {
+    void slowFeedReportsGapWhenUnreadRecordsAreDeleted() {
         write(200);
         try (ShareFeed feed = feed(0)) {
             assertThat(feed.poll()).contains(written.get(0));
@@ -222,7 +224,7 @@ class ShareFeedTest {
     }
 
     @Test
-    void aJournalThatIsTakenAwayIsAnErrorOfTheJournalEachTime() throws IOException {
+    void everyPollFailsAfterJournalIsMoved() throws IOException {
         write(200);
         try (ShareFeed feed = feed(0)) {
             journal.close();
@@ -255,12 +257,12 @@ class ShareFeedTest {
         Files.move(directory.resolve("journal"), directory.resolve("lost"));
         Files.move(directory.resolve("backup"), directory.resolve("journal"));
         written.subList(30, 60).clear();
-        beginMillis += 60_000;
+        startMillis += 60_000;
         journal = open();
     }
 
     @Test
-    void aPositionThatARestoredPoolHasPassedAgainIsRefusedAndTheSavedSharesShowWhereToGoOn() throws IOException {
+    void rejectsPositionLostInRestoreAndResumesFromLastCommonShare() throws IOException {
         try (ShareFeed before = feedAheadOfABackup()) {
             List<Position> saved = written.stream()
                     .map(share -> new Position(share.sequence(), share.time().toEpochMilli()))
@@ -279,7 +281,7 @@ class ShareFeedTest {
     }
 
     @Test
-    void aFeedThatRunsWhileABackupIsRestoredDoesNotGoOnInTheOtherRecords() throws IOException {
+    void runningFeedFailsAfterBackupIsRestored() throws IOException {
         try (ShareFeed feed = feedAheadOfABackup()) {
             restore();
             write(1);
@@ -290,7 +292,7 @@ class ShareFeedTest {
     }
 
     @Test
-    void aPositionThatTheJournalNeverHadIsRefused() {
+    void rejectsPositionOutsideJournal() {
         write(3);
         assertThatThrownBy(() -> feed(7))
                 .isExactlyInstanceOf(JournalException.class)

@@ -44,7 +44,7 @@ public final class SteadyArchives {
     public void growTo(int days) throws IOException {
         if (files == 0) {
             disk.makeDirectory();
-            writeFirst();
+            writeInitialRecords();
             journal.endAt(1, 0);
             for (int slot = 0; slot < SteadyJournal.SLOTS; slot += DayBlock.SLOTS) {
                 blocks.add(new DayBlock(journal, slot));
@@ -65,7 +65,7 @@ public final class SteadyArchives {
     }
 
     /** Writes the records that precede the first day. */
-    private void writeFirst() throws IOException {
+    private void writeInitialRecords() throws IOException {
         Segment first = Segment.archive(1, 0, journal.millisOf(0, 0), true);
         journal.endAt(0, 0);
         try (ArchiveWriter archive = new ArchiveWriter(disk.create(first.name()), first);
@@ -80,29 +80,30 @@ public final class SteadyArchives {
     }
 
     private void writeArchive(int day, int slot) throws IOException {
-        long first = journal.firstOf(day, slot);
-        long end = journal.firstOf(day, slot + FILE_SLOTS);
+        long first = journal.firstSequenceOf(day, slot);
+        long end = journal.firstSequenceOf(day, slot + FILE_SLOTS);
         Segment archive = Segment.archive(first, 0, journal.millisOf(day, slot), true);
         try (JournalFile file = disk.create(archive.name())) {
             long position = ArchiveHeader.BYTES;
-            int others = 0;
+            int nonShareCount = 0;
             for (int at = slot; at < slot + FILE_SLOTS; at += DayBlock.SLOTS) {
                 DayBlock block = blocks.get(at / DayBlock.SLOTS);
-                ByteBuffer packed = block.of(day);
-                position += packed.remaining();
-                file.write(packed, position - packed.remaining());
-                others += block.others();
+                ByteBuffer compressed = block.forDay(day);
+                position += compressed.remaining();
+                file.write(compressed, position - compressed.remaining());
+                nonShareCount += block.nonShareCount();
             }
             long lastMillis = journal.millisOf(day, slot + FILE_SLOTS) - 1;
-            long shares = end - first - others;
+            long shares = end - first - nonShareCount;
             file.write(
-                    new ArchiveHeader(archive, end - 1, archive.createdMillis(), lastMillis, shares, others).encode(),
+                    new ArchiveHeader(archive, end - 1, archive.createdMillis(), lastMillis, shares, nonShareCount)
+                            .encode(),
                     0);
         }
     }
 
     private void writeSegments(int day, int slot) throws IOException {
-        long first = journal.firstOf(day, slot);
+        long first = journal.firstSequenceOf(day, slot);
         Segment segment =
                 new Segment(FrameFormat.CURRENT_VERSION, (int) first, first, 0, journal.millisOf(day, slot), true);
         try (JournalFile file = disk.create(segment.name())) {

@@ -25,11 +25,11 @@ final class TestRecord extends RecordView {
         TestRecord record = new TestRecord();
         record.wrap(view);
         long id = record.buffer.getLong(record.offset + HEADER_BYTES);
-        boolean right = record.epochMillis() == id;
+        boolean matches = record.epochMillis() == id;
         for (int i = MIN_BYTES; i < record.length(); i++) {
-            right &= record.buffer.get(record.offset + i) == (byte) (id * 31 + i);
+            matches &= record.buffer.get(record.offset + i) == (byte) (id * 31 + i);
         }
-        if (!right) {
+        if (!matches) {
             throw new AssertionError("record " + record.sequence() + " has another content than was written");
         }
         return id;

@@ -35,7 +35,7 @@ public final class WatchedDisk extends NioDisk {
         return new WatchedFile(super.open(name, writable));
     }
 
-    private final class WatchedFile extends PassedFile {
+    private final class WatchedFile extends ForwardingJournalFile {
         WatchedFile(JournalFile file) {
             super(file);
         }

@@ -14,17 +14,17 @@ final class WriterProcess {
 
     public static void main(String[] arguments) throws IOException {
         FileJournal journal = FileJournal.open(Path.of(arguments[0]), JournalWorkload.SMALL);
-        answer(journal);
+        printRecordCount(journal);
         while (System.in.read() >= 0) {
             for (int i = 0; i < PER_BATCH; i++) {
                 journal.append(TestRecord.of(journal.durableSequence() + i + 1, 100));
             }
             journal.flush();
-            answer(journal);
+            printRecordCount(journal);
         }
     }
 
-    private static void answer(FileJournal journal) {
+    private static void printRecordCount(FileJournal journal) {
         System.out.write((int) journal.durableSequence());
         System.out.flush();
     }

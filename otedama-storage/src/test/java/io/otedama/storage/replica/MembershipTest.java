@@ -26,26 +26,26 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.junit.jupiter.api.Test;
 
 class MembershipTest {
-    private static final Member MACHINE = new Member("a", "127.0.0.1", 1);
+    private static final Member NODE = new Member("a", "127.0.0.1", 1);
     private static final Member WITNESS = new Member("w", "127.0.0.1", 2, Kind.WITNESS);
     private static final Path UNUSED = Path.of("unused");
 
     private final Membership membership = new Membership(new ReplicaConfig(
             UUID.randomUUID(),
             "a",
-            List.of(MACHINE, WITNESS),
+            List.of(NODE, WITNESS),
             UNUSED,
             new TlsFiles(UNUSED, UNUSED, TlsFiles.LOOK_EVERY),
             UNUSED));
 
-    private static GroupInfoReply answer(Member from, Role role, long applied) {
+    private static GroupInfoReply reply(Member from, Role role, long applied) {
         RaftPeer peer = RaftPeers.toPeer(from);
-        RaftPeerProto known = peer.getRaftPeerProto();
+        RaftPeerProto peerProto = peer.getRaftPeerProto();
         RoleInfoProto.Builder info =
                 RoleInfoProto.newBuilder().setRole(role == Role.LEADS ? RaftPeerRole.LEADER : RaftPeerRole.FOLLOWER);
         if (role == Role.FOLLOWS) {
             info.setFollowerInfo(FollowerInfoProto.newBuilder()
-                    .setLeaderInfo(ServerRpcProto.newBuilder().setId(known)));
+                    .setLeaderInfo(ServerRpcProto.newBuilder().setId(peerProto)));
         }
         return new GroupInfoReply(
                 ClientId.randomId(),
@@ -56,28 +56,28 @@ class MembershipTest {
                 RaftGroup.emptyGroup(),
                 info.build(),
                 true,
-                RaftConfigurationProto.newBuilder().addPeers(known).build(),
+                RaftConfigurationProto.newBuilder().addPeers(peerProto).build(),
                 LogInfoProto.newBuilder()
                         .setApplied(TermIndexProto.newBuilder().setIndex(applied))
                         .build());
     }
 
-    private void assertBelieved(GroupInfoReply believed, GroupInfoReply other) {
-        assertThat(membership.mostRecent(List.of(Optional.of(believed), Optional.empty(), Optional.of(other))))
-                .isSameAs(believed);
-        assertThat(membership.mostRecent(List.of(Optional.of(other), Optional.of(believed))))
-                .isSameAs(believed);
+    private void assertPreferred(GroupInfoReply preferred, GroupInfoReply other) {
+        assertThat(membership.mostRecent(List.of(Optional.of(preferred), Optional.empty(), Optional.of(other))))
+                .isSameAs(preferred);
+        assertThat(membership.mostRecent(List.of(Optional.of(other), Optional.of(preferred))))
+                .isSameAs(preferred);
     }
 
     @Test
-    void aLeaderSaysWhoTheMembersAre() {
-        assertBelieved(answer(MACHINE, Role.LEADS, 5), answer(WITNESS, Role.FOLLOWS, 6));
+    void prefersMembershipReportedByLeader() {
+        assertPreferred(reply(NODE, Role.LEADS, 5), reply(WITNESS, Role.FOLLOWS, 6));
     }
 
     /** A node that still follows a leader that is down may have missed a membership change. */
     @Test
-    void withoutALeaderTheFurthestDoesWhateverItIs() {
-        assertBelieved(answer(WITNESS, Role.WAITS, 6), answer(MACHINE, Role.FOLLOWS, 5));
-        assertBelieved(answer(MACHINE, Role.FOLLOWS, 6), answer(WITNESS, Role.WAITS, 5));
+    void withoutLeaderPrefersNodeWithHighestAppliedIndex() {
+        assertPreferred(reply(WITNESS, Role.WAITS, 6), reply(NODE, Role.FOLLOWS, 5));
+        assertPreferred(reply(NODE, Role.FOLLOWS, 6), reply(WITNESS, Role.WAITS, 5));
     }
 }

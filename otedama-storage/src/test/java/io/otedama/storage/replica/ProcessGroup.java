@@ -35,13 +35,13 @@ import java.util.stream.Stream;
 /** A cluster whose nodes each run as a {@link ReplicaProcess}, with access to their output and journals. */
 final class ProcessGroup implements AutoCloseable {
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?([0-9]+)(?:-[0-9]+)?");
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Path directory;
     private final List<Member> members = new ArrayList<>();
     private final Map<String, Process> processes = new LinkedHashMap<>();
     private final Map<String, List<Path>> outputs = new LinkedHashMap<>();
-    private boolean haveDisks;
+    private boolean hasPrivateDisks;
 
     /**
      * @param names the names of the full nodes
@@ -63,37 +63,38 @@ final class ProcessGroup implements AutoCloseable {
         for (String name : all) {
             members.add(new Member(
                     name, hosts.apply(name), FreePort.find(), name.equals(witness) ? Kind.WITNESS : Kind.MACHINE));
-            var unused =
-                    authority.issue("EC", hosts.apply(name), Duration.ofDays(1)).write(Files.createDirectory(of(name)));
+            var unused = authority
+                    .issue("EC", hosts.apply(name), Duration.ofDays(1))
+                    .write(Files.createDirectory(directoryOf(name)));
             outputs.put(name, new ArrayList<>());
         }
     }
 
     /** Bootstraps a cluster and waits until every node has received part of the journal. */
-    static ProcessGroup found(Path directory, List<String> machines, String witness) throws Exception {
-        ProcessGroup group = new ProcessGroup(directory, machines, witness);
-        for (String name : machines) {
+    static ProcessGroup bootstrap(Path directory, List<String> nodeNames, String witness) throws Exception {
+        ProcessGroup group = new ProcessGroup(directory, nodeNames, witness);
+        for (String name : nodeNames) {
             group.start(name, "found");
         }
         if (!witness.isEmpty()) {
             group.start(witness, "found");
         }
         group.awaitBatch("");
-        group.awaitAllEverywhere(); // A node with an empty log cannot help to elect a leader.
+        group.awaitFullReplication(); // A node with an empty log cannot help to elect a leader.
         return group;
     }
 
-    Path of(String name) {
+    Path directoryOf(String name) {
         return directory.resolve(name);
     }
 
     ReplicaConfig config(String name) {
-        return ReplicaProcess.config(of(name), name, members);
+        return ReplicaProcess.config(directoryOf(name), name, members);
     }
 
-    /** @param before a prefix for the node's command line; usually empty */
-    void start(String name, String how, String... before) throws IOException {
-        List<String> command = new ArrayList<>(List.of(before));
+    /** @param commandPrefix a prefix for the node's command line; usually empty */
+    void start(String name, String startMode, String... commandPrefix) throws IOException {
+        List<String> command = new ArrayList<>(List.of(commandPrefix));
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -103,14 +104,14 @@ final class ProcessGroup implements AutoCloseable {
                 "-cp",
                 System.getProperty("java.class.path"),
                 ReplicaProcess.class.getName(),
-                of(name).toString(),
+                directoryOf(name).toString(),
                 name,
-                how));
+                startMode));
         members.forEach(one ->
                 command.add(one.name() + ":" + one.host() + ":" + one.port() + (one.isWitness() ? ":witness" : "")));
-        List<Path> lives = outputs.get(name);
-        Path output = directory.resolve(name + "-" + lives.size() + ".out");
-        lives.add(output);
+        List<Path> outputFiles = outputs.get(name);
+        Path output = directory.resolve(name + "-" + outputFiles.size() + ".out");
+        outputFiles.add(output);
         processes.put(
                 name,
                 new ProcessBuilder(command)
@@ -120,7 +121,7 @@ final class ProcessGroup implements AutoCloseable {
     }
 
     void awaitRunning(String name) {
-        await().atMost(PATIENCE).until(() -> count(name, ReplicaProcess.RUNS) > 0);
+        await().atMost(TIMEOUT).until(() -> countLines(name, ReplicaProcess.RUNNING_LINE) > 0);
     }
 
     void kill(String name) {
@@ -138,13 +139,13 @@ final class ProcessGroup implements AutoCloseable {
     }
 
     /** Waits until a node other than the former leader acknowledges a new batch, and returns its name. */
-    String awaitBatch(String former) {
+    String awaitBatch(String formerLeader) {
         Map<String, Long> before = new LinkedHashMap<>();
         processes.keySet().forEach(name -> before.put(name, batches(name)));
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .until(
                         () -> processes.keySet().stream()
-                                .filter(name -> !name.equals(former))
+                                .filter(name -> !name.equals(formerLeader))
                                 .filter(name -> batches(name) > before.get(name))
                                 .findFirst()
                                 .orElse(""),
@@ -153,34 +154,38 @@ final class ProcessGroup implements AutoCloseable {
 
     /** Returns the number of batches that a node has acknowledged since its last start. */
     long batches(String name) {
-        return count(name, ReplicaProcess.ACKNOWLEDGED);
+        return countLines(name, ReplicaProcess.ACKNOWLEDGED);
     }
 
     /**
      * Counts the output lines with the given prefix. Reads only new output, because a process may have written
      * megabytes.
      */
-    private long count(String name, String start) {
-        List<Path> lives = outputs.get(name);
-        Seen seen = counted.computeIfAbsent(lives.get(lives.size() - 1) + start, file -> new Seen());
+    private long countLines(String name, String prefix) {
+        List<Path> outputFiles = outputs.get(name);
+        ReadProgress progress = progressByFile.computeIfAbsent(
+                outputFiles.get(outputFiles.size() - 1) + prefix, file -> new ReadProgress());
         try (RandomAccessFile file =
-                new RandomAccessFile(lives.get(lives.size() - 1).toFile(), "r")) {
-            file.seek(seen.bytes);
-            byte[] more = new byte[(int) (file.length() - seen.bytes)];
-            file.readFully(more);
-            String text = new String(more, StandardCharsets.UTF_8);
-            String whole = text.substring(0, text.lastIndexOf('\n') + 1);
-            seen.bytes += whole.getBytes(StandardCharsets.UTF_8).length;
-            seen.lines += whole.lines().filter(line -> line.startsWith(start)).count();
-            return seen.lines;
+                new RandomAccessFile(outputFiles.get(outputFiles.size() - 1).toFile(), "r")) {
+            file.seek(progress.bytes);
+            byte[] newBytes = new byte[(int) (file.length() - progress.bytes)];
+            file.readFully(newBytes);
+            String text = new String(newBytes, StandardCharsets.UTF_8);
+            String completeLines = text.substring(0, text.lastIndexOf('\n') + 1);
+            progress.bytes += completeLines.getBytes(StandardCharsets.UTF_8).length;
+            progress.lines += completeLines
+                    .lines()
+                    .filter(line -> line.startsWith(prefix))
+                    .count();
+            return progress.lines;
         } catch (IOException e) {
             throw new AssertionError(e);
         }
     }
 
-    private final Map<String, Seen> counted = new LinkedHashMap<>();
+    private final Map<String, ReadProgress> progressByFile = new LinkedHashMap<>();
 
-    private static final class Seen {
+    private static final class ReadProgress {
         private long bytes;
         private long lines;
     }
@@ -188,9 +193,9 @@ final class ProcessGroup implements AutoCloseable {
     /** Returns the names acknowledged by all nodes across all restarts. Ignores an incomplete last line. */
     Set<String> acknowledged() throws IOException {
         Set<String> names = new HashSet<>();
-        for (List<Path> lives : outputs.values()) {
-            for (Path life : lives) {
-                String text = Files.readString(life);
+        for (List<Path> outputFiles : outputs.values()) {
+            for (Path outputFile : outputFiles) {
+                String text = Files.readString(outputFile);
                 text.substring(0, text.lastIndexOf('\n') + 1)
                         .lines()
                         .filter(line -> line.startsWith(ReplicaProcess.ACKNOWLEDGED))
@@ -206,8 +211,8 @@ final class ProcessGroup implements AutoCloseable {
      * is alive, because the disk disappears with the process.
      */
     private Path journalOf(String name) {
-        Path journal = ReplicaProcess.journal(of(name));
-        if (!haveDisks) {
+        Path journal = ReplicaProcess.journal(directoryOf(name));
+        if (!hasPrivateDisks) {
             return journal;
         }
         Path copy = directory.resolve(name + "-journal");
@@ -245,17 +250,17 @@ final class ProcessGroup implements AutoCloseable {
     }
 
     /** Returns the index of the first entry that remains in a node's Raft log. */
-    long firstInLog(String name) {
+    long firstLogIndex(String name) {
         return segments(name).min().orElse(0);
     }
 
     /** Returns the index of an entry near the end of a node's Raft log. */
-    long lastInLog(String name) {
+    long recentLogIndex(String name) {
         return segments(name).max().orElse(0);
     }
 
     private LongStream segments(String name) {
-        try (Stream<Path> files = Files.walk(ReplicaProcess.log(of(name)))) {
+        try (Stream<Path> files = Files.walk(ReplicaProcess.raftLog(directoryOf(name)))) {
             return LongStream.of(
                     files.map(file -> SEGMENT.matcher(file.getFileName().toString()))
                             .filter(Matcher::matches)
@@ -267,33 +272,33 @@ final class ProcessGroup implements AutoCloseable {
     }
 
     /** Waits until a node exits by itself, and returns its output. */
-    String awaitEnd(String name) throws IOException {
+    String awaitExit(String name) throws IOException {
         var unused = processes.get(name).onExit().join();
-        List<Path> lives = outputs.get(name);
-        return Files.readString(lives.get(lives.size() - 1));
+        List<Path> outputFiles = outputs.get(name);
+        return Files.readString(outputFiles.get(outputFiles.size() - 1));
     }
 
     /** Bootstraps a node whose journal and Raft log are each on a small private disk. Requires root on Linux. */
-    void foundOnSmallDisks(String name) throws IOException {
-        haveDisks = true;
-        Path log = Files.createDirectory(ReplicaProcess.log(of(name)));
-        Path journal = Files.createDirectory(ReplicaProcess.journal(of(name)));
+    void bootstrapOnSmallDisks(String name) throws IOException {
+        hasPrivateDisks = true;
+        Path log = Files.createDirectory(ReplicaProcess.raftLog(directoryOf(name)));
+        Path journal = Files.createDirectory(ReplicaProcess.journal(directoryOf(name)));
         String mount = "mount -t tmpfs -o size=80m t " + log + " && mount -t tmpfs -o size=80m t " + journal
                 + " && exec \"$@\"";
         start(name, "found", "unshare", "-m", "sh", "-c", mount, "sh");
     }
 
     /** Returns a path as the node sees it, including its private disks. */
-    Path seenBy(String name, Path directoryOfIt) {
-        return Path.of("/proc/" + processes.get(name).pid() + "/root" + directoryOfIt);
+    Path seenBy(String name, Path path) {
+        return Path.of("/proc/" + processes.get(name).pid() + "/root" + path);
     }
 
     /** Waits until every full node has all records acknowledged so far. */
-    void awaitAllEverywhere() throws IOException {
+    void awaitFullReplication() throws IOException {
         Set<String> acknowledged = acknowledged();
         members.stream()
                 .filter(member -> !member.isWitness())
-                .forEach(member -> await().atMost(PATIENCE)
+                .forEach(member -> await().atMost(TIMEOUT)
                         .until(() -> new HashSet<>(journal(member.name())).containsAll(acknowledged)));
     }
 
@@ -301,7 +306,7 @@ final class ProcessGroup implements AutoCloseable {
      * Stops all nodes, then asserts that each journal is a prefix of the longest one, which contains every acknowledged
      * record exactly once.
      */
-    void assertOneJournal() throws Exception {
+    void assertJournalsConsistent() throws Exception {
         close();
         List<List<String>> journals = members.stream()
                 .filter(member -> !member.isWitness())
@@ -319,9 +324,9 @@ final class ProcessGroup implements AutoCloseable {
         }
     }
 
-    private static void check(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new AssertionError(otherwise);
+    private static void check(boolean condition, String message) {
+        if (!condition) {
+            throw new AssertionError(message);
         }
     }
 

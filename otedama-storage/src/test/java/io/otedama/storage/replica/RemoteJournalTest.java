@@ -36,7 +36,7 @@ class RemoteJournalTest {
     }
 
     @Test
-    void aCopyHasTheArchivesAsTheyAreAndBeginsWhereTheOtherBegins() throws IOException {
+    void copyKeepsArchivesAndFirstSequenceOfSource() throws IOException {
         JournalConfig small = JournalConfig.defaults()
                 .withSegmentBytes(1 << 15)
                 .withPreallocationBytes(1 << 15)
@@ -49,11 +49,11 @@ class RemoteJournalTest {
             old.archiveBefore(RECORDS / 2);
             await().until(() -> old.disk().list().stream().anyMatch(name -> name.endsWith(".archive")));
 
-            RemoteJournal remote = new RemoteJournal("a", question -> question.respond(old, AppliedMark.NONE));
-            NioDisk place = new NioDisk(directory.resolve("new"));
-            new JournalCopy(remote, place, null).copyAll(sequence -> {});
-            assertThat(place.list()).anyMatch(name -> name.endsWith(".archive"));
-            try (FileJournal copy = FileJournal.open(place.path(), small);
+            RemoteJournal remote = new RemoteJournal("a", request -> request.respond(old, AppliedMark.NONE));
+            NioDisk targetDisk = new NioDisk(directory.resolve("new"));
+            new JournalCopy(remote, targetDisk, null).copyAll(sequence -> {});
+            assertThat(targetDisk.list()).anyMatch(name -> name.endsWith(".archive"));
+            try (FileJournal copy = FileJournal.open(targetDisk.path(), small);
                     JournalCursor one = old.readFrom(old.firstSequence());
                     JournalCursor other = copy.readFrom(copy.firstSequence())) {
                 assertThat(copy.firstSequence()).isEqualTo(old.firstSequence());
@@ -68,9 +68,9 @@ class RemoteJournalTest {
     }
 
     @Test
-    void onlyFilesOfTheJournalAreGiven() {
+    void servesOnlyJournalFiles() {
         try (FileJournal journal = FileJournal.open(directory.resolve("a"), JournalConfig.defaults())) {
-            RemoteJournal remote = new RemoteJournal("a", question -> question.respond(journal, AppliedMark.NONE));
+            RemoteJournal remote = new RemoteJournal("a", request -> request.respond(journal, AppliedMark.NONE));
             assertThatThrownBy(() -> remote.open("../b", false)).isInstanceOf(NoSuchFileException.class);
 
             assertThatThrownBy(() -> new JournalRequest(Kind.FILES, 0, "").respond(null, AppliedMark.NONE))

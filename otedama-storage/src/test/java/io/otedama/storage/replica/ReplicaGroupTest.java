@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a cluster whose nodes run in one process. */
 class ReplicaGroupTest {
-    private static final String TORN = "one that hides no other";
+    private static final String MALFORMED_NOTE = "one that hides no other";
 
     private static final UUID GROUP = UUID.randomUUID();
 
@@ -52,7 +52,7 @@ class ReplicaGroupTest {
 
     private TestCertificate authority;
     private final List<Member> members = new ArrayList<>();
-    private final List<AutoCloseable> open = new ArrayList<>();
+    private final List<AutoCloseable> resources = new ArrayList<>();
 
     @BeforeEach
     void prepare() throws Exception {
@@ -68,12 +68,12 @@ class ReplicaGroupTest {
         }
     }
 
-    private ReplicaConfig config(String name, int known) {
+    private ReplicaConfig config(String name, int memberCount) {
         Path own = directory.resolve(name);
         return new ReplicaConfig(
                 GROUP,
                 name,
-                members.subList(0, known),
+                members.subList(0, memberCount),
                 own.resolve("members"),
                 new TlsFiles(own.resolve("tls.crt"), own.resolve("tls.key")),
                 directory.resolve("authority.crt"));
@@ -81,7 +81,7 @@ class ReplicaGroupTest {
 
     private FileJournal journal(String name) {
         FileJournal journal = FileJournal.open(directory.resolve(name).resolve("journal"), JournalConfig.defaults());
-        open.add(0, journal);
+        resources.add(0, journal);
         return journal;
     }
 
@@ -93,10 +93,10 @@ class ReplicaGroupTest {
     }
 
     @Test
-    void aGroupGrowsFromOneMachine() throws Exception {
+    void clusterGrowsFromSingleNode() throws Exception {
         FileJournal a = journal("a");
         Replica first = Replica.found(config("a", 1), a);
-        open.add(0, first);
+        resources.add(0, first);
         ReplicatedJournal pool = first.awaitLeadership();
         write(pool, 100);
         ReplicaConfig second = config("b", 2);
@@ -104,13 +104,13 @@ class ReplicaGroupTest {
         write(pool, 10);
         FileJournal b = journal("b");
         Replica other = Replica.join(second, b);
-        open.add(0, other);
+        resources.add(0, other);
         Witness witness = Witness.join(config("c", 3));
-        open.add(0, witness);
+        resources.add(0, witness);
         write(pool, 1);
         await().until(() -> b.durableSequence() == 111);
         assertNotesArrive(other, pool);
-        assertTheLeaderHearsWhoCouldNotLead(first, other);
+        assertLeaderReportsFollowerThatCannotLead(first, other);
         assertThat(new Membership(config("c", 3)).members())
                 .extracting(MemberState::member, MemberState::role)
                 .containsExactly(
@@ -118,13 +118,13 @@ class ReplicaGroupTest {
                         tuple(members.get(1), Role.FOLLOWS),
                         tuple(members.get(2), Role.FOLLOWS));
         assertThatThrownBy(() -> Replica.join(second, b)).hasMessageContaining("already belongs to a cluster node");
-        giveTheObserverItsVote();
+        promoteObserver();
         new Membership(config("b", 2)).remove("c");
         await().until(() -> witness.health().detail().contains("was removed"));
         assertThat(witness.ended().join()).isInstanceOf(MemberRemovedException.class);
         assertThatThrownBy(() -> Witness.start(config("c", 3))).hasMessageContaining("replica join");
         Witness again = Witness.join(config("c", 3));
-        open.add(0, again);
+        resources.add(0, again);
         first.close();
         assertThat(pool.ended()).isDone();
         write(other.awaitLeadership(), 1);
@@ -133,7 +133,7 @@ class ReplicaGroupTest {
 
     /** This is what allows a node to acknowledge a batch without an fsync of its journal. */
     @Test
-    void recordsThatAPowerLossTookFromTheJournalAreReplayedFromTheRaftLog() throws Exception {
+    void recordsLostInPowerLossAreReplayedFromRaftLog() throws Exception {
         ReplicaConfig config = config("a", 1);
         try (FileJournal journal = journal("a");
                 Replica node = Replica.found(config, journal)) {
@@ -151,7 +151,7 @@ class ReplicaGroupTest {
 
     /** Ratis on its own would exit the process. */
     @Test
-    void aPortThatIsTakenIsSaidAndLeavesNothingBehind() throws Exception {
+    void portInUseIsReportedAndLeavesNoState() throws Exception {
         ReplicaConfig config = config("a", 1);
         FileJournal journal = journal("a");
         try (ServerSocket other = new ServerSocket(config.localNode().port(), 1, InetAddress.getLoopbackAddress())) {
@@ -163,24 +163,24 @@ class ReplicaGroupTest {
     }
 
     @Test
-    void aFeedOfSharesReadsAFollowersFolderFromTheLeadersPosition() throws Exception {
+    void shareFeedResumesOnFollowerFromLeaderPosition() throws Exception {
         Replica first = Replica.found(config("a", 1), journal("a"));
-        open.add(0, first);
+        resources.add(0, first);
         ReplicatedJournal pool = first.awaitLeadership();
         write(pool, 1);
         Replica.copyJournal(config("b", 2), directory.resolve("b").resolve("journal"), sequence -> {});
-        open.add(0, Replica.join(config("b", 2), journal("b")));
+        resources.add(0, Replica.join(config("b", 2), journal("b")));
         share(pool, 5);
-        try (ShareFeed leaders = feed("a", Position.behind(0))) {
-            assertThat(leaders.poll().orElseThrow().time().toEpochMilli()).isEqualTo(5);
+        try (ShareFeed leaderFeed = feed("a", Position.behind(0))) {
+            assertThat(leaderFeed.poll().orElseThrow().time().toEpochMilli()).isEqualTo(5);
             await().until(() ->
                     JournalReader.open(directory.resolve("b/journal")).lastSequence()
-                            == leaders.position().sequence());
-            try (ShareFeed followers = feed("b", leaders.position())) {
-                assertThat(followers.poll()).isEmpty();
+                            == leaderFeed.position().sequence());
+            try (ShareFeed followerFeed = feed("b", leaderFeed.position())) {
+                assertThat(followerFeed.poll()).isEmpty();
                 share(pool, 4);
-                assertThat(await().until(followers::poll, Optional::isPresent))
-                        .isEqualTo(leaders.poll())
+                assertThat(await().until(followerFeed::poll, Optional::isPresent))
+                        .isEqualTo(leaderFeed.poll())
                         .map(Share::worker)
                         .contains("w0");
             }
@@ -198,7 +198,7 @@ class ReplicaGroupTest {
         journal.flush();
     }
 
-    private void giveTheObserverItsVote() {
+    private void promoteObserver() {
         Membership group = new Membership(config("c", 3));
         assertThatThrownBy(() -> group.remove("a")).hasMessageContaining("last voting node");
         group.promote("b");
@@ -208,7 +208,7 @@ class ReplicaGroupTest {
                 .contains(members.get(1).as(Kind.MACHINE));
     }
 
-    private static void assertTheLeaderHearsWhoCouldNotLead(Replica leader, Replica follower) {
+    private static void assertLeaderReportsFollowerThatCannotLead(Replica leader, Replica follower) {
         follower.cannotLead("its node is away");
         await().until(() -> leader.health().detail().equals("its node is away"));
         assertThat(follower.health().cause())
@@ -220,20 +220,20 @@ class ReplicaGroupTest {
     private static void assertNotesArrive(Replica follower, ReplicatedJournal pool) {
         List<String> read = new CopyOnWriteArrayList<>();
         pool.onNote(note -> {
-            if (note.equals(TORN)) {
+            if (note.equals(MALFORMED_NOTE)) {
                 throw new IllegalArgumentException("no claim");
             }
             read.add(note);
             return CompletableFuture.completedFuture(note);
         });
-        follower.leaveNotes(() -> List.of(TORN, "a block"));
+        follower.leaveNotes(() -> List.of(MALFORMED_NOTE, "a block"));
         await().until(() -> read.contains("a block"));
     }
 
     @AfterEach
-    void end() throws Exception {
-        for (AutoCloseable one : open) {
-            one.close();
+    void tearDown() throws Exception {
+        for (AutoCloseable resource : resources) {
+            resource.close();
         }
     }
 }

@@ -33,8 +33,8 @@ class ReplicaIT {
 
     /** The kill point "witness alone has the newest batch". */
     @Test
-    void aWitnessThatAloneHasTheNewestBatchLeadsUntilAMachineHasIt() throws Exception {
-        try (ProcessGroup group = ProcessGroup.found(directory, List.of("a", "b"), "w")) {
+    void witnessWithOnlyCopyOfNewestBatchLeadsUntilFullNodeHasIt() throws Exception {
+        try (ProcessGroup group = ProcessGroup.bootstrap(directory, List.of("a", "b"), "w")) {
             String leader = group.awaitBatch("");
             String other = leader.equals("a") ? "b" : "a";
             group.kill(other);
@@ -47,14 +47,14 @@ class ReplicaIT {
             assertThat(new HashSet<>(group.journal(other)).containsAll(acknowledged))
                     .isTrue();
             group.start(leader, "start");
-            group.awaitAllEverywhere();
-            group.assertOneJournal();
+            group.awaitFullReplication();
+            group.assertJournalsConsistent();
         }
     }
 
     /** Raft logs are compacted while all full nodes are up, but not while one is down. */
     @Test
-    void aWitnessKeepsWhatAMachineStillLacks() throws Exception {
+    void witnessRetainsEntriesThatOfflineNodeLacks() throws Exception {
         String[] small = {"env", "JAVA_TOOL_OPTIONS=-Dotedama.replicaSegment=64KB"};
         try (ProcessGroup group = new ProcessGroup(directory, List.of("a", "b"), "w")) {
             for (String name : List.of("a", "b", "w")) {
@@ -62,14 +62,14 @@ class ReplicaIT {
             }
             String leader = group.awaitBatch("");
             String other = leader.equals("a") ? "b" : "a";
-            await().atMost(Duration.ofMinutes(5)).until(() -> group.firstInLog("w") > 0);
-            group.awaitAllEverywhere();
+            await().atMost(Duration.ofMinutes(5)).until(() -> group.firstLogIndex("w") > 0);
+            group.awaitFullReplication();
             group.kill(other);
             group.kill("w");
             group.start("w", "start", small);
-            long last = group.lastInLog(leader);
-            await().atMost(Duration.ofMinutes(5)).until(() -> group.lastInLog("w") > last + 2_000);
-            assertThat(group.firstInLog("w")).isLessThan(last + 500);
+            long last = group.recentLogIndex(leader);
+            await().atMost(Duration.ofMinutes(5)).until(() -> group.recentLogIndex("w") > last + 2_000);
+            assertThat(group.firstLogIndex("w")).isLessThan(last + 500);
             group.kill(leader);
             group.start(other, "start", small);
             assertThat(group.awaitBatch(leader)).isEqualTo(other);
@@ -77,27 +77,27 @@ class ReplicaIT {
             assertThat(new HashSet<>(group.journal(other)).containsAll(acknowledged))
                     .isTrue();
             group.start(leader, "start", small);
-            await().atMost(Duration.ofMinutes(5)).until(() -> group.firstInLog("w") > last);
-            group.awaitAllEverywhere();
-            group.assertOneJournal();
+            await().atMost(Duration.ofMinutes(5)).until(() -> group.firstLogIndex("w") > last);
+            group.awaitFullReplication();
+            group.assertJournalsConsistent();
         }
     }
 
     /** The next version has an additional record type, and the leader is upgraded last. */
     @Test
-    void aNewRecordIsWrittenOnceAllMachinesReadIt() throws Exception {
+    void newRecordTypeIsWrittenOnlyAfterAllNodesAreUpgraded() throws Exception {
         int next = BootRecord.newestFormat() + 1;
         String[] upgraded = {"env", "JAVA_TOOL_OPTIONS=-Dreads=" + next};
         List<String> names = new ArrayList<>(List.of("a", "b", "c"));
-        try (ProcessGroup group = ProcessGroup.found(directory, names, "")) {
+        try (ProcessGroup group = ProcessGroup.bootstrap(directory, names, "")) {
             String first = group.awaitBatch("");
             names.sort(Comparator.comparing(first::equals));
             for (String name : names) {
                 group.kill(name);
                 group.awaitBatch(name);
                 group.start(name, "start", upgraded);
-                awaitSaid(group, name, next);
-                group.awaitAllEverywhere();
+                awaitFormatAnnounced(group, name, next);
+                group.awaitFullReplication();
                 assertThat(group.read(name, RecordType.TARGET, RecordView::sequence))
                         .isEmpty();
             }
@@ -108,81 +108,83 @@ class ReplicaIT {
                     !group.read(last, RecordType.TARGET, RecordView::sequence).isEmpty());
             assertThat(group.read(last, RecordType.BOOT, RecordView::format)).contains(next);
             group.start(leader, "start");
-            assertThat(group.awaitEnd(leader)).contains("upgrade this node");
+            assertThat(group.awaitExit(leader)).contains("upgrade this node");
             group.start(leader, "start", upgraded);
-            group.awaitAllEverywhere();
-            group.assertOneJournal();
+            group.awaitFullReplication();
+            group.assertJournalsConsistent();
         }
     }
 
     /** Waits until all nodes know which record format the named node supports. */
-    private static void awaitSaid(ProcessGroup group, String name, int format) {
-        for (String one : List.of("a", "b", "c")) {
-            Path said = ReplicaProcess.log(group.of(one)).resolve("formats");
+    private static void awaitFormatAnnounced(ProcessGroup group, String name, int format) {
+        for (String node : List.of("a", "b", "c")) {
+            Path formatsFile = ReplicaProcess.raftLog(group.directoryOf(node)).resolve("formats");
             await().atMost(Duration.ofMinutes(2))
-                    .until(() -> Files.exists(said) && Files.readString(said).contains(name + "=" + format));
+                    .until(() -> Files.exists(formatsFile)
+                            && Files.readString(formatsFile).contains(name + "=" + format));
         }
     }
 
     @Test
-    void anEmptiedMachineJoinsAgain() throws Exception {
-        try (ProcessGroup group = ProcessGroup.found(directory, List.of("a", "b", "c"), "")) {
+    void wipedNodeRejoinsCluster() throws Exception {
+        try (ProcessGroup group = ProcessGroup.bootstrap(directory, List.of("a", "b", "c"), "")) {
             String leader = group.awaitBatch("");
-            String emptied = leader.equals("a") ? "b" : "a";
-            group.kill(emptied);
-            for (Path gone :
-                    List.of(ReplicaProcess.journal(group.of(emptied)), ReplicaProcess.log(group.of(emptied)))) {
-                try (Stream<Path> files = Files.walk(gone)) {
+            String wiped = leader.equals("a") ? "b" : "a";
+            group.kill(wiped);
+            for (Path deleted : List.of(
+                    ReplicaProcess.journal(group.directoryOf(wiped)),
+                    ReplicaProcess.raftLog(group.directoryOf(wiped)))) {
+                try (Stream<Path> files = Files.walk(deleted)) {
                     for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                         Files.delete(file);
                     }
                 }
             }
-            group.start(emptied, "join");
-            group.awaitRunning(emptied);
-            group.awaitAllEverywhere();
+            group.start(wiped, "join");
+            group.awaitRunning(wiped);
+            group.awaitFullReplication();
             group.kill(leader);
             group.awaitBatch(leader);
-            group.assertOneJournal();
+            group.assertJournalsConsistent();
         }
     }
 
     @Test
-    void aMemberThatIsCutOffAcknowledgesNothing() throws Exception {
+    void partitionedLeaderAcknowledgesNothing() throws Exception {
         List<String> names = List.of("a", "b", "c");
         try (PrivateNetwork network = new PrivateNetwork(names.size());
                 ProcessGroup group =
                         new ProcessGroup(directory, names, "", name -> network.address(names.indexOf(name) + 1))) {
             for (String name : names) {
-                group.start(name, "found", network.at(names.indexOf(name) + 1));
+                group.start(name, "found", network.commandPrefix(names.indexOf(name) + 1));
             }
             String leader = group.awaitBatch("");
-            group.awaitAllEverywhere();
+            group.awaitFullReplication();
             for (int i = 0; i < names.size(); i++) {
-                network.cut(names.indexOf(leader) + 1);
+                network.disconnect(names.indexOf(leader) + 1);
                 String next = group.awaitBatch(leader);
                 long before = group.batches(leader);
                 group.awaitBatch(leader);
                 assertThat(group.batches(leader)).isEqualTo(before);
-                network.heal(names.indexOf(leader) + 1);
-                group.awaitAllEverywhere();
+                network.reconnect(names.indexOf(leader) + 1);
+                group.awaitFullReplication();
                 leader = next;
             }
-            group.assertOneJournal();
+            group.assertJournalsConsistent();
         }
     }
 
     /** Fills first the leader's Raft log disk, then its journal disk. Each is a small private disk. */
     @Test
-    void aFullDiskEndsNothingForGood() throws Exception {
+    void clusterRecoversFromFullDiskOnLeader() throws Exception {
         try (ProcessGroup group = new ProcessGroup(directory, List.of("a", "b", "c"), "")) {
             for (String name : List.of("a", "b", "c")) {
-                group.foundOnSmallDisks(name);
+                group.bootstrapOnSmallDisks(name);
             }
             String leader = group.awaitBatch("");
-            leader = fill(group, leader, ReplicaProcess.log(group.of(leader)));
-            fill(group, leader, ReplicaProcess.journal(group.of(leader)));
-            group.awaitAllEverywhere();
+            leader = fillDisk(group, leader, ReplicaProcess.raftLog(group.directoryOf(leader)));
+            fillDisk(group, leader, ReplicaProcess.journal(group.directoryOf(leader)));
+            group.awaitFullReplication();
             for (String name : List.of("a", "b", "c")) {
                 group.signal(name, "STOP");
             }
@@ -190,7 +192,7 @@ class ReplicaIT {
                 // This is the last chance to read the journals: the disks disappear with their processes.
                 assertThat(group.journal(name)).isNotEmpty();
             }
-            group.assertOneJournal();
+            group.assertJournalsConsistent();
         }
     }
 
@@ -198,12 +200,12 @@ class ReplicaIT {
      * Fills the leader's disk, frees it after the failover, and returns the new leader once the former one has caught
      * up.
      */
-    private static String fill(ProcessGroup group, String leader, Path disk) throws Exception {
+    private static String fillDisk(ProcessGroup group, String leader, Path disk) throws Exception {
         Path filler = group.seenBy(leader, disk).resolve("filler");
         try (OutputStream file = Files.newOutputStream(filler)) {
-            byte[] some = new byte[4096];
+            byte[] chunk = new byte[4096];
             while (true) {
-                file.write(some);
+                file.write(chunk);
             }
         } catch (IOException e) {
             System.out.println(leader + " is full: " + e.getMessage());
@@ -211,7 +213,7 @@ class ReplicaIT {
         String next = group.awaitBatch(leader);
         System.out.println(next + " leads");
         Files.delete(filler);
-        group.awaitAllEverywhere();
+        group.awaitFullReplication();
         return next;
     }
 }

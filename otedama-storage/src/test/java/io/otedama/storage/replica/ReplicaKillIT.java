@@ -19,11 +19,11 @@ class ReplicaKillIT {
     private Path directory;
 
     @Test
-    void whatWasAcknowledgedOutlivesTheMemberThatLed() throws Exception {
+    void acknowledgedRecordsSurviveLeaderKillsAndPauses() throws Exception {
         long seed = SeededRandom.seedFor(ReplicaKillIT.class);
         Random random = new Random(seed);
         long longest = 0;
-        try (ProcessGroup group = ProcessGroup.found(directory, List.of("a", "b", "c"), "")) {
+        try (ProcessGroup group = ProcessGroup.bootstrap(directory, List.of("a", "b", "c"), "")) {
             String leader = group.awaitBatch("");
             for (int kill = 1; kill <= KILLS; kill++) {
                 boolean pause = random.nextInt(PAUSE_EVERY) == 0;
@@ -40,7 +40,7 @@ class ReplicaKillIT {
                 if (pause) {
                     long before = group.batches(leader);
                     group.signal(leader, "CONT");
-                    group.awaitAllEverywhere();
+                    group.awaitFullReplication();
                     assertThat(group.batches(leader)).isLessThanOrEqualTo(before + 1); // printed before the pause ended
                 } else {
                     group.start(leader, "start");
@@ -48,8 +48,8 @@ class ReplicaKillIT {
                 }
                 leader = next;
             }
-            group.awaitAllEverywhere();
-            group.assertOneJournal();
+            group.awaitFullReplication();
+            group.assertJournalsConsistent();
         }
         System.out.println("longest until the next leader has acknowledged: " + longest + " ms");
     }

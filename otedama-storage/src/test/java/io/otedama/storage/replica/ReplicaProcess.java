@@ -37,20 +37,20 @@ final class ReplicaProcess {
      */
     static final String AUTHORITY = "authority.crt";
 
-    static final String RUNS = "member";
-    static final String LEADS = "leads";
+    static final String RUNNING_LINE = "member";
+    static final String LEADER_LINE = "leads";
     static final String ACKNOWLEDGED = "has ";
 
     private static final UUID GROUP = UUID.fromString("c0ffee00-0000-4000-8000-000000000001");
-    private static final int MOST_IN_BATCH = 20;
+    private static final int MAX_BATCH_RECORDS = 20;
     private static final int RECORD_BYTES = 256;
 
     /** Small, so that a full disk is noticed at once. */
-    private static final int STEP_BYTES = 1 << 14;
+    private static final int PREALLOCATION_BYTES = 1 << 14;
 
     private static final long PAUSE_NS = 5_000_000;
 
-    private static final int READS = Integer.getInteger("reads", BootRecord.newestFormat());
+    private static final int SUPPORTED_FORMAT = Integer.getInteger("reads", BootRecord.newestFormat());
 
     private ReplicaProcess() {}
 
@@ -59,7 +59,7 @@ final class ReplicaProcess {
     }
 
     /** Returns the directory of a node's Raft log. */
-    static Path log(Path directory) {
+    static Path raftLog(Path directory) {
         return directory.resolve("members");
     }
 
@@ -68,7 +68,7 @@ final class ReplicaProcess {
                 GROUP,
                 name,
                 members,
-                log(directory),
+                raftLog(directory),
                 new TlsFiles(directory.resolve("tls.crt"), directory.resolve("tls.key")),
                 directory.resolveSibling(AUTHORITY));
     }
@@ -85,31 +85,31 @@ final class ReplicaProcess {
                 directory,
                 arguments[1],
                 Arrays.stream(arguments).skip(3).map(ReplicaProcess::member).toList());
-        String how = arguments[2];
-        ReplicaServer.StartMode start = how.equals("found")
+        String startMode = arguments[2];
+        ReplicaServer.StartMode start = startMode.equals("found")
                 ? ReplicaServer.StartMode.FOUND
-                : how.equals("join") ? ReplicaServer.StartMode.JOIN : ReplicaServer.StartMode.GO_ON;
+                : startMode.equals("join") ? ReplicaServer.StartMode.JOIN : ReplicaServer.StartMode.GO_ON;
         if (config.localNode().isWitness()) {
             Witness witness = new Witness(config, start);
-            System.out.println(RUNS);
+            System.out.println(RUNNING_LINE);
             new CountDownLatch(1).await();
             witness.close();
         }
-        if (how.equals("join")) {
+        if (startMode.equals("join")) {
             Replica.copyJournal(config, journal(directory), sequence -> {});
         }
         FileJournal journal = FileJournal.open(
                 journal(directory),
                 JournalConfig.defaults()
-                        .withPreallocationBytes(STEP_BYTES)
+                        .withPreallocationBytes(PREALLOCATION_BYTES)
                         .withDurability(Durability.OPERATING_SYSTEM));
 
-        Replica replica = new Replica(config, journal, start, READS);
-        System.out.println(RUNS);
+        Replica replica = new Replica(config, journal, start, SUPPORTED_FORMAT);
+        System.out.println(RUNNING_LINE);
         try {
             while (true) {
                 ReplicatedJournal leading = replica.awaitLeadership();
-                System.out.println(LEADS);
+                System.out.println(LEADER_LINE);
                 write(leading);
             }
         } catch (PoolException e) {
@@ -130,7 +130,7 @@ final class ReplicaProcess {
                 if (journal.bootFormat() > BootRecord.newestFormat()) {
                     append(journal, new TargetRecord().encode(LittleEndian.bytes(TargetRecord.BYTES), 1, 1));
                 }
-                for (int i = ThreadLocalRandom.current().nextInt(MOST_IN_BATCH); i >= 0; i--) {
+                for (int i = ThreadLocalRandom.current().nextInt(MAX_BATCH_RECORDS); i >= 0; i--) {
                     String name = UUID.randomUUID().toString();
                     append(journal, new WorkerRecord().encode(LittleEndian.bytes(RECORD_BYTES), 1, 1, name, "account"));
                     names.add(name);

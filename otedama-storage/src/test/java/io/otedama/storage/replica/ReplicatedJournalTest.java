@@ -29,16 +29,16 @@ class ReplicatedJournalTest extends ShareJournalContract {
     private final ReplicaFormats formats =
             new ReplicaFormats(directory.resolve(UUID.randomUUID().toString()), "a", FORMAT);
     private final CommittedEntryWriter writer = new CommittedEntryWriter(local, 0, formats);
-    private final List<ByteBuffer> agreed = new ArrayList<>();
-    private boolean isCutOff;
+    private final List<ByteBuffer> committed = new ArrayList<>();
+    private boolean isPartitioned;
 
-    private void agree(ByteBuffer entry) {
-        if (isCutOff) {
+    private void commit(ByteBuffer entry) {
+        if (isPartitioned) {
             throw new JournalException("nobody answers");
         }
         ByteBuffer copy =
                 ByteBuffer.allocate(entry.remaining()).put(entry.duplicate()).flip();
-        agreed.add(copy);
+        committed.add(copy);
         if (!writer.apply(new BatchEntry(copy))) {
             throw new JournalException("another one leads");
         }
@@ -46,37 +46,38 @@ class ReplicatedJournalTest extends ShareJournalContract {
 
     @Override
     protected ShareJournal open() {
-        return new ReplicatedJournal(local, this::agree, 1, FORMAT);
+        return new ReplicatedJournal(local, this::commit, 1, FORMAT);
     }
 
     @Test
-    void aBatchThatIsTooLongForOneEntryIsSplit() {
-        int before = agreed.size();
+    void batchTooLargeForOneEntryIsSplit() {
+        int before = committed.size();
         for (int i = 0; i < 5; i++) {
             journal.append(record(400_000, i));
         }
         journal.flush();
-        assertThat(agreed.size() - before).isEqualTo(3);
-        assertThat(agreed).allMatch(entry -> entry.limit() <= BatchEntry.MAX_BYTES);
+        assertThat(committed.size() - before).isEqualTo(3);
+        assertThat(committed).allMatch(entry -> entry.limit() <= BatchEntry.MAX_BYTES);
         assertThat(local.durableSequence()).isEqualTo(5);
     }
 
     @Test
-    void aBatchOfWhichNobodyKnowsEndsTheLeadership() {
+    void batchWithUnknownOutcomeEndsLeadership() {
         journal.append(record(50, 1));
         journal.flush();
-        isCutOff = true;
+        isPartitioned = true;
         journal.append(record(50, 2));
         assertThatThrownBy(journal::flush).isInstanceOf(JournalException.class).hasMessageContaining("nobody answers");
         assertThat(journal.durableSequence()).isEqualTo(1);
-        isCutOff = false;
+        isPartitioned = false;
         assertThatThrownBy(() -> journal.append(record(50, 2))).hasMessageContaining("no longer the leader");
-        assertThat(((ReplicatedJournal) journal).ended()).isCompletedWithValueMatching(why -> why.contains("nobody"));
+        assertThat(((ReplicatedJournal) journal).ended())
+                .isCompletedWithValueMatching(reason -> reason.contains("nobody"));
     }
 
     @Test
-    void whoLedBeforeWritesNothingAnyMore() {
-        ReplicatedJournal next = new ReplicatedJournal(local, this::agree, 2, FORMAT);
+    void formerLeaderCannotWrite() {
+        ReplicatedJournal next = new ReplicatedJournal(local, this::commit, 2, FORMAT);
         journal.append(record(50, 1));
         assertThatThrownBy(journal::flush).hasMessageContaining("another one leads");
         assertThat(local.durableSequence()).isZero();
@@ -86,7 +87,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
     }
 
     @Test
-    void whatIsGivenAgainIsWrittenOnce() {
+    void replayedEntriesAreWrittenOnlyOnce() {
         for (int i = 0; i < 3; i++) {
             journal.append(record(50, i));
             journal.append(record(50, i));
@@ -95,42 +96,42 @@ class ReplicatedJournalTest extends ShareJournalContract {
         ShareJournal other = new InMemoryJournal();
         other.append(record(50, 0)); // A power loss may leave only part of an entry in the journal.
         other.flush();
-        CommittedEntryWriter late = new CommittedEntryWriter(other, 1, formats);
-        for (ByteBuffer entry : List.copyOf(agreed)) {
-            assertThat(late.apply(new BatchEntry(entry))).isTrue();
-            assertThat(late.apply(new BatchEntry(entry))).isTrue();
+        CommittedEntryWriter laggingWriter = new CommittedEntryWriter(other, 1, formats);
+        for (ByteBuffer entry : List.copyOf(committed)) {
+            assertThat(laggingWriter.apply(new BatchEntry(entry))).isTrue();
+            assertThat(laggingWriter.apply(new BatchEntry(entry))).isTrue();
         }
         assertThat(other.durableSequence()).isEqualTo(6);
     }
 
     @Test
-    void aJournalThatLacksRecordsIsNotContinued() {
+    void rejectsEntryWhenJournalLacksEarlierRecords() {
         journal.append(record(50, 1));
         journal.flush();
         journal.append(record(50, 2));
         journal.flush();
-        CommittedEntryWriter emptied = new CommittedEntryWriter(new InMemoryJournal(), 1, formats);
-        assertThatThrownBy(() -> emptied.apply(new BatchEntry(agreed.get(agreed.size() - 1))))
+        CommittedEntryWriter wiped = new CommittedEntryWriter(new InMemoryJournal(), 1, formats);
+        assertThatThrownBy(() -> wiped.apply(new BatchEntry(committed.get(committed.size() - 1))))
                 .hasMessageContaining("lacks records 1 to 1");
     }
 
     @Test
-    void eachMemberIsToldWhatItMayArchive() {
+    void entriesCarryArchiveBoundaryToAllNodes() {
         journal.archiveBefore(2);
         for (int i = 0; i < 2; i++) {
             journal.append(record(50, i));
             journal.flush();
         }
-        assertThat(new BatchEntry(agreed.get(agreed.size() - 1)).archiveBefore())
+        assertThat(new BatchEntry(committed.get(committed.size() - 1)).archiveBefore())
                 .isEqualTo(2);
     }
 
     @Test
-    void onlyAJournalOfTheSamePoolIsContinued() {
+    void rejectsJournalThatDivergesFromCluster() {
         journal.append(record(50, 1));
         journal.append(record(60, 2));
         journal.flush();
-        BatchEntry theirs = new BatchEntry(agreed.get(agreed.size() - 1));
+        BatchEntry theirs = new BatchEntry(committed.get(committed.size() - 1));
         ShareJournal own = new InMemoryJournal();
         theirs.requireMatchingRecord(own, 0);
         own.append(record(50, 1));
@@ -153,7 +154,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
     }
 
     @Test
-    void aMachineThatDoesNotKnowARecordKeepsNothingOfIt() {
+    void nodeStoresNothingOfUnsupportedRecordFormat() {
         boot(FORMAT);
         assertThatThrownBy(() -> boot(FORMAT + 1)).hasMessageContaining("upgrade this node");
         assertThat(writer.unsupportedFormat()).startsWith("from record 2 on");
@@ -161,16 +162,16 @@ class ReplicatedJournalTest extends ShareJournalContract {
     }
 
     @Test
-    void theNewestRecordsAreThoseThatAllMachinesRead() {
+    void commonFormatIsNewestThatAllNodesSupport() {
         List<String> all = List.of("a", "b", "c");
         Path file = directory.resolve("formats");
         ReplicaFormats next = new ReplicaFormats(file, "a", FORMAT + 1);
         assertThat(next.commonFormat(List.of("a"))).isEqualTo(FORMAT + 1);
         assertThat(next.commonFormat(all)).as("one has never said it").isEqualTo(3);
-        CommittedEntryWriter hears = new CommittedEntryWriter(local, 0, next);
+        CommittedEntryWriter receiver = new CommittedEntryWriter(local, 0, next);
         for (String name : List.of("b", "c")) {
             assertThat(next.commonFormat(all)).as("one has never said it").isEqualTo(3);
-            assertThat(hears.apply(new BatchEntry(BatchEntry.announcement(name, FORMAT + 1))))
+            assertThat(receiver.apply(new BatchEntry(BatchEntry.announcement(name, FORMAT + 1))))
                     .isTrue();
         }
         assertThat(next.commonFormat(all)).isEqualTo(FORMAT + 1);

@@ -55,70 +55,70 @@ class RestoredMemberTest {
     private Path directory;
 
     private ProcessGroup group;
-    private final Map<String, Replica> machines = new HashMap<>();
+    private final Map<String, Replica> nodes = new HashMap<>();
     private final Map<String, FileJournal> journals = new HashMap<>();
     private Witness witness;
     private ReplicatedJournal pool;
-    private long written;
+    private long lastWrittenSequence;
 
     @BeforeEach
-    void begin() throws Exception {
+    void setUp() throws Exception {
         System.setProperty(RaftSettings.SEGMENT_SIZE_PROPERTY, "16KB");
         group = new ProcessGroup(directory, List.of("a", "b"), "w");
         ReplicaConfig all = group.config("a");
         List<Member> alone = List.of(all.localNode());
-        machines.put("a", Replica.found(ReplicaProcess.config(group.of("a"), "a", alone), open("a")));
-        pool = machines.get("a").awaitLeadership();
+        nodes.put("a", Replica.found(ReplicaProcess.config(group.directoryOf("a"), "a", alone), open("a")));
+        pool = nodes.get("a").awaitLeadership();
         write(1);
         Replica.copyJournal(group.config("b"), journal("b"), sequence -> {});
-        machines.put("b", Replica.join(group.config("b"), open("b")));
+        nodes.put("b", Replica.join(group.config("b"), open("b")));
         witness = Witness.join(group.config("w"));
         write(1);
         for (String name : List.of("b", "w")) {
-            awaitAll(name);
+            awaitCaughtUp(name);
             stop(name);
-            copy(group.of(name), directory.resolve(name + "-old"));
+            copy(group.directoryOf(name), directory.resolve(name + "-old"));
             start(name);
             // Otherwise the leader may lose its majority when the next node stops.
-            await().until(() -> fact(name, "leader").equals("a"));
+            await().until(() -> healthFact(name, "leader").equals("a"));
         }
     }
 
     @Test
-    void membersCatchUpThoughTheLeaderHasDroppedWhatTheyLack() throws Exception {
+    void restoredNodesCatchUpAfterLeaderCompactedItsLog() throws Exception {
         write(10);
-        dropOldEntries("a");
+        compactLog("a");
         stop("w");
-        await().until(() -> part("w").status() == Status.DOWN);
-        assertThat(part("w").facts()).containsEntry("role", "away").containsEntry("kind", "witness");
-        assertThat(machines.get("a").health().status()).isEqualTo(Status.DEGRADED);
-        assertThat(machines.get("a").health().remedy()).contains("replica remove");
+        await().until(() -> healthOf("w").status() == Status.DOWN);
+        assertThat(healthOf("w").facts()).containsEntry("role", "away").containsEntry("kind", "witness");
+        assertThat(nodes.get("a").health().status()).isEqualTo(Status.DEGRADED);
+        assertThat(nodes.get("a").health().remedy()).contains("replica remove");
         restore("w", Path.of(""));
         start("w");
-        awaitAll("w");
+        awaitCaughtUp("w");
 
         stop("b");
         restore("b", Path.of(""));
         start("b");
-        awaitAll("b");
-        await().until(() -> machines.get("a").health().status() == Status.UP);
+        awaitCaughtUp("b");
+        await().until(() -> nodes.get("a").health().status() == Status.UP);
 
         stop("b");
         restore("b", Path.of("journal"));
         start("b");
-        assertThat(journals.get("b").durableSequence()).isEqualTo(written);
+        assertThat(journals.get("b").durableSequence()).isEqualTo(lastWrittenSequence);
 
         stop("a");
-        pool = machines.get("b").awaitLeadership();
+        pool = nodes.get("b").awaitLeadership();
         write(1);
-        assertThat(journals.get("b").durableSequence()).isEqualTo(written);
+        assertThat(journals.get("b").durableSequence()).isEqualTo(lastWrittenSequence);
     }
 
     @Test
-    void aMemberThatCannotGoOnSaysWhatHelps() throws Exception {
+    void nodeThatCannotRecoverReportsRemedy() throws Exception {
         write(10);
-        dropOldEntries("w");
-        awaitAll("b");
+        compactLog("w");
+        awaitCaughtUp("b");
         for (String name : List.of("a", "b", "w")) {
             stop(name);
         }
@@ -129,9 +129,9 @@ class RestoredMemberTest {
         restore("b", Path.of(""));
         start("b");
         start("w");
-        await().until(() -> machines.get("b").health().detail().contains("a witness has no journal"));
-        assertThat(machines.get("b").health().remedy()).startsWith("Start the node that was the last leader");
-        assertThat(machines.get("b").role()).isEqualTo(Role.WAITS);
+        await().until(() -> nodes.get("b").health().detail().contains("a witness has no journal"));
+        assertThat(nodes.get("b").health().remedy()).startsWith("Start the node that was the last leader");
+        assertThat(nodes.get("b").role()).isEqualTo(Role.WAITS);
 
         stop("w");
         stop("b");
@@ -139,13 +139,13 @@ class RestoredMemberTest {
         restore("w", Path.of(""));
         start("b");
         start("w");
-        pool = machines.get("b").awaitLeadership();
+        pool = nodes.get("b").awaitLeadership();
         write(2);
         start("a");
-        await().until(() -> machines.get("a").health().status() == Status.DOWN);
-        assertThatThrownBy(() -> machines.get("a").awaitLeadership())
+        await().until(() -> nodes.get("a").health().status() == Status.DOWN);
+        assertThatThrownBy(() -> nodes.get("a").awaitLeadership())
                 .hasMessageContainingAll("b is the leader but lacks record", "replica found");
-        assertThat(machines.get("a").role()).isEqualTo(Role.WAITS);
+        assertThat(nodes.get("a").role()).isEqualTo(Role.WAITS);
     }
 
     /**
@@ -153,7 +153,7 @@ class RestoredMemberTest {
      * leader by then.
      */
     @Test
-    void aMemberGoesOnAfterACopyThatTheLeaderNoLongerAsksFor() throws Exception {
+    void followerResumesAfterLeaderAbandonsSnapshotInstall() throws Exception {
         try (ReplicaServer b = restartAsServer("b")) {
             await().until(() -> b.role() == Role.FOLLOWS);
             Division member = b.division();
@@ -171,13 +171,13 @@ class RestoredMemberTest {
                 write(1);
                 return b.report().applied() > first.getIndex();
             });
-            await().until(() -> journals.get("b").durableSequence() == written);
+            await().until(() -> journals.get("b").durableSequence() == lastWrittenSequence);
         }
     }
 
     /** After a timeout, a leader resends the same entries together with newer ones. */
     @Test
-    void aMemberAcknowledgesOnlyEntriesThatItHas() throws Exception {
+    void followerAcknowledgesOnlyFlushedEntries() throws Exception {
         stop("a");
         stop("w");
         try (ReplicaServer b = restartAsServer("b")) {
@@ -223,31 +223,31 @@ class RestoredMemberTest {
                         member.getMemberId().getGroupId()));
     }
 
-    private ComponentHealth part(String member) {
-        return machines.get("a").health().parts().stream()
+    private ComponentHealth healthOf(String member) {
+        return nodes.get("a").health().parts().stream()
                 .filter(part -> part.component().equals(member))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private void awaitAll(String name) {
+    private void awaitCaughtUp(String name) {
         await().until(() -> applied(name).equals(applied("a")));
     }
 
     private String applied(String name) {
-        return fact(name, "applied");
+        return healthFact(name, "applied");
     }
 
-    private String fact(String name, String key) {
-        return (name.equals("w") ? witness.health() : machines.get(name).health())
+    private String healthFact(String name, String key) {
+        return (name.equals("w") ? witness.health() : nodes.get(name).health())
                 .facts()
                 .get(key);
     }
 
     /** Compacts a node's Raft log, as the node does by itself after a thousand entries. */
-    private void dropOldEntries(String name) throws IOException {
+    private void compactLog(String name) throws IOException {
         ReplicaConfig config = group.config("a");
-        long lacking = Long.parseLong(applied("a")) - 5;
+        long missingIndex = Long.parseLong(applied("a")) - 5;
         try (RaftClient client = RaftClient.newBuilder()
                 .setRaftGroup(RaftGroup.valueOf(RaftGroupId.valueOf(config.group()), RaftPeers.configured(config)))
                 .setProperties(RaftSettings.forClient())
@@ -257,7 +257,7 @@ class RestoredMemberTest {
                 write(1);
                 var unused = client.getSnapshotManagementApi(RaftPeerId.valueOf(name))
                         .create(true, 60_000);
-                return group.firstInLog(name) > lacking;
+                return group.firstLogIndex(name) > missingIndex;
             });
         }
     }
@@ -265,7 +265,7 @@ class RestoredMemberTest {
     private void write(int batches) {
         for (int batch = 0; batch < batches; batch++) {
             for (int i = 0; i < 100; i++) {
-                written = pool.append(new WorkerRecord()
+                lastWrittenSequence = pool.append(new WorkerRecord()
                         .encode(LittleEndian.bytes(256), System.currentTimeMillis(), 1, "w" + i, "account"));
             }
             pool.flush();
@@ -273,7 +273,7 @@ class RestoredMemberTest {
     }
 
     private Path journal(String name) {
-        return ReplicaProcess.journal(group.of(name));
+        return ReplicaProcess.journal(group.directoryOf(name));
     }
 
     private FileJournal open(String name) {
@@ -286,7 +286,7 @@ class RestoredMemberTest {
         if (name.equals("w")) {
             witness = Witness.start(group.config(name));
         } else {
-            machines.put(name, Replica.start(group.config(name), open(name)));
+            nodes.put(name, Replica.start(group.config(name), open(name)));
         }
     }
 
@@ -294,18 +294,20 @@ class RestoredMemberTest {
         if (name.equals("w")) {
             witness.close();
         } else {
-            machines.get(name).close();
+            nodes.get(name).close();
             journals.get(name).close();
         }
     }
 
     private void restore(String name, Path part) throws IOException {
-        try (Stream<Path> files = Files.walk(group.of(name).resolve(part))) {
+        try (Stream<Path> files = Files.walk(group.directoryOf(name).resolve(part))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
         }
-        copy(directory.resolve(name + "-old").resolve(part), group.of(name).resolve(part));
+        copy(
+                directory.resolve(name + "-old").resolve(part),
+                group.directoryOf(name).resolve(part));
     }
 
     private static void copy(Path from, Path to) throws IOException {
@@ -317,7 +319,7 @@ class RestoredMemberTest {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         System.clearProperty(RaftSettings.SEGMENT_SIZE_PROPERTY);
         List.of("a", "b", "w").forEach(this::stop);
     }

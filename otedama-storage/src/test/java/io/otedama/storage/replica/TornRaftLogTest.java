@@ -57,7 +57,7 @@ class TornRaftLogTest {
     }
 
     @Test
-    void aTornLastEntryIsDroppedAndEveryEarlierOneIsReplayed() throws Exception {
+    void tornLastEntryIsDroppedAndEarlierOnesAreReplayed() throws Exception {
         ReplicaConfig config = writeThreeBatches();
         Path segment = segment(config);
         byte[] log = throughLastBatch(Files.readAllBytes(segment));
@@ -115,7 +115,7 @@ class TornRaftLogTest {
     }
 
     @Test
-    void earlierDamageStopsTheNodeWithARemedyThatKeepsItsJournal() throws Exception {
+    void earlierCorruptionStopsNodeWithRemedyThatKeepsItsJournal() throws Exception {
         ReplicaConfig follower = config("b", 2);
         try (FileJournal leadersJournal = journal("a");
                 Replica leader = Replica.found(config("a", 1), leadersJournal)) {

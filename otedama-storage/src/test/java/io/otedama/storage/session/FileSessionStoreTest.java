@@ -33,7 +33,7 @@ class FileSessionStoreTest extends SessionStoreContract {
         return directory.resolve("sessions.dat");
     }
 
-    private byte[] written() throws IOException {
+    private byte[] writeSampleFile() throws IOException {
         for (int i = 0; i < 20; i++) {
             store.save("worker" + i, STATE);
         }
@@ -42,21 +42,21 @@ class FileSessionStoreTest extends SessionStoreContract {
     }
 
     @Test
-    void aDamagedFileIsSetAsideAndThePoolBeginsWithout() throws Exception {
-        byte[] good = written();
+    void corruptFileIsMovedAsideAndStoreStartsEmpty() throws Exception {
+        byte[] good = writeSampleFile();
         long seed = SeededRandom.seedFor(FileSessionStoreTest.class);
         Random random = new Random(seed);
         for (int i = 0; i < 100; i++) {
             byte[] bad = good.clone();
             bad[random.nextInt(bad.length)] ^= (byte) (1 << random.nextInt(8));
-            assertSetAside(bad);
+            assertMovedAside(bad);
         }
         for (int length : new int[] {0, 1, 19, 20, good.length - 1}) {
-            assertSetAside(Arrays.copyOf(good, length));
+            assertMovedAside(Arrays.copyOf(good, length));
         }
     }
 
-    private void assertSetAside(byte[] bad) throws IOException {
+    private void assertMovedAside(byte[] bad) throws IOException {
         Files.write(file(), bad);
         try (FileSessionStore opened = FileSessionStore.open(file(), 100)) {
             assertThat(opened.size()).isZero();
@@ -72,8 +72,8 @@ class FileSessionStoreTest extends SessionStoreContract {
     }
 
     @Test
-    void aFileOfANewerOtedamaIsRefusedAndLeftAlone() throws Exception {
-        byte[] bytes = written();
+    void rejectsNewerFileFormatWithoutModifyingFile() throws Exception {
+        byte[] bytes = writeSampleFile();
         ByteBuffer newer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         newer.putInt(8, WorkerFileFormat.FILE.newestFormat() + 1);
         CRC32C crc = new CRC32C();
@@ -88,7 +88,7 @@ class FileSessionStoreTest extends SessionStoreContract {
     }
 
     @Test
-    void aSecondStoreOnTheSameFileIsRefused() {
+    void rejectsSecondStoreOnSameFile() {
         assertThatThrownBy(() -> FileSessionStore.open(file(), 100))
                 .isInstanceOf(SessionStoreException.class)
                 .hasMessageContaining("in use");
@@ -96,27 +96,27 @@ class FileSessionStoreTest extends SessionStoreContract {
     }
 
     @Test
-    void aFailedWriteLeavesTheOldFileAndIsMadeUpForLater() throws Exception {
+    void failedWriteKeepsOldFileAndNextSyncSucceeds() throws Exception {
         store.save("a", STATE);
         store.sync();
         byte[] before = Files.readAllBytes(file());
-        Path inTheWay =
+        Path obstacle =
                 Files.createDirectories(directory.resolve("sessions.dat.part").resolve("in the way"));
         store.save("b", STATE);
         assertThatThrownBy(() -> store.sync())
                 .isInstanceOf(SessionStoreException.class)
                 .hasMessageContaining("cannot be written");
         assertThat(Files.readAllBytes(file())).isEqualTo(before);
-        Files.delete(inTheWay);
-        Files.delete(inTheWay.getParent());
+        Files.delete(obstacle);
+        Files.delete(obstacle.getParent());
         store.sync();
         reopen();
         assertThat(store.load("b")).isEqualTo(STATE);
     }
 
     @Test
-    void moreWorkersThanTheLimitAreReadButNoNewOnesTaken() throws Exception {
-        written();
+    void loadsWorkersBeyondLimitButRejectsNewOnes() throws Exception {
+        writeSampleFile();
         store = open(directory, 5);
         assertThat(store.size()).isEqualTo(20);
         assertThat(store.save("new", STATE)).isFalse();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a pool that starts with the session file of a previous run. */
 class ReturningWorkersTest {
-    private static final int RETURNING = SeededRandom.rounds(20_000, 100_000);
+    private static final int WORKER_COUNT = SeededRandom.rounds(20_000, 100_000);
 
     @TempDir
     Path directory;
@@ -29,11 +29,11 @@ class ReturningWorkersTest {
     }
 
     @Test
-    void aRestartedPoolGivesTensOfThousandsOfWorkersTheirDifficultyBack() {
+    void restartRestoresDifficultyOfTensOfThousandsOfWorkers() {
         Path file = directory.resolve("sessions.dat");
         try (FileSessionStore before = FileSessionStore.open(file)) {
             long now = System.currentTimeMillis();
-            for (int i = 0; i < RETURNING; i++) {
+            for (int i = 0; i < WORKER_COUNT; i++) {
                 before.save("account.w" + i, new WorkerState(difficulty(i), now, i, 0));
             }
         }
@@ -42,7 +42,7 @@ class ReturningWorkersTest {
                 .sessionStore(FileSessionStore.open(file))
                 .build()) {
             pool.start();
-            for (int i = 0; i < RETURNING; i++) {
+            for (int i = 0; i < WORKER_COUNT; i++) {
                 FakeMiner miner = new FakeMiner(frontEnd, "account.w" + i, "x");
                 miner.session.assign(frontEnd.ingress().currentJob());
                 assertThat(miner.session.currentTarget().difficulty())
@@ -52,7 +52,7 @@ class ReturningWorkersTest {
             }
         }
         try (FileSessionStore after = FileSessionStore.open(file)) {
-            assertThat(after.size()).isEqualTo(RETURNING);
+            assertThat(after.size()).isEqualTo(WORKER_COUNT);
         }
     }
 }

@@ -32,7 +32,7 @@ class FileLedgerStoreTest extends LedgerStoreContract {
     }
 
     /** Corrupts a snapshot file. */
-    static void flip(Path snapshots, long sequence) {
+    static void corruptSnapshot(Path snapshots, long sequence) {
         try {
             Path file = snapshots.resolve(String.format("%020d.snap", sequence));
             byte[] bytes = Files.readAllBytes(file);
@@ -44,11 +44,11 @@ class FileLedgerStoreTest extends LedgerStoreContract {
     }
 
     @Test
-    void everyChangedByteIsNoticed() throws IOException {
+    void detectsEveryCorruptedByte() throws IOException {
         store.save(snapshot(5, 40));
-        byte[] whole = Files.readAllBytes(file());
-        for (int i = 0; i < whole.length; i++) {
-            byte[] bad = whole.clone();
+        byte[] intact = Files.readAllBytes(file());
+        for (int i = 0; i < intact.length; i++) {
+            byte[] bad = intact.clone();
             bad[i] ^= 0x10;
             Files.write(file(), bad);
             assertThatThrownBy(() -> store.load(5))
@@ -56,7 +56,7 @@ class FileLedgerStoreTest extends LedgerStoreContract {
                     .isInstanceOf(LedgerStoreException.class)
                     .hasMessageContaining(file().getFileName().toString());
         }
-        Files.write(file(), whole);
+        Files.write(file(), intact);
         check(store.load(5), 5, 40);
     }
 
@@ -64,7 +64,7 @@ class FileLedgerStoreTest extends LedgerStoreContract {
      * An older version would start without the merge-mined coins' ledgers, which the journal can no longer reproduce.
      */
     @Test
-    void onlyCoinsMakeAFileThatOlderVersionsRefuse() throws IOException {
+    void onlySnapshotsWithMergedCoinsUseNewerFormat() throws IOException {
         store.save(snapshot(5, 40));
         assertThat(Files.readAllBytes(file())[8]).isEqualTo((byte) 1);
         CoinState one = new CoinState("namecoin", "NMC", 3, new byte[] {1, 2, 3});
@@ -78,19 +78,19 @@ class FileLedgerStoreTest extends LedgerStoreContract {
     }
 
     @Test
-    void everyLengthButTheRightOneIsNoticed() throws IOException {
+    void detectsTruncatedOrExtendedFile() throws IOException {
         store.save(snapshot(5, 40));
-        byte[] whole = Files.readAllBytes(file());
-        for (int length = 0; length <= whole.length + 1; length++) {
-            if (length != whole.length) {
-                Files.write(file(), Arrays.copyOf(whole, length));
+        byte[] intact = Files.readAllBytes(file());
+        for (int length = 0; length <= intact.length + 1; length++) {
+            if (length != intact.length) {
+                Files.write(file(), Arrays.copyOf(intact, length));
                 assertThatThrownBy(() -> store.load(5)).isInstanceOf(LedgerStoreException.class);
             }
         }
     }
 
     @Test
-    void otherFilesAreLeftAlone() throws IOException {
+    void ignoresUnrelatedFiles() throws IOException {
         store.save(snapshot(5, 40));
         for (String name : new String[] {FileLedgerStore.TEMP_FILE, "note.txt", "99999999999999999999.snap"}) {
             Files.writeString(file().resolveSibling(name), "x");
@@ -103,13 +103,13 @@ class FileLedgerStoreTest extends LedgerStoreContract {
 
     /** The Persian locale formats numbers with non-ASCII digits. */
     @Test
-    void theSystemsLanguageIsNoPartOfAName() throws IOException {
+    void fileNamesDoNotDependOnDefaultLocale() throws IOException {
         Locale before = Locale.getDefault();
         FaultyDisk disk = new FaultyDisk(new Random(1));
-        FileLedgerStore there = new FileLedgerStore(disk);
+        FileLedgerStore faultyDiskStore = new FileLedgerStore(disk);
         Locale.setDefault(Locale.forLanguageTag("fa-IR"));
         try {
-            there.save(snapshot(5, 40));
+            faultyDiskStore.save(snapshot(5, 40));
             assertThat(disk.list()).containsExactly("00000000000000000005.snap");
             // The name as earlier versions wrote it.
             disk.rename("00000000000000000005.snap", String.format("%020d.snap", 5));
@@ -117,15 +117,15 @@ class FileLedgerStoreTest extends LedgerStoreContract {
             Locale.setDefault(before);
         }
         assertThat(disk.list()).doesNotContain("00000000000000000005.snap");
-        there.save(snapshot(6, 40));
-        assertThat(there.sequences()).containsExactly(6L, 5L);
-        check(there.load(5), 5, 40);
-        there.delete(5);
+        faultyDiskStore.save(snapshot(6, 40));
+        assertThat(faultyDiskStore.sequences()).containsExactly(6L, 5L);
+        check(faultyDiskStore.load(5), 5, 40);
+        faultyDiskStore.delete(5);
         assertThat(disk.list()).containsExactly("00000000000000000006.snap");
     }
 
     @Test
-    void readingMakesNoDirectory() {
+    void readingCreatesNoDirectory() {
         assertThat(store.sequences()).isEmpty();
         store.delete(1);
         assertThat(directory.resolve("a")).doesNotExist();

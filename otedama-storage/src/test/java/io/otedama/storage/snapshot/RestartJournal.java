@@ -62,7 +62,7 @@ public final class RestartJournal {
         append(new ConfigRecord()
                 .encode(bytes, millis, terms.scheme(), terms.parameterText(), terms.feeBasisPoints(), 0, ""));
         for (int worker = 1; worker <= WORKERS; worker++) {
-            append(new WorkerRecord().encode(bytes, millis, worker, name(worker) + ".rig", name(worker)));
+            append(new WorkerRecord().encode(bytes, millis, worker, accountName(worker) + ".rig", accountName(worker)));
         }
         ShareTarget target = new ShareTarget(Difficulty.MIN, Target.MAX, Work.of(BigInteger.ONE));
         long job = 0;
@@ -72,7 +72,7 @@ public final class RestartJournal {
                 PlainJob next = new PlainJob(++job, hashOf(-1 - i / SHARES_PER_BLOCK), BITS);
                 append(new JobRecord().encode(bytes, millis, next, 5_000_000_000L, 5_000_000_000L, 0));
             }
-            fill(i);
+            fillHash(i);
             int worker = 1 + (int) Long.remainderUnsigned(mix(i), WORKERS);
             append(share.encode(bytes, millis, job, worker, 0, hash, target, BITS));
         }
@@ -84,16 +84,16 @@ public final class RestartJournal {
         return millis;
     }
 
-    private static String name(int worker) {
+    private static String accountName(int worker) {
         return "bcrt1qminer" + worker;
     }
 
     private Hash256 hashOf(long number) {
-        fill(number);
+        fillHash(number);
         return Hash256.ofInternal(hash.clone());
     }
 
-    private void fill(long number) {
+    private void fillHash(long number) {
         ByteBuffer filled = ByteBuffer.wrap(hash);
         for (int i = 0; i < Hash256.BYTES / Long.BYTES; i++) {
             filled.putLong(mix(number * 4 + i));

@@ -22,7 +22,7 @@ class RestartMeasurement {
     Path data;
 
     @Test
-    void aRestartWithTenMillionSharesInTheWindow() throws Exception {
+    void measuresRestartWithTenMillionSharesInWindow() throws Exception {
         Path journal = data.resolve("journal");
         Path snapshots = data.resolve("snapshots");
         int shares = Integer.getInteger("shares", DEFAULT_SHARES);
@@ -35,10 +35,10 @@ class RestartMeasurement {
         RestartProcess.run(journal, null);
         System.out.println("the first start with a ledger store, whose close takes a snapshot:");
         RestartProcess.run(journal, snapshots);
-        List<Long> kept = FileLedgerStore.open(snapshots).sequences();
-        assertThat(kept).hasSize(1);
-        System.out.println("a start from that snapshot, of record " + kept.get(0) + ", "
-                + FileLedgerStore.open(snapshots).load(kept.get(0)).state().length + " bytes:");
+        List<Long> snapshotSequences = FileLedgerStore.open(snapshots).sequences();
+        assertThat(snapshotSequences).hasSize(1);
+        System.out.println("a start from that snapshot, of record " + snapshotSequences.get(0) + ", "
+                + FileLedgerStore.open(snapshots).load(snapshotSequences.get(0)).state().length + " bytes:");
         RestartProcess.run(journal, snapshots);
     }
 }

@@ -28,7 +28,7 @@ public final class RestartProcess {
 
     /** Takes the journal directory and, optionally, the snapshot directory as arguments. */
     public static void main(String[] arguments) throws Exception {
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         PoolBuilder builder = PlainPool.builder(new FakeNode(RestartJournal.BITS), frontEnd)
                 .payoutAddress("mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn")
@@ -40,21 +40,21 @@ public final class RestartProcess {
         try (Pool pool = builder.build()) {
             pool.start();
             long started = System.nanoTime();
-            mineOne(frontEnd);
+            submitOneShare(frontEnd);
             long accepted = System.nanoTime();
-            System.out.println("started after " + millis(started - begin) + " ms, a share accepted after "
-                    + millis(accepted - begin) + " ms, " + pool.snapshot().creditedShares() + " shares credited");
+            System.out.println("started after " + millis(started - startNanos) + " ms, a share accepted after "
+                    + millis(accepted - startNanos) + " ms, " + pool.snapshot().creditedShares() + " shares credited");
             System.gc();
             Runtime runtime = Runtime.getRuntime();
             System.out.println("heap in use after a collection "
                     + (runtime.totalMemory() - runtime.freeMemory()) / MIB + " MiB, committed "
-                    + runtime.totalMemory() / MIB + " MiB; " + status("VmRSS") + ", " + status("VmHWM"));
-            begin = System.nanoTime();
+                    + runtime.totalMemory() / MIB + " MiB; " + procStatus("VmRSS") + ", " + procStatus("VmHWM"));
+            startNanos = System.nanoTime();
         }
-        System.out.println("closed after " + millis(System.nanoTime() - begin) + " ms");
+        System.out.println("closed after " + millis(System.nanoTime() - startNanos) + " ms");
     }
 
-    private static void mineOne(FakeFrontEnd frontEnd) throws InterruptedException {
+    private static void submitOneShare(FakeFrontEnd frontEnd) throws InterruptedException {
         FakeMiner miner = new FakeMiner(frontEnd, "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9", "x");
         MiningJob job = frontEnd.ingress().currentJob();
         miner.session.assign(job);
@@ -70,7 +70,7 @@ public final class RestartProcess {
     }
 
     /** Returns a line of {@code /proc/self/status}, if the operating system has that file. */
-    private static String status(String key) throws IOException {
+    private static String procStatus(String key) throws IOException {
         Path file = Path.of("/proc/self/status");
         if (!Files.exists(file)) {
             return key + " unknown";

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests restarts and audits of a pool whose journal has deleted its oldest segments. */
 class ShortJournalPoolIT {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
-    private static final String POOL = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
+    private static final String POOL_ADDRESS = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
     private static final Target EASIEST = ShareTarget.of(Difficulty.MIN, 1).target();
 
     /** A block is worth 65,536 minimum-difficulty shares, and the window is one hundredth of that. */
@@ -51,7 +51,7 @@ class ShortJournalPoolIT {
 
     private static final int SHARES = 200;
     private static final int MAX_ROUNDS = 30;
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @TempDir
     Path data;
@@ -75,7 +75,7 @@ class ShortJournalPoolIT {
                 .withPreallocationBytes(JournalConfig.MIN_PREALLOCATION_BYTES)
                 .withRetention(Retention.segments(1));
         return PlainPool.builder(node, frontEnd)
-                .payoutAddress(POOL)
+                .payoutAddress(POOL_ADDRESS)
                 .payout(PayoutTerms.parse("pplns:window=0.01,fee=100"))
                 .clock(clock)
                 .journal(FileJournal.open(journal(), config))
@@ -86,7 +86,7 @@ class ShortJournalPoolIT {
 
     /** In each round, one miner submits shares on a new chain tip, twenty minutes pass, and a snapshot is taken. */
     @BeforeEach
-    void mineUntilTheJournalHasLostItsBeginning() throws InterruptedException {
+    void mineUntilFirstSegmentIsDeleted() throws InterruptedException {
         FakeNode node = new FakeNode(BITS);
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         LedgerStore store = snapshots();
@@ -94,12 +94,12 @@ class ShortJournalPoolIT {
             pool.start();
             for (int round = 1; firstSequence() == 1; round++) {
                 assertThat(round).as("rounds").isLessThan(MAX_ROUNDS);
-                long before = newest(store);
+                long before = newestSnapshot(store);
                 mine(frontEnd, ADDRESS + ".rig" + round % 3);
                 clock.advance(Duration.ofMinutes(20));
-                await().atMost(WAIT).until(() -> newest(store) > before);
+                await().atMost(TIMEOUT).until(() -> newestSnapshot(store) > before);
                 Hash256 tip = node.pushBlock(round + 1, round).previousBlock();
-                await().atMost(WAIT)
+                await().atMost(TIMEOUT)
                         .until(() ->
                                 frontEnd.ingress().currentJob().previousBlock().equals(tip));
             }
@@ -108,7 +108,7 @@ class ShortJournalPoolIT {
         assertThat(last.creditedShares()).isEqualTo(accepted);
     }
 
-    private static long newest(LedgerStore store) {
+    private static long newestSnapshot(LedgerStore store) {
         List<Long> sequences = store.sequences();
         return sequences.isEmpty() ? 0 : sequences.get(0);
     }
@@ -130,7 +130,7 @@ class ShortJournalPoolIT {
         }
     }
 
-    private static Map<String, Long> counts(PoolSnapshot snapshot) {
+    private static Map<String, Long> sharesByWorker(PoolSnapshot snapshot) {
         return snapshot.workers().stream()
                 .collect(Collectors.toMap(WorkerSnapshot::name, WorkerSnapshot::acceptedShares));
     }
@@ -142,14 +142,14 @@ class ShortJournalPoolIT {
     }
 
     @Test
-    void theNextStartKnowsEverythingAndGoesOn() throws InterruptedException {
+    void restartRecoversFullStateAndKeepsMining() throws InterruptedException {
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         try (Pool pool = pool(new FakeNode(BITS), frontEnd, snapshots())) {
             pool.start();
             PoolSnapshot now = pool.snapshot();
             assertThat(now.creditedShares()).isEqualTo(accepted);
             assertThat(now.creditedWork()).isEqualTo(last.creditedWork());
-            assertThat(counts(now)).isEqualTo(counts(last));
+            assertThat(sharesByWorker(now)).isEqualTo(sharesByWorker(last));
             mine(frontEnd, ADDRESS + ".rig1");
             assertThat(pool.snapshot().creditedShares()).isEqualTo(accepted);
             assertThat(pool.snapshot().health())
@@ -161,7 +161,7 @@ class ShortJournalPoolIT {
     }
 
     @Test
-    void auditsBeginWithTheOldestSnapshotAndSayso() {
+    void auditStartsFromOldestSnapshotAndReportsIt() {
         LedgerAudit audit = audit();
         assertThat(audit.compared())
                 .isEqualTo(snapshots().sequences().stream().sorted().toList())
@@ -182,8 +182,8 @@ class ShortJournalPoolIT {
     }
 
     @Test
-    void oneDamagedSnapshotCostsNothing() {
-        FileLedgerStoreTest.flip(data.resolve("snapshots"), newest(snapshots()));
+    void startsDespiteOneCorruptSnapshot() {
+        FileLedgerStoreTest.corruptSnapshot(data.resolve("snapshots"), newestSnapshot(snapshots()));
         try (Pool pool = pool(new FakeNode(BITS), new FakeFrontEnd(), snapshots())) {
             pool.start();
             assertThat(pool.snapshot().creditedShares()).isEqualTo(accepted);
@@ -192,7 +192,7 @@ class ShortJournalPoolIT {
     }
 
     @Test
-    void withoutAnySnapshotItIsRefused() {
+    void startFailsWithoutAnySnapshot() {
         LedgerStore store = snapshots();
         store.sequences().forEach(store::delete);
         try (Pool pool = pool(new FakeNode(BITS), new FakeFrontEnd(), snapshots())) {

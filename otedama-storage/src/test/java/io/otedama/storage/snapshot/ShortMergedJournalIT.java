@@ -52,19 +52,20 @@ import org.junit.jupiter.api.io.TempDir;
 class ShortMergedJournalIT {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
     private static final OfflineCoin COIN = OfflineCoin.of(NAMECOIN);
-    private static final String THERE = Address.ofScript(Hex.decode("76a914" + "11".repeat(20) + "88ac"), NAMECOIN)
+    private static final String MERGED_ADDRESS = Address.ofScript(
+                    Hex.decode("76a914" + "11".repeat(20) + "88ac"), NAMECOIN)
             .orElseThrow()
             .canonical();
-    private static final String MINER = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9.rig.NMC=" + THERE;
+    private static final String MINER = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9.rig.NMC=" + MERGED_ADDRESS;
     private static final Target EASIEST = ShareTarget.of(Difficulty.MIN, 1).target();
     private static final int BITS = 0x1f00ffff;
 
     /** Half of all hashes solve a block of the merged coin. */
-    private static final int ITS_BITS = 0x207fffff;
+    private static final int MERGED_BITS = 0x207fffff;
 
     private static final int SHARES = 200;
     private static final int MAX_ROUNDS = 40;
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @TempDir
     Path data;
@@ -91,14 +92,14 @@ class ShortMergedJournalIT {
     }
 
     /** Starts a pool, mines until the condition holds, and returns the status of its merged coins. */
-    private List<MergedCoinStatus> live(boolean withCoin, Predicate<Pool> isEnough) throws InterruptedException {
+    private List<MergedCoinStatus> runPoolUntil(boolean withCoin, Predicate<Pool> isDone) throws InterruptedException {
         FakeNode node = new FakeNode(BITS);
         FakeFrontEnd frontEnd = new FakeFrontEnd();
-        FakeMergedNode its = new FakeMergedNode(1, ITS_BITS);
-        its.value = 10_000_000;
-        its.chain = block -> BlockPosition.inChain(1_000);
+        FakeMergedNode mergedNode = new FakeMergedNode(1, MERGED_BITS);
+        mergedNode.value = 10_000_000;
+        mergedNode.chain = block -> BlockPosition.inChain(1_000);
         for (int i = 0; i < height; i++) {
-            its.advanceTip();
+            mergedNode.advanceTip();
         }
         PoolBuilder builder = PlainPool.builder(node, frontEnd)
                 .payoutAddress("mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn")
@@ -108,20 +109,21 @@ class ShortMergedJournalIT {
                 .ledgerStore(snapshots())
                 .snapshots(new SnapshotPolicy(SnapshotPolicy.MIN_RECORDS, SnapshotPolicy.MIN_INTERVAL));
         if (withCoin) {
-            builder.merge(MergedCoin.of(NAMECOIN, its, THERE));
+            builder.merge(MergedCoin.of(NAMECOIN, mergedNode, MERGED_ADDRESS));
         }
         try (Pool pool = builder.build()) {
             pool.start();
-            for (int round = 1; !isEnough.test(pool); round++) {
+            for (int round = 1; !isDone.test(pool); round++) {
                 assertThat(round).as("rounds").isLessThan(MAX_ROUNDS);
-                turn(node, frontEnd, its);
+                mineRound(node, frontEnd, mergedNode);
             }
             return pool.merged();
         }
     }
 
-    private void turn(FakeNode node, FakeFrontEnd frontEnd, FakeMergedNode its) throws InterruptedException {
-        long before = newest();
+    private void mineRound(FakeNode node, FakeFrontEnd frontEnd, FakeMergedNode mergedNode)
+            throws InterruptedException {
+        long before = newestSnapshot();
         FakeMiner miner = new FakeMiner(frontEnd, MINER, "x");
         MiningJob job = frontEnd.ingress().currentJob();
         miner.session.assign(job);
@@ -130,15 +132,15 @@ class ShortMergedJournalIT {
                     .isEqualTo(ShareVerdict.ACCEPTED);
         }
         clock.advance(Duration.ofMinutes(20));
-        await().atMost(WAIT).until(() -> newest() > before);
-        its.advanceTip(); // This also creates a job, possibly before the new parent-chain block does.
+        await().atMost(TIMEOUT).until(() -> newestSnapshot() > before);
+        mergedNode.advanceTip(); // This also creates a job, possibly before the new parent-chain block does.
         height++;
         Hash256 tip = node.pushBlock(height, height).previousBlock();
-        await().atMost(WAIT)
+        await().atMost(TIMEOUT)
                 .until(() -> frontEnd.ingress().currentJob().previousBlock().equals(tip));
     }
 
-    private long newest() {
+    private long newestSnapshot() {
         List<Long> sequences = snapshots().sequences();
         return sequences.isEmpty() ? 0 : sequences.get(0);
     }
@@ -146,21 +148,21 @@ class ShortMergedJournalIT {
     private OfflineLedger.Balance balance() {
         try (JournalReader reader = JournalReader.open(data.resolve("journal"))) {
             return OfflineLedger.replay(COIN.journal(reader), COIN.snapshots(snapshots()), at -> {}, note -> {})
-                    .balance(THERE)
+                    .balance(MERGED_ADDRESS)
                     .orElseThrow();
         }
     }
 
     @Test
     @SuppressWarnings("deprecation") // The deprecated API must still pay a merged coin.
-    void theBooksOfTheCoinGoOn() throws InterruptedException {
-        MergedCoinStatus begun =
-                live(true, pool -> firstSequence() > 1 && payable(pool) > 0).get(0);
+    void mergedCoinLedgerSurvivesJournalPruning() throws InterruptedException {
+        MergedCoinStatus initialStatus = runPoolUntil(true, pool -> firstSequence() > 1 && payable(pool) > 0)
+                .get(0);
         long first = firstSequence();
         long owed = balance().payable();
-        assertThat(owed).isGreaterThanOrEqualTo(begun.payable());
+        assertThat(owed).isGreaterThanOrEqualTo(initialStatus.payable());
 
-        assertThat(live(false, pool -> firstSequence() > first)).isEmpty();
+        assertThat(runPoolUntil(false, pool -> firstSequence() > first)).isEmpty();
         assertThat(balance().payable()).as("while it is not mined").isEqualTo(owed);
         try (OfflinePayouts payouts = OfflinePayouts.openMerged(
                 journal(),
@@ -172,18 +174,19 @@ class ShortMergedJournalIT {
             assertThat(payouts.run().plan().payees()).isEqualTo(1);
         }
 
-        MergedCoinStatus back = live(true, pool -> payable(pool) > owed).get(0);
-        assertThat(hashes(back))
-                .containsAll(hashes(begun))
-                .hasSizeGreaterThan(begun.blocks().size());
-        assertThat(balance().payable()).isGreaterThanOrEqualTo(back.payable());
+        MergedCoinStatus resumedStatus =
+                runPoolUntil(true, pool -> payable(pool) > owed).get(0);
+        assertThat(hashes(resumedStatus))
+                .containsAll(hashes(initialStatus))
+                .hasSizeGreaterThan(initialStatus.blocks().size());
+        assertThat(balance().payable()).isGreaterThanOrEqualTo(resumedStatus.payable());
     }
 
     /** The second-newest snapshot predates the coin. */
     @Test
-    void aCoinIsReadAlsoWhenTheFirstRecordsWereGoneBeforeIt() throws InterruptedException {
-        assertThat(live(false, pool -> firstSequence() > 1)).isEmpty();
-        assertThat(live(true, pool -> true)).hasSize(1);
+    void mergedCoinAddedAfterPruningCanBeReadOffline() throws InterruptedException {
+        assertThat(runPoolUntil(false, pool -> firstSequence() > 1)).isEmpty();
+        assertThat(runPoolUntil(true, pool -> true)).hasSize(1);
         assertThat(balance().payable()).isZero();
     }
 

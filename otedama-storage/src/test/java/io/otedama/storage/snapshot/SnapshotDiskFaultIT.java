@@ -29,7 +29,7 @@ class SnapshotDiskFaultIT {
 
     @ParameterizedTest
     @EnumSource(Fault.class)
-    void whateverFailsWhatWasSavedStaysAndNothingIsHalf(Fault fault) {
+    void savedSnapshotsSurviveAnyDiskFaultAndNoneIsPartial(Fault fault) {
         boolean fired = true;
         long n = 0;
         while (fired) {
@@ -38,14 +38,14 @@ class SnapshotDiskFaultIT {
                 FaultyDisk disk = new FaultyDisk(new Random(seed));
                 disk.failAt(n, fault);
                 try {
-                    List<Long> saved = saveSome(disk);
+                    List<Long> saved = saveSnapshots(disk);
                     fired = disk.fired();
-                    checkAll(disk, saved);
+                    assertSnapshotsIntact(disk, saved);
                     disk.powerLoss();
-                    checkAll(disk, saved);
-                    FileLedgerStore again = new FileLedgerStore(disk);
-                    again.save(snapshot(SAVES + 1, STATE_BYTES));
-                    check(again.load(SAVES + 1), SAVES + 1, STATE_BYTES);
+                    assertSnapshotsIntact(disk, saved);
+                    FileLedgerStore reopened = new FileLedgerStore(disk);
+                    reopened.save(snapshot(SAVES + 1, STATE_BYTES));
+                    check(reopened.load(SAVES + 1), SAVES + 1, STATE_BYTES);
                 } catch (RuntimeException | AssertionError e) {
                     fail(fault + " at operation " + n + ", seed " + seed, e);
                 }
@@ -55,24 +55,24 @@ class SnapshotDiskFaultIT {
     }
 
     @Test
-    void thisTestSeesADiskThatForcesNothing() {
-        int seen = 0;
+    void harnessDetectsDiskThatIgnoresFsync() {
+        int lossesDetected = 0;
         for (int seed = 0; seed < 20; seed++) {
             FaultyDisk disk = new FaultyDisk(new Random(seed));
             disk.ignoresForce = true;
-            List<Long> saved = saveSome(disk);
+            List<Long> saved = saveSnapshots(disk);
             disk.powerLoss();
             try {
-                checkAll(disk, saved);
+                assertSnapshotsIntact(disk, saved);
             } catch (RuntimeException | AssertionError e) {
-                seen++;
+                lossesDetected++;
             }
         }
-        assertThat(seen).as("rounds in which a loss was noticed").isGreaterThan(15);
+        assertThat(lossesDetected).as("rounds in which a loss was noticed").isGreaterThan(15);
     }
 
     /** Saves several snapshots and returns the sequences that were saved successfully and not deleted since. */
-    private static List<Long> saveSome(FaultyDisk disk) {
+    private static List<Long> saveSnapshots(FaultyDisk disk) {
         FileLedgerStore store = new FileLedgerStore(disk);
         List<Long> saved = new ArrayList<>();
         for (long sequence = 1; sequence <= SAVES; sequence++) {
@@ -90,8 +90,8 @@ class SnapshotDiskFaultIT {
         return saved;
     }
 
-    private static void checkAll(FaultyDisk disk, List<Long> saved) {
-        if (disk.isOff()) {
+    private static void assertSnapshotsIntact(FaultyDisk disk, List<Long> saved) {
+        if (disk.isPoweredOff()) {
             return;
         }
         FileLedgerStore store = new FileLedgerStore(disk);

@@ -4,40 +4,40 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** Delegates to another file, as a base for tests that override single operations. */
-class PassedFile implements JournalFile {
-    private final JournalFile file;
+class ForwardingJournalFile implements JournalFile {
+    private final JournalFile delegate;
 
-    PassedFile(JournalFile file) {
-        this.file = file;
+    ForwardingJournalFile(JournalFile delegate) {
+        this.delegate = delegate;
     }
 
     @Override
     public void write(ByteBuffer bytes, long position) throws IOException {
-        file.write(bytes, position);
+        delegate.write(bytes, position);
     }
 
     @Override
     public int read(ByteBuffer target, long position) throws IOException {
-        return file.read(target, position);
+        return delegate.read(target, position);
     }
 
     @Override
     public void force() throws IOException {
-        file.force();
+        delegate.force();
     }
 
     @Override
     public void truncate(long size) throws IOException {
-        file.truncate(size);
+        delegate.truncate(size);
     }
 
     @Override
     public long size() throws IOException {
-        return file.size();
+        return delegate.size();
     }
 
     @Override
     public void close() throws IOException {
-        file.close();
+        delegate.close();
     }
 }
