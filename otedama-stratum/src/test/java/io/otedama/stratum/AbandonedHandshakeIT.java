@@ -31,10 +31,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * corrected.
  */
 class AbandonedHandshakeIT extends TlsServerTest {
-    private static final String HERE = "127.0.0.1";
+    private static final String LOOPBACK = "127.0.0.1";
 
     /** At four points each, these attempts exceed the ban threshold of 100. */
-    private static final int TRIES = 30;
+    private static final int ATTEMPTS = 30;
 
     private final SecureRandom random = new SecureRandom();
 
@@ -48,32 +48,32 @@ class AbandonedHandshakeIT extends TlsServerTest {
     }
 
     /** Returns the kinds of events that the guard has recorded for the loopback address. */
-    private List<String> kinds() {
-        return Objects.requireNonNull(engine.guard).standing(HERE).stream()
+    private List<String> guardEventKinds() {
+        return Objects.requireNonNull(engine.guard).standing(LOOPBACK).stream()
                 .flatMap(standing -> standing.events().stream())
                 .map(StandingEvent::kind)
                 .toList();
     }
 
-    private void allAreGone() {
+    private void awaitNoConnections() {
         await().until(() -> Objects.requireNonNull(server).connections() == 0);
     }
 
-    private void setUpWithTheRightKey() throws Exception {
+    private void connectWithCorrectKey() throws Exception {
         V2Peer peer = peer();
         NoiseInitiator initiator = new NoiseInitiator(authority.publicKey(), random);
         byte[] act2 = peer.sendRaw(initiator.act1()).readRaw(NoiseInitiator.ACT2_BYTES);
         NoiseKeys keys = initiator.finish(act2, System.currentTimeMillis() / 1000);
         peer.encrypted(keys.sending(), keys.receiving()).setup(0).expect(SetupConnectionSuccess.class);
         peer.close();
-        allAreGone();
+        awaitNoConnections();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void rule21WhoHasAnotherKeyIsLetInOnceItIsRight(boolean reset) throws Exception {
+    void rule21MinerWithWrongAuthorityKeyIsAdmittedOnceCorrected(boolean reset) throws Exception {
         startV2();
-        for (int i = 0; i < TRIES; i++) {
+        for (int i = 0; i < ATTEMPTS; i++) {
             V2Peer peer = peer();
             byte[] act1 = new NoiseInitiator(null, random).act1();
             assertThat(peer.sendRaw(act1).readRaw(NoiseInitiator.ACT2_BYTES)).hasSize(NoiseInitiator.ACT2_BYTES);
@@ -81,41 +81,41 @@ class AbandonedHandshakeIT extends TlsServerTest {
                 peer.socket.setSoLinger(true, 0);
             }
             peer.close();
-            allAreGone();
+            awaitNoConnections();
         }
-        setUpWithTheRightKey();
-        assertThat(kinds()).containsExactly("ABANDONED_HANDSHAKE");
+        connectWithCorrectKey();
+        assertThat(guardEventKinds()).containsExactly("ABANDONED_HANDSHAKE");
     }
 
     @Test
-    void rule21AMinerThatLeavesAfterItsFirstMessageIsNotBlamed() throws Exception {
+    void rule21MinerThatDisconnectsAfterFirstMessageIsNotPenalised() throws Exception {
         startV2();
-        setUpWithTheRightKey();
-        assertThat(kinds()).isEmpty();
+        connectWithCorrectKey();
+        assertThat(guardEventKinds()).isEmpty();
     }
 
     @Test
-    void rule21WhoConnectsAndSaysNothingIsNotBlamed() throws IOException {
+    void rule21SilentConnectionIsNotPenalised() throws IOException {
         startTls(TlsUse.ALLOWED);
         int port = Objects.requireNonNull(server).localAddress().getPort();
-        for (int i = 0; i < TRIES; i++) {
-            new Socket(HERE, port).close();
+        for (int i = 0; i < ATTEMPTS; i++) {
+            new Socket(LOOPBACK, port).close();
         }
-        handshake(first.certificate()).close();
-        allAreGone();
-        assertThat(kinds()).isEmpty();
+        handshake(firstCertificate.certificate()).close();
+        awaitNoConnections();
+        assertThat(guardEventKinds()).isEmpty();
     }
 
     @Test
-    void rule21WhoDoesNotTrustTheCertificateIsLetInOnceItDoes() throws IOException {
+    void rule21MinerThatDistrustsCertificateIsAdmittedOnceItTrustsIt() throws IOException {
         startTls(TlsUse.ALLOWED);
         TestCertificate other = TestCertificate.of("EC", "other", Duration.ofDays(365));
-        for (int i = 0; i < TRIES; i++) {
+        for (int i = 0; i < ATTEMPTS; i++) {
             assertThatThrownBy(() -> handshake(other.certificate())).isInstanceOf(SSLException.class);
-            allAreGone();
+            awaitNoConnections();
         }
-        handshake(first.certificate()).close();
-        assertThat(kinds()).containsExactly("ABANDONED_HANDSHAKE");
+        handshake(firstCertificate.certificate()).close();
+        assertThat(guardEventKinds()).containsExactly("ABANDONED_HANDSHAKE");
     }
 
     /**
@@ -124,43 +124,43 @@ class AbandonedHandshakeIT extends TlsServerTest {
      */
     @ParameterizedTest
     @CsvSource({"tls, false", "tls, true", "http, false", "http, true", "noise, false"})
-    void rule21WhoSpeaksWhatIsNotSpokenHereIsNotBlamed(String protocol, boolean v2) throws IOException {
+    void rule21MinerUsingUnsupportedProtocolIsNotPenalised(String protocol, boolean v2) throws IOException {
         start(limits -> limits, config -> v2 ? config.sv2(Sv2Config.of(authority)) : config);
-        byte[] begin = switch (protocol) {
+        byte[] firstBytes = switch (protocol) {
             case "tls" -> new byte[] {0x16, 3, 1, 2, 0, 1, '\n', '\n'};
             case "http" ->
                 "POST / HTTP/1.1\r\nHost: pool.example:3333\r\nContent-Type: application/json\r\n\r\n"
                         .getBytes(StandardCharsets.US_ASCII);
             default -> new byte[] {-27, 7, -27, '\n'};
         };
-        for (int i = 0; i < TRIES; i++) {
-            MinerSocket socket = connect().sendRaw(begin);
-            String answer = socket.read();
-            assertThat(answer == null ? null : socket.read()).as("the end").isNull();
+        for (int i = 0; i < ATTEMPTS; i++) {
+            MinerSocket socket = connect().sendRaw(firstBytes);
+            String response = socket.read();
+            assertThat(response == null ? null : socket.read()).as("the end").isNull();
         }
-        allAreGone();
-        assertThat(kinds()).isEmpty();
-        assertThat(engine.counter("stratum.requests.malformed")).isEqualTo(TRIES);
+        awaitNoConnections();
+        assertThat(guardEventKinds()).isEmpty();
+        assertThat(engine.counter("stratum.requests.malformed")).isEqualTo(ATTEMPTS);
     }
 
     @Test
-    void aServerThatEndsBlamesNobody() throws IOException {
+    void serverShutdownPenalisesNoMiner() throws IOException {
         startV2();
         V2Peer peer = peer();
         peer.sendRaw(new NoiseInitiator(null, random).act1()).readRaw(NoiseInitiator.ACT2_BYTES);
         Objects.requireNonNull(server).close();
         assertThat(peer.readRaw(1)).isEmpty();
-        assertThat(kinds()).isEmpty();
+        assertThat(guardEventKinds()).isEmpty();
     }
 
     @Test
-    void oneReasonIsCountedOnce() throws IOException {
+    void failedHandshakeIsCountedOnce() throws IOException {
         startV2();
         byte[] noise = new byte[65];
         Arrays.fill(noise, (byte) 0xe5);
         peer().sendRaw(noise).sendRaw(noise).read();
-        allAreGone();
+        awaitNoConnections();
         assertThat(engine.counter("stratum.requests.malformed")).isEqualTo(1);
-        assertThat(kinds()).containsExactly("FAILED_HANDSHAKE");
+        assertThat(guardEventKinds()).containsExactly("FAILED_HANDSHAKE");
     }
 }

@@ -25,22 +25,22 @@ class AllocationIT extends ServerTest {
     private static final int ROUNDS = 4;
     private static final int SHARES = 100_000;
 
-    private ResourceLeakDetector.Level before = ResourceLeakDetector.getLevel();
+    private ResourceLeakDetector.Level previousLeakLevel = ResourceLeakDetector.getLevel();
 
     @BeforeEach
-    void leakDetectionAllocates() {
-        before = ResourceLeakDetector.getLevel();
+    void disableLeakDetection() {
+        previousLeakLevel = ResourceLeakDetector.getLevel();
         ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     }
 
     @AfterEach
-    void restore() {
-        ResourceLeakDetector.setLevel(before);
+    void restoreLeakDetection() {
+        ResourceLeakDetector.setLevel(previousLeakLevel);
     }
 
     @ParameterizedTest
     @CsvSource({"ACCEPTED,true,123", "PENDING,true,\"odd\"", "PENDING,false,4"})
-    void lessThanOneBytePerShare(ShareVerdict verdict, boolean nativeTransport, String id) throws IOException {
+    void allocatesLessThanOneBytePerShare(ShareVerdict verdict, boolean nativeTransport, String id) throws IOException {
         engine.job = FakeJob.newBlock(1);
         engine.verdict = share -> verdict;
         start(
@@ -56,9 +56,9 @@ class AllocationIT extends ServerTest {
         int rounds = 0;
         // On a busy host the JIT may still be compiling in the first round.
         while (bytes >= SHARES && rounds < ROUNDS) {
-            long allocatedBefore = allocated();
+            long allocatedBefore = allocatedBytes();
             exchange(miner, id, SHARES);
-            bytes = Math.min(bytes, allocated() - allocatedBefore);
+            bytes = Math.min(bytes, allocatedBytes() - allocatedBefore);
             rounds++;
         }
 
@@ -68,22 +68,22 @@ class AllocationIT extends ServerTest {
 
     private static void exchange(MinerSocket miner, String id, int shares) throws IOException {
         byte[] lines = (MinerSocket.submit(id, "1") + "\n").repeat(BATCH).getBytes(StandardCharsets.US_ASCII);
-        byte[] answers = ("{\"id\":" + id + ",\"result\":true,\"error\":null}\n")
+        byte[] expectedResponses = ("{\"id\":" + id + ",\"result\":true,\"error\":null}\n")
                 .repeat(BATCH)
                 .getBytes(StandardCharsets.US_ASCII);
-        byte[] received = new byte[answers.length];
+        byte[] received = new byte[expectedResponses.length];
         OutputStream out = miner.socket.getOutputStream();
         DataInputStream in = new DataInputStream(miner.socket.getInputStream());
         for (int sent = 0; sent < shares; sent += BATCH) {
             out.write(lines);
             in.readFully(received);
-            if (!Arrays.equals(received, answers)) {
+            if (!Arrays.equals(received, expectedResponses)) {
                 throw new AssertionError(new String(received, StandardCharsets.US_ASCII));
             }
         }
     }
 
-    private static long allocated() {
+    private static long allocatedBytes() {
         com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith("alloc-"))

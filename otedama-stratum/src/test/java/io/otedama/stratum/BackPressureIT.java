@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class BackPressureIT extends ServerTest {
     @Test
-    void rule16_everyRequestOneAnswer_whileTheRingIsFull() throws IOException {
+    void rule16_everyRequestGetsOneResponse_whileRingBufferIsFull() throws IOException {
         engine.verdict = share -> ShareVerdict.PENDING;
         start();
         MinerSocket miner = connect().handshake(false);
@@ -26,15 +26,15 @@ class BackPressureIT extends ServerTest {
         await().during(Duration.ofMillis(50)).until(() -> engine.submits.get() == 1);
         engine.parking = false;
         await().until(() -> engine.submits.get() == 50);
-        engine.answerWaiting(ShareVerdict.ACCEPTED);
+        engine.completePendingShares(ShareVerdict.ACCEPTED);
         for (int i = 0; i < 50; i++) {
             assertThat(miner.read()).isEqualTo("{\"id\":" + i + ",\"result\":true,\"error\":null}");
         }
-        assertThat(miner.ask("{\"id\":7,\"method\":\"mining.ping\"}")).contains("pong");
+        assertThat(miner.request("{\"id\":7,\"method\":\"mining.ping\"}")).contains("pong");
     }
 
     @Test
-    void aMinerThatLeavesWhileParkedIsForgotten() throws IOException {
+    void parkedSessionIsReleasedOnClose() throws IOException {
         engine.verdict = share -> ShareVerdict.PENDING;
         StratumServer server = start();
         MinerSocket miner = connect().handshake(false);
@@ -46,7 +46,7 @@ class BackPressureIT extends ServerTest {
     }
 
     @Test
-    void rule16_everyRequestOneAnswer_mixedAndPipelined() throws IOException {
+    void rule16_everyRequestGetsOneResponse_mixedAndPipelined() throws IOException {
         start();
         MinerSocket miner = connect().handshake(false);
         engine.verdict = share -> share.nonce % 2 == 0 ? ShareVerdict.PENDING : ShareVerdict.LOW_DIFFICULTY;
@@ -60,18 +60,18 @@ class BackPressureIT extends ServerTest {
                 throw new IllegalStateException(e);
             }
         });
-        boolean[] answered = new boolean[count];
+        boolean[] responded = new boolean[count];
         CompletableFuture<Void> pipeline = CompletableFuture.runAsync(() -> {
             for (int done = 0; done < count / 2; ) {
-                done += engine.answerWaiting(ShareVerdict.ACCEPTED);
+                done += engine.completePendingShares(ShareVerdict.ACCEPTED);
                 Thread.onSpinWait();
             }
         });
         for (int i = 0; i < count; i++) {
             String line = String.valueOf(miner.read());
             int id = Integer.parseInt(line.substring(6, line.indexOf(',')));
-            assertThat(answered[id]).as("answered twice: %s", line).isFalse();
-            answered[id] = true;
+            assertThat(responded[id]).as("answered twice: %s", line).isFalse();
+            responded[id] = true;
             assertThat(line).contains(id % 2 == 0 ? "\"result\":true" : "[23,");
         }
         writer.join();
@@ -79,7 +79,7 @@ class BackPressureIT extends ServerTest {
     }
 
     @Test
-    void rule19_slowConsumer_isHeldBackThenGetsTheNewestJob() throws IOException {
+    void rule19_slowConsumer_skipsSupersededJobsAndGetsNewest() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start(
                 limits -> limits.holdOutboundBytes(4_096).maxOutboundBytes(65_536),
@@ -87,12 +87,12 @@ class BackPressureIT extends ServerTest {
         MinerSocket miner = connect(4_096).handshake(true);
         long number = 2;
         while (engine.counter("stratum.jobs.superseded") < 20) {
-            engine.publish(everySeventhANewBlock(number));
+            engine.publish(jobWithNewBlockEverySeventh(number));
             number++;
             assertThat(number).isLessThan(100_000);
         }
         long newest = number;
-        engine.publish(everySeventhANewBlock(newest));
+        engine.publish(jobWithNewBlockEverySeventh(newest));
         long jobs = 0;
         for (long last = 1; last < newest; jobs++) {
             String line = String.valueOf(miner.read());
@@ -103,10 +103,10 @@ class BackPressureIT extends ServerTest {
             last = sent;
         }
         assertThat(jobs).as("superseded ones were not sent").isLessThan(newest - 18);
-        assertThat(miner.ask(MinerSocket.submit(1, "1"))).contains("true");
+        assertThat(miner.request(MinerSocket.submit(1, "1"))).contains("true");
     }
 
-    private static FakeJob everySeventhANewBlock(long number) {
+    private static FakeJob jobWithNewBlockEverySeventh(long number) {
         return number % 7 == 0 ? FakeJob.newBlock(number) : FakeJob.refresh(number);
     }
 
@@ -135,7 +135,7 @@ class BackPressureIT extends ServerTest {
     }
 
     @Test
-    void rule19_slowConsumer_isClosedAboveItsBytes() throws IOException {
+    void rule19_slowConsumer_isClosedAboveOutboundByteLimit() throws IOException {
         engine.verdict = share -> ShareVerdict.PENDING;
         start(
                 limits -> limits.holdOutboundBytes(4_096)
@@ -148,13 +148,13 @@ class BackPressureIT extends ServerTest {
             miner.send(MinerSocket.submit(i, "1"));
         }
         await().until(() -> engine.submits.get() == 16_000);
-        engine.answerWaiting(ShareVerdict.ACCEPTED);
+        engine.completePendingShares(ShareVerdict.ACCEPTED);
         await().until(() -> engine.counter("stratum.connections.slow") == 1);
         await().until(() -> server != null && server.connections() == 0);
     }
 
     @Test
-    void aClientThatOnlyWritesIsNotReadFurther() throws IOException {
+    void stopsReadingFromClientThatDoesNotReadResponses() throws IOException {
         start(
                 limits -> limits.holdOutboundBytes(4_096)
                         .maxOutboundBytes(8_192)

@@ -33,21 +33,21 @@ import org.jspecify.annotations.Nullable;
 /** An engine whose verdicts the test decides. Sessions, workers and reply queues are the real ones. */
 public final class FakeEngine implements MinerIngress {
     /** A share that is waiting for its verdict. */
-    public record Waiting(FakeLane lane, MinerSession session, long token) {}
+    public record PendingShare(FakeLane lane, MinerSession session, long token) {}
 
     public final InMemoryMetrics metrics = new InMemoryMetrics();
     public final List<JobListener> listeners = new CopyOnWriteArrayList<>();
     public final List<FakeLane> lanes = new CopyOnWriteArrayList<>();
-    public final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+    public final Queue<PendingShare> pendingShares = new ConcurrentLinkedQueue<>();
     public final Queue<String> submitted = new ConcurrentLinkedQueue<>();
     public final AtomicInteger submits = new AtomicInteger();
-    public final AtomicInteger redifficulties = new AtomicInteger();
+    public final AtomicInteger redifficultyRequests = new AtomicInteger();
     public final AtomicLong clockOffsetNs = new AtomicLong();
     public volatile Function<ShareSubmission, ShareVerdict> verdict = share -> ShareVerdict.ACCEPTED;
-    public volatile ShareVerdict verdictForNobody = ShareVerdict.UNAUTHORIZED;
+    public volatile ShareVerdict verdictForUnknownWorker = ShareVerdict.UNAUTHORIZED;
     public volatile Runnable onRedifficulty = () -> {};
     public volatile @Nullable MiningJob job;
-    public volatile MinerAuthenticator authenticator = FakeEngine::unlessBanned;
+    public volatile MinerAuthenticator authenticator = FakeEngine::admitUnlessBanned;
     public volatile @Nullable Guard guard;
     public volatile boolean perOwner;
     public volatile boolean parking;
@@ -91,11 +91,11 @@ public final class FakeEngine implements MinerIngress {
     }
 
     private void redifficulty() {
-        redifficulties.incrementAndGet();
+        redifficultyRequests.incrementAndGet();
         onRedifficulty.run();
     }
 
-    private static Admission unlessBanned(String user, String password) {
+    private static Admission admitUnlessBanned(String user, String password) {
         return user.startsWith("banned")
                 ? Admission.refused("unauthorized worker")
                 : MinerAuthenticator.everybody().admit(user, password);
@@ -120,14 +120,14 @@ public final class FakeEngine implements MinerIngress {
     /**
      * Completes all pending shares with this verdict, in order, as the pipeline would. Must not be called concurrently.
      */
-    public int answerWaiting(ShareVerdict verdict) {
-        int answered = 0;
-        for (Waiting share = waiting.poll(); share != null; share = waiting.poll()) {
+    public int completePendingShares(ShareVerdict verdict) {
+        int completed = 0;
+        for (PendingShare share = pendingShares.poll(); share != null; share = pendingShares.poll()) {
             share.lane().replies.offer(share.session(), share.token(), verdict, FakeLane.TARGET);
-            answered++;
+            completed++;
         }
         lanes.forEach(lane -> lane.replies.endOfBatch());
-        return answered;
+        return completed;
     }
 
     @Override
@@ -168,8 +168,8 @@ public final class FakeEngine implements MinerIngress {
 
     @Override
     public Guard guard() {
-        Guard own = guard;
-        return own == null ? MinerIngress.super.guard() : own;
+        Guard configured = guard;
+        return configured == null ? MinerIngress.super.guard() : configured;
     }
 
     @Override

@@ -32,8 +32,8 @@ public record FakeJob(long number, Purpose purpose, JobVariant variant, Target n
     }
 
     /** Returns the same job with a different network difficulty. */
-    public FakeJob withBits(int other) {
-        return new FakeJob(number, purpose, variant, networkTarget, other);
+    public FakeJob withBits(int newBits) {
+        return new FakeJob(number, purpose, variant, networkTarget, newBits);
     }
 
     private static JobVariant mainnet() {

@@ -51,10 +51,10 @@ public final class FakeLane implements IngressLane {
         if (engine.recording) {
             engine.submitted.add(text(share));
         }
-        ShareVerdict verdict = share.worker == null ? engine.verdictForNobody : engine.verdict.apply(share);
+        ShareVerdict verdict = share.worker == null ? engine.verdictForUnknownWorker : engine.verdict.apply(share);
         if (verdict == ShareVerdict.PENDING) {
             if (engine.recording) {
-                engine.waiting.add(new FakeEngine.Waiting(this, session, share.token));
+                engine.pendingShares.add(new FakeEngine.PendingShare(this, session, share.token));
             } else {
                 replies.offer(session, share.token, ShareVerdict.ACCEPTED, TARGET);
                 replies.endOfBatch();

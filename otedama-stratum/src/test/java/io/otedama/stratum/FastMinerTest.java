@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * second, so a pool that merely delayed these shares would need many times the test's timeout.
  */
 class FastMinerTest {
-    private static final Duration WAIT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int BURST = 20;
     private static final int SHARES = 200;
 
@@ -46,7 +46,7 @@ class FastMinerTest {
 
     private record Reply(long token, SubmitOutcome outcome, String message) {}
 
-    private final List<AutoCloseable> open = new ArrayList<>();
+    private final List<AutoCloseable> resources = new ArrayList<>();
     private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
     private final byte[] hash = new byte[Hash256.BYTES];
     private FakeNode node;
@@ -68,7 +68,7 @@ class FastMinerTest {
                 .sv2(Sv2Config.of(AuthorityKeyPair.generate(new SecureRandom())))
                 .build());
         Pool pool = PlainPool.builder(node, server).algorithm(algorithm).build();
-        open.add(pool);
+        resources.add(pool);
         pool.start();
         if (v2) {
             Sv2Client client = Sv2Client.builder()
@@ -77,7 +77,7 @@ class FastMinerTest {
                     .user("w")
                     .maxOutstanding(1024)
                     .build();
-            open.add(0, client);
+            resources.add(0, client);
             client.start().join();
             miner = client;
         } else {
@@ -86,17 +86,17 @@ class FastMinerTest {
                     .user("w")
                     .maxOutstanding(1024)
                     .build();
-            open.add(0, client);
+            resources.add(0, client);
             client.start().join();
             miner = client;
         }
-        await().atMost(WAIT).until(() -> miner.currentJob() != null);
+        await().atMost(TIMEOUT).until(() -> miner.currentJob() != null);
     }
 
     @AfterEach
     void close() throws Exception {
-        for (AutoCloseable one : open) {
-            one.close();
+        for (AutoCloseable resource : resources) {
+            resource.close();
         }
     }
 
@@ -119,27 +119,28 @@ class FastMinerTest {
         return BlockHeader.parse(work.header(), 0).hash();
     }
 
-    private void assertOneAnswerEach() {
-        await().atMost(WAIT).until(() -> replies.size() >= sent);
+    private void assertOneResponseEach() {
+        await().atMost(TIMEOUT).until(() -> replies.size() >= sent);
         assertThat(replies).extracting(Reply::token).hasSize(sent).doesNotHaveDuplicates();
         assertThat(replies).extracting(Reply::outcome).isSubsetOf(SubmitOutcome.ACCEPTED, SubmitOutcome.REJECTED);
     }
 
     @ParameterizedTest
     @CsvSource({"false, sha256d", "true, sha256d", "false, scrypt"})
-    void onARegtestNoBlockWaitsBehindStaleShares(boolean v2, String algorithmName) {
+    void regtestBlockIsNotDelayedByStaleShares(boolean v2, String algorithmName) {
         start(v2, FakeNode.EASY_BITS, algorithmName);
         for (int height = 2; height <= 3; height++) {
             MinerJob old = Objects.requireNonNull(miner.currentJob());
             Hash256 tip = node.pushBlock(height, 0).previousBlock();
-            await().atMost(WAIT).until(() -> miner.currentJob().previousBlock().equals(tip));
+            await().atMost(TIMEOUT)
+                    .until(() -> miner.currentJob().previousBlock().equals(tip));
             for (int i = 0; i < SHARES; i++) {
                 send(old, false);
             }
             Hash256 block = send(miner.currentJob(), true);
-            await().atMost(WAIT).until(() -> node.submittedHashes().contains(block));
+            await().atMost(TIMEOUT).until(() -> node.submittedHashes().contains(block));
         }
-        assertOneAnswerEach();
+        assertOneResponseEach();
         assertThat(replies)
                 .filteredOn(reply -> reply.outcome() == SubmitOutcome.ACCEPTED)
                 .hasSize(2);
@@ -147,19 +148,19 @@ class FastMinerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void sharesAboveTheLimitAreRefusedAtOnceAndABlockAmongThemCounts(boolean v2) {
+    void sharesAboveRateLimitAreRejectedAtOnceButBlockAmongThemCounts(boolean v2) {
         start(v2, RARE_BLOCKS, "sha256d");
         MinerJob job = Objects.requireNonNull(miner.currentJob());
         for (int i = 0; i < SHARES; i++) {
             send(job, false);
         }
         Hash256 block = send(job, true);
-        await().atMost(WAIT).until(() -> node.submittedHashes().contains(block));
-        assertOneAnswerEach();
+        await().atMost(TIMEOUT).until(() -> node.submittedHashes().contains(block));
+        assertOneResponseEach();
         assertThat(replies).contains(new Reply(SHARES, SubmitOutcome.ACCEPTED, ""));
         assertThat(replies)
                 .filteredOn(reply -> reply.outcome() == SubmitOutcome.REJECTED)
-                .hasSizeGreaterThanOrEqualTo(SHARES - BURST - (int) WAIT.toSeconds())
+                .hasSizeGreaterThanOrEqualTo(SHARES - BURST - (int) TIMEOUT.toSeconds())
                 .extracting(Reply::message)
                 .containsOnly(v2 ? "overloaded" : "too many shares per second");
     }

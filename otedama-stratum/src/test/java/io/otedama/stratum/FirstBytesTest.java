@@ -52,7 +52,7 @@ class FirstBytesTest {
         "484541447f,                  V1,           V2_NOISE,     V2_NOISE,     V1",
         "0d0a7b22,                    V1,           V2_NOISE,     V2_NOISE,     V1",
     })
-    void kindsAreToldApart(String hex, FirstBytes tls, FirstBytes v2, FirstBytes both, FirstBytes neither) {
+    void detectsProtocolFromFirstBytes(String hex, FirstBytes tls, FirstBytes v2, FirstBytes both, FirstBytes neither) {
         assertThat(ofHex(hex, true, false)).isEqualTo(tls);
         assertThat(ofHex(hex, false, true)).isEqualTo(v2);
         assertThat(ofHex(hex, true, true)).isEqualTo(both);
@@ -60,7 +60,7 @@ class FirstBytesTest {
     }
 
     @Test
-    void nothingIsDecidedTooEarly() {
+    void staysUndecidedUntilEnoughBytesArrive() {
         byte[] hello = HexFormat.of().parseHex(HELLO);
         for (int length = 0; length < 6; length++) {
             assertThat(of(hello, length, true, true)).as("%d bytes", length).isEqualTo(FirstBytes.UNDECIDED);
@@ -77,7 +77,7 @@ class FirstBytesTest {
 
     /** Further bytes never contradict an earlier decision. */
     @Test
-    void aDecisionStands() {
+    void decisionNeverChangesWithMoreBytes() {
         Random random = new Random(7);
         for (int round = 0; round < 20_000; round++) {
             byte[] bytes = new byte[16];

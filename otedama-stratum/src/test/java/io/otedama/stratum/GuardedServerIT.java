@@ -38,7 +38,7 @@ class GuardedServerIT extends ServerTest {
         }
     }
 
-    private Guard guarded(UnaryOperator<GuardConfigBuilder> settings) {
+    private Guard installGuard(UnaryOperator<GuardConfigBuilder> settings) {
         GuardConfig config =
                 settings.apply(GuardConfig.builder().exempt(List.of())).build();
         Guard guard = new Guard(config, engine.clock(), engine.metrics, event -> {});
@@ -46,129 +46,129 @@ class GuardedServerIT extends ServerTest {
         return guard;
     }
 
-    private MinerSocket from(String address) throws IOException {
+    private MinerSocket connectFrom(String address) throws IOException {
         MinerSocket socket = new MinerSocket(Objects.requireNonNull(server).localAddress(), address);
         sockets.add(socket);
         return socket;
     }
 
-    private static boolean works(MinerSocket miner) throws IOException {
-        return miner.ask(MinerSocket.submit(7, "1")).contains("\"result\":true");
+    private static boolean shareIsAccepted(MinerSocket miner) throws IOException {
+        return miner.request(MinerSocket.submit(7, "1")).contains("\"result\":true");
     }
 
     @Test
-    void rule21WhoSendsGarbageIsBannedAndHonestMinersGoOn() throws IOException {
-        Guard guard = guarded(config -> config);
+    void rule21GarbageSenderIsBannedAndHonestMinersAreUnaffected() throws IOException {
+        Guard guard = installGuard(config -> config);
         start();
-        MinerSocket honest = from(HONEST).handshake(false);
+        MinerSocket honest = connectFrom(HONEST).handshake(false);
         for (int i = 0; i < 40 && !guard.isBanned(InetAddress.getByName(BAD)); i++) {
-            MinerSocket garbage = from(BAD).send("{garbage");
+            MinerSocket garbage = connectFrom(BAD).send("{garbage");
             assertThat(garbage.read()).isNotEqualTo("");
             garbage.close();
-            assertThat(works(honest)).isTrue();
+            assertThat(shareIsAccepted(honest)).isTrue();
         }
         assertThat(guard.bans(10)).extracting(Ban::network).containsExactly(BAD);
-        assertThat(from(BAD).read()).as("refused at connect").isNull();
+        assertThat(connectFrom(BAD).read()).as("refused at connect").isNull();
         assertThat(engine.counter("guard.refused.banned")).isEqualTo(1);
-        assertThat(works(honest)).isTrue();
-        assertThat(works(from("127.0.0.4").handshake(false))).isTrue();
+        assertThat(shareIsAccepted(honest)).isTrue();
+        assertThat(shareIsAccepted(connectFrom("127.0.0.4").handshake(false))).isTrue();
     }
 
     @Test
-    void rule21AWorkerWithBadSharesClimbsTheLadder() throws IOException {
-        Guard guard = guarded(config -> config);
+    void rule21PenaltiesEscalateForWorkerWithBadShares() throws IOException {
+        Guard guard = installGuard(config -> config);
         engine.publish(FakeJob.newBlock(9));
         engine.verdict = share -> ShareVerdict.DUPLICATE;
         start();
-        MinerSocket miner = from(BAD).handshake(true);
-        List<String> said = new ArrayList<>();
+        MinerSocket miner = connectFrom(BAD).handshake(true);
+        List<String> lines = new ArrayList<>();
         engine.onRedifficulty = () -> engine.publish(FakeJob.redifficulty(10));
-        for (String line = miner.ask(MinerSocket.submit(1, "9")); line != null; line = miner.read()) {
+        for (String line = miner.request(MinerSocket.submit(1, "9")); line != null; line = miner.read()) {
             if (line.contains("duplicate share")) {
                 miner.send(MinerSocket.submit(1, "9"));
             } else {
-                said.add(line.replaceAll(".*\"method\":\"([a-z._]+)\".*", "$1"));
+                lines.add(line.replaceAll(".*\"method\":\"([a-z._]+)\".*", "$1"));
             }
             assertThat(line).as("the job that it has is never sent again").doesNotContain("[\"9\"");
         }
-        assertThat(said).containsExactly(WARNING, "mining.set_difficulty", "mining.notify", "client.reconnect");
+        assertThat(lines).containsExactly(WARNING, "mining.set_difficulty", "mining.notify", "client.reconnect");
         assertThat(guard.bans(10)).as("dropped, not banned yet").isEmpty();
         engine.verdict = share -> ShareVerdict.DUPLICATE;
-        MinerSocket again = from(BAD).handshake(true);
+        MinerSocket reconnected = connectFrom(BAD).handshake(true);
         StringBuilder shares = new StringBuilder();
         for (int i = 0; i < 20; i++) {
             shares.append(MinerSocket.submit(200 + i, "9")).append('\n');
         }
         // Sent in one write, because the pool closes the connection before the last share.
-        again.sendRaw(shares.toString());
+        reconnected.sendRaw(shares.toString());
         await().atMost(60, TimeUnit.SECONDS).until(() -> !guard.bans(10).isEmpty());
         assertThat(guard.bans(10)).extracting(Ban::network).containsExactly(BAD + " addr.w");
-        MinerSocket banned = from(BAD);
-        banned.ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}");
-        assertThat(banned.ask("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"x\"]}"))
+        MinerSocket banned = connectFrom(BAD);
+        banned.request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}");
+        assertThat(banned.request("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"x\"]}"))
                 .contains("[24,\"worker is banned from this address for ");
         engine.verdict = share -> ShareVerdict.ACCEPTED;
-        MinerSocket sameNameElsewhere = from(HONEST);
-        assertThat(works(sameNameElsewhere.handshake(true))).isTrue();
+        MinerSocket sameNameElsewhere = connectFrom(HONEST);
+        assertThat(shareIsAccepted(sameNameElsewhere.handshake(true))).isTrue();
     }
 
     @Test
-    void rule21OtherWorkersOfTheConnectionGoOn() throws IOException {
-        guarded(config -> config);
+    void rule21OtherWorkersOnSameConnectionAreUnaffected() throws IOException {
+        installGuard(config -> config);
         engine.verdict = share -> Objects.requireNonNull(share.worker).name().endsWith("bad")
                 ? ShareVerdict.LOW_DIFFICULTY
                 : ShareVerdict.ACCEPTED;
         start();
-        MinerSocket farm = from(BAD).handshake(false);
-        farm.ask("{\"id\":3,\"method\":\"mining.authorize\",\"params\":[\"addr.bad\",\"x\"]}");
-        int answered = 0;
-        boolean refused = false;
+        MinerSocket farm = connectFrom(BAD).handshake(false);
+        farm.request("{\"id\":3,\"method\":\"mining.authorize\",\"params\":[\"addr.bad\",\"x\"]}");
+        int responses = 0;
+        boolean rejected = false;
         for (int i = 0; i < 80; i++) {
             farm.send(MinerSocket.submit(1, "9"));
             farm.send(MinerSocket.submit(2, "addr.bad", "9", "00000355", "514f20ac", "01cdf8d0"));
         }
-        for (int left = 160; left > 0; ) {
+        for (int remaining = 160; remaining > 0; ) {
             String line = String.valueOf(farm.read());
             if (!line.contains("method")) {
-                left--;
-                answered += line.contains("\"result\":true") ? 1 : 0;
-                refused |= line.contains("[24,");
+                remaining--;
+                responses += line.contains("\"result\":true") ? 1 : 0;
+                rejected |= line.contains("[24,");
             }
         }
-        assertThat(answered).as("shares of the good worker").isEqualTo(80);
-        assertThat(refused).as("the bad worker is told").isTrue();
+        assertThat(responses).as("shares of the good worker").isEqualTo(80);
+        assertThat(rejected).as("the bad worker is told").isTrue();
         assertThat(engine.submitted).contains("perhaps a block: addr.bad 9 355/4 514f20ac 1cdf8d0 -");
-        assertThat(works(farm)).isTrue();
+        assertThat(shareIsAccepted(farm)).isTrue();
     }
 
     @Test
-    void aBanEndsTheConnectionsThatAreThere() throws IOException {
-        Guard guard = guarded(config -> config);
+    void banClosesExistingConnections() throws IOException {
+        Guard guard = installGuard(config -> config);
         start();
-        MinerSocket inside = from(BAD).handshake(false);
-        MinerSocket outside = from(HONEST).handshake(false);
+        MinerSocket inside = connectFrom(BAD).handshake(false);
+        MinerSocket outside = connectFrom(HONEST).handshake(false);
         guard.ban("127.0.0.3/32", Duration.ofHours(1), "test");
         assertThat(inside.read()).isNull();
-        assertThat(works(outside)).isTrue();
+        assertThat(shareIsAccepted(outside)).isTrue();
     }
 
     @Test
-    void connectionsBeyondTheRateAreRefused() throws IOException {
-        guarded(config -> config.address(GuardedAction.CONNECT, new RateLimit(2, 1)));
+    void rejectsConnectionsAboveRateLimit() throws IOException {
+        installGuard(config -> config.address(GuardedAction.CONNECT, new RateLimit(2, 1)));
         engine.stopClock();
         start();
-        assertThat(works(from(BAD).handshake(false))).isTrue();
-        assertThat(works(from(BAD).handshake(false))).isTrue();
-        assertThat(from(BAD).read()).isNull();
-        assertThat(works(from(HONEST).handshake(false))).isTrue();
+        assertThat(shareIsAccepted(connectFrom(BAD).handshake(false))).isTrue();
+        assertThat(shareIsAccepted(connectFrom(BAD).handshake(false))).isTrue();
+        assertThat(connectFrom(BAD).read()).isNull();
+        assertThat(shareIsAccepted(connectFrom(HONEST).handshake(false))).isTrue();
         assertThat(engine.counter("guard.refused.too_fast_address")).isEqualTo(1);
     }
 
     @Test
-    void sharesBeyondTheRateAreAnsweredLaterAndNoneIsLost() throws IOException {
-        guarded(config -> config.workerShares(new RateLimit(64, 1_000)));
+    void sharesAboveRateLimitAreDelayedButNotLost() throws IOException {
+        installGuard(config -> config.workerShares(new RateLimit(64, 1_000)));
         start();
-        MinerSocket miner = from(BAD).handshake(false);
+        MinerSocket miner = connectFrom(BAD).handshake(false);
         int shares = 512;
         long start = System.nanoTime();
         for (int i = 0; i < shares; i++) {
@@ -181,14 +181,14 @@ class GuardedServerIT extends ServerTest {
     }
 
     @Test
-    void aMessageThatNeverEndsIsEndedAndOneThatEndsInTimeIsNot() throws IOException {
-        Guard guard = guarded(config -> config);
+    void closesConnectionOnlyIfMessageIsNotCompletedInTime() throws IOException {
+        Guard guard = installGuard(config -> config);
         start(limits -> limits.messageMillis(2_000));
-        MinerSocket slow = from(BAD).handshake(false);
-        MinerSocket busy = from(HONEST).handshake(false);
+        MinerSocket slow = connectFrom(BAD).handshake(false);
+        MinerSocket busy = connectFrom(HONEST).handshake(false);
         long start = System.nanoTime();
         int sent = 0;
-        while (slow.isOpen(100) && trickles(slow)) {
+        while (slow.isOpen(100) && trySendOneByte(slow)) {
             String line = MinerSocket.submit(sent++, "9");
             busy.sendRaw("\n" + line.substring(0, 40));
             busy.sendRaw(line.substring(40));
@@ -201,7 +201,7 @@ class GuardedServerIT extends ServerTest {
         assertThat(busy.send("").read()).contains("\"id\":0");
     }
 
-    private static boolean trickles(MinerSocket socket) throws IOException {
+    private static boolean trySendOneByte(MinerSocket socket) throws IOException {
         try {
             socket.sendRaw(" ");
             return true;
@@ -211,15 +211,15 @@ class GuardedServerIT extends ServerTest {
     }
 
     @Test
-    void onlyARefusedNameIsTheMinersFault() throws IOException {
-        Guard guard = guarded(config -> config);
+    void onlyRejectedUserNameCountsAsFailedLogin() throws IOException {
+        Guard guard = installGuard(config -> config);
         for (int i = 0; i < 50; i++) {
             guard.onMisbehaviour(InetAddress.getByName(BAD), "addr.w", Misbehaviour.DUPLICATE_SHARE);
         }
         engine.perOwner = true; // No worker in this test has a payout script.
         start();
-        MinerSocket miner = from(BAD);
-        miner.ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}");
+        MinerSocket miner = connectFrom(BAD);
+        miner.request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}");
         assertThat(authorize(miner, "addr.w")).contains("banned from this address");
         assertThat(authorize(miner, "addr.other")).contains("no payout script");
         assertThat(failedLogins(guard)).isEmpty();
@@ -228,7 +228,7 @@ class GuardedServerIT extends ServerTest {
     }
 
     private static String authorize(MinerSocket miner, String user) throws IOException {
-        return miner.ask("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}");
+        return miner.request("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}");
     }
 
     private static List<Long> failedLogins(Guard guard) {
@@ -239,15 +239,15 @@ class GuardedServerIT extends ServerTest {
     }
 
     @Test
-    void sharesUnderAnUnknownNameCountAlsoWhenTheirVerdictComesLate() throws IOException {
-        Guard guard = guarded(config -> config);
-        engine.verdictForNobody = ShareVerdict.PENDING;
+    void sharesOfUnknownWorkerCountAsFailedLoginEvenWithLateVerdict() throws IOException {
+        Guard guard = installGuard(config -> config);
+        engine.verdictForUnknownWorker = ShareVerdict.PENDING;
         start();
-        MinerSocket miner = from(BAD).handshake(false);
+        MinerSocket miner = connectFrom(BAD).handshake(false);
         miner.send(MinerSocket.submit(1, "stranger", "9", "00000355", "514f20ac", "01cdf8d0"));
-        await().atMost(60, TimeUnit.SECONDS).until(() -> engine.answerWaiting(ShareVerdict.UNAUTHORIZED) == 1);
+        await().atMost(60, TimeUnit.SECONDS).until(() -> engine.completePendingShares(ShareVerdict.UNAUTHORIZED) == 1);
         assertThat(miner.read()).contains("[24,");
-        assertThat(works(miner)).isTrue();
+        assertThat(shareIsAccepted(miner)).isTrue();
         assertThat(guard.standing("addr.w").orElseThrow().events())
                 .extracting(event -> event.kind())
                 .containsExactly("FAILED_LOGIN");
@@ -255,8 +255,8 @@ class GuardedServerIT extends ServerTest {
 
     /** cgminer reconnects every few seconds until its user name is accepted. */
     @Test
-    void whoHasMistypedANameIsLetInOnceItIsRight() throws IOException {
-        guarded(config -> config);
+    void minerWithMistypedNameIsAdmittedOnceCorrected() throws IOException {
+        installGuard(config -> config);
         start();
         for (int i = 0; i < 51; i++) {
             try (MinerSocket wrong =
@@ -264,15 +264,15 @@ class GuardedServerIT extends ServerTest {
                 assertThat(authorize(wrong, "banned")).contains("unauthorized worker");
             }
         }
-        assertThat(works(from(BAD).handshake(false))).isTrue();
+        assertThat(shareIsAccepted(connectFrom(BAD).handshake(false))).isTrue();
     }
 
     @Test
-    void aProxyThatWaitsForItsFirstMachineIsEndedAndNotBlamed() throws IOException {
-        Guard guard = guarded(config -> config);
+    void proxyWaitingForFirstMinerTimesOutWithoutPenalty() throws IOException {
+        Guard guard = installGuard(config -> config);
         start();
-        MinerSocket proxy = from(BAD);
-        assertThat(proxy.ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}"))
+        MinerSocket proxy = connectFrom(BAD);
+        assertThat(proxy.request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}"))
                 .contains("mining.notify");
         engine.clockOffsetNs.set(TimeUnit.SECONDS.toNanos(31));
         assertThat(proxy.read()).isNull();
@@ -280,10 +280,10 @@ class GuardedServerIT extends ServerTest {
     }
 
     @Test
-    void silentStrangersAreCounted() throws IOException {
-        Guard guard = guarded(config -> config);
+    void silentConnectionCountsAsSlowHandshake() throws IOException {
+        Guard guard = installGuard(config -> config);
         start(limits -> limits.handshakeMillis(100));
-        MinerSocket silent = from(BAD);
+        MinerSocket silent = connectFrom(BAD);
         assertThat(silent.read()).isNull();
         assertThat(guard.standing(BAD).orElseThrow().events())
                 .extracting(event -> event.kind())

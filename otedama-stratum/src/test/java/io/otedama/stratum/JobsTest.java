@@ -27,7 +27,7 @@ class JobsTest extends ServerTest {
             + "\"00000002\",\"1a02816e\",\"514f20ac\",true]}";
 
     @Test
-    void rule08_notifyIsTheMainnetVectorByteForByte() throws IOException {
+    void rule08_notifyMatchesMainnetVectorByteForByte() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();
         MinerSocket miner = connect().handshake(false);
@@ -36,7 +36,7 @@ class JobsTest extends ServerTest {
     }
 
     @Test
-    void firstJobMayComeAfterTheHandshake() throws IOException {
+    void firstJobMayArriveAfterHandshake() throws IOException {
         start();
         MinerSocket miner = connect().handshake(false);
         engine.publish(FakeJob.refresh(7));
@@ -48,7 +48,7 @@ class JobsTest extends ServerTest {
     }
 
     @Test
-    void cleanOnlyWhenThePreviousBlockChanged() throws IOException {
+    void cleanJobsIsSetOnlyWhenPreviousBlockChanges() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();
         MinerSocket miner = connect().handshake(true);
@@ -59,23 +59,24 @@ class JobsTest extends ServerTest {
     }
 
     @Test
-    void redifficultyIsOnlyForThoseWhoWait() throws IOException {
+    void redifficultyJobGoesOnlyToMinersAwaitingNewDifficulty() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();
-        MinerSocket waits = connect().handshake(true);
-        MinerSocket content = connect().handshake(true);
-        waits.ask("{\"id\":3,\"method\":\"mining.suggest_difficulty\",\"params\":[64]}");
-        assertThat(engine.redifficulties.get()).isEqualTo(1);
+        MinerSocket awaitingChange = connect().handshake(true);
+        MinerSocket unchanged = connect().handshake(true);
+        awaitingChange.request("{\"id\":3,\"method\":\"mining.suggest_difficulty\",\"params\":[64]}");
+        assertThat(engine.redifficultyRequests.get()).isEqualTo(1);
         engine.publish(FakeJob.redifficulty(2));
         engine.publish(FakeJob.refresh(3));
-        assertThat(waits.read()).isEqualTo("{\"id\":null,\"method\":\"mining.set_difficulty\",\"params\":[64]}");
-        assertThat(waits.read()).contains("[\"2\"").endsWith(",false]}");
-        assertThat(waits.read()).contains("[\"3\"").endsWith(",false]}");
-        assertThat(content.read()).contains("[\"3\"").endsWith(",false]}");
+        assertThat(awaitingChange.read())
+                .isEqualTo("{\"id\":null,\"method\":\"mining.set_difficulty\",\"params\":[64]}");
+        assertThat(awaitingChange.read()).contains("[\"2\"").endsWith(",false]}");
+        assertThat(awaitingChange.read()).contains("[\"3\"").endsWith(",false]}");
+        assertThat(unchanged.read()).contains("[\"3\"").endsWith(",false]}");
     }
 
     @Test
-    void anOlderJobIsNeverSentAfterANewerOne() throws IOException {
+    void olderJobIsNeverSentAfterNewerOne() throws IOException {
         engine.job = FakeJob.newBlock(5);
         start();
         MinerSocket miner = connect().handshake(true);
@@ -86,15 +87,15 @@ class JobsTest extends ServerTest {
     }
 
     @Test
-    void purposesAreAllCovered() {
+    void testsCoverEveryJobPurpose() {
         assertThat(Purpose.values()).hasSize(3);
     }
 
     @Test
-    void rule30_reconnectStormIsServedWhileOthersStay() throws IOException {
+    void rule30_reconnectStormIsServedWithoutDroppingExistingMiners() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();
-        MinerSocket stays = connect().handshake(true);
+        MinerSocket existingMiner = connect().handshake(true);
         List<MinerSocket> storm = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             MinerSocket miner = connect();
@@ -102,7 +103,7 @@ class JobsTest extends ServerTest {
                     + "{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"x\"]}\n");
             storm.add(miner);
             if (i % 50 == 0) {
-                assertThat(stays.ask(MinerSocket.submit(i, "1"))).contains("true");
+                assertThat(existingMiner.request(MinerSocket.submit(i, "1"))).contains("true");
             }
         }
         for (MinerSocket miner : storm) {
@@ -115,7 +116,7 @@ class JobsTest extends ServerTest {
     }
 
     @Test
-    void aSessionThatFailsOverAJobIsEndedAndTheOthersGetIt() throws IOException {
+    void failureToSendJobClosesOnlyThatSession() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();
         List<MinerSocket> miners = new ArrayList<>();
@@ -123,23 +124,23 @@ class JobsTest extends ServerTest {
             miners.add(connect().handshake(true));
         }
         FakeJob real = FakeJob.newBlock(2);
-        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger calls = new AtomicInteger();
         engine.publish((MiningJob) Proxy.newProxyInstance(
                 MiningJob.class.getClassLoader(), new Class<?>[] {MiningJob.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("easiestTarget") && asked.incrementAndGet() == 3) {
+                    if (method.getName().equals("easiestTarget") && calls.incrementAndGet() == 3) {
                         throw new IllegalStateException("this one time");
                     }
                     return method.invoke(real, arguments);
                 }));
-        int ended = 0;
+        int closed = 0;
         for (MinerSocket miner : miners) {
             String line = miner.read();
             if (line == null) {
-                ended++;
+                closed++;
             } else {
                 assertThat(line).contains("[\"2\"").endsWith(",true]}");
             }
         }
-        assertThat(ended).isEqualTo(1);
+        assertThat(closed).isEqualTo(1);
     }
 }

@@ -33,10 +33,10 @@ import org.junit.jupiter.api.Test;
  */
 class LargeCoinbaseTest extends V2ServerTest {
     private static final byte[] SCRIPT = Hex.decode("76a914" + "fe".repeat(20) + "88ac");
-    private static final String SMALL = "NerdMinerV2/1.8";
-    private static final String LARGE = "whatsminer/v1";
-    private static final String CODE = "coinbase-too-large-for-firmware";
-    private static final String JOB = "mining.notify\",\"params";
+    private static final String SMALL_COINBASE_AGENT = "NerdMinerV2/1.8";
+    private static final String LARGE_COINBASE_AGENT = "whatsminer/v1";
+    private static final String ERROR_CODE = "coinbase-too-large-for-firmware";
+    private static final String NOTIFY = "mining.notify\",\"params";
     private static final String SUBSCRIBE = "{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"%s\"]}";
     private static final String AUTHORIZE = "{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"rig\",\"x\"]}";
 
@@ -68,7 +68,7 @@ class LargeCoinbaseTest extends V2ServerTest {
     private static String readUpTo(MinerSocket miner, String text) throws IOException {
         String line = miner.read();
         while (line != null && !line.contains(text)) {
-            assertThat(line).doesNotContain(JOB);
+            assertThat(line).doesNotContain(NOTIFY);
             line = miner.read();
         }
         assertThat(line).as(text).isNotNull();
@@ -76,28 +76,28 @@ class LargeCoinbaseTest extends V2ServerTest {
     }
 
     @Test
-    void overV1TheLoginIsRefusedWithBothSizes() throws IOException {
+    void v1LoginIsRejectedWithCoinbaseSizeAndFirmwareLimit() throws IOException {
         engine.job = job(5);
         start();
 
-        assertThat(readUpTo(logIn(connect(), SMALL), "\"id\":2"))
+        assertThat(readUpTo(logIn(connect(), SMALL_COINBASE_AGENT), "\"id\":2"))
                 .contains("[24,", "coinbase of 278 bytes", "accept 250");
-        readUpTo(connect().send(AUTHORIZE).send(SUBSCRIBE.formatted(SMALL)), "coinbase of 278 bytes");
-        readUpTo(logIn(connect(), "unheard-of/1"), JOB);
+        readUpTo(connect().send(AUTHORIZE).send(SUBSCRIBE.formatted(SMALL_COINBASE_AGENT)), "coinbase of 278 bytes");
+        readUpTo(logIn(connect(), "unheard-of/1"), NOTIFY);
     }
 
     @Test
-    void overV1ASuperblockEndsOnlyThoseThatCannotTakeIt() throws IOException {
+    void v1SuperblockDisconnectsOnlyMinersWithSmallerLimit() throws IOException {
         engine.job = job(5);
         start();
         MinerSocket usual = logIn(connect(), "Antminer S19/1");
-        MinerSocket large = logIn(connect(), LARGE);
-        readUpTo(usual, JOB);
-        readUpTo(large, JOB);
+        MinerSocket large = logIn(connect(), LARGE_COINBASE_AGENT);
+        readUpTo(usual, NOTIFY);
+        readUpTo(large, NOTIFY);
 
         engine.publish(job(30));
 
-        readUpTo(large, JOB);
+        readUpTo(large, NOTIFY);
         assertThat(readUpTo(usual, "client.show_message")).contains("accept 750");
         assertThat(usual.read()).isNull();
         assertThat(logged.list)
@@ -106,7 +106,7 @@ class LargeCoinbaseTest extends V2ServerTest {
     }
 
     @Test
-    void overV2OnlyChannelsThatSeeTheCoinbaseAreEnded() throws IOException {
+    void v2ClosesOnlyExtendedChannels() throws IOException {
         engine.job = job(0);
         startV2();
         V2Peer extended = miner(0);
@@ -118,31 +118,32 @@ class LargeCoinbaseTest extends V2ServerTest {
 
         engine.publish(job(30));
 
-        assertThat(extended.expect(CloseChannel.class)).isEqualTo(new CloseChannel(channel, CODE));
+        assertThat(extended.expect(CloseChannel.class)).isEqualTo(new CloseChannel(channel, ERROR_CODE));
         extended.send(new OpenExtendedMiningChannel(2, "rig", 1e12f, Target.MAX, 4));
-        assertThat(extended.expect(OpenMiningChannelError.class).errorCode()).isEqualTo(CODE);
+        assertThat(extended.expect(OpenMiningChannelError.class).errorCode()).isEqualTo(ERROR_CODE);
         standard.expect(NewMiningJob.class);
     }
 
     @Test
-    void behindTheProxyTheMachineHearsItToo() throws IOException {
+    void minerBehindEdgeProxyIsAlsoNotified() throws IOException {
         engine.job = job(0);
         UpstreamAddress pool =
                 new UpstreamAddress("127.0.0.1", startV2().localAddress().getPort(), authority.publicKey());
-        EdgeProxy proxy = closing(new EdgeProxy(
+        EdgeProxy proxy = closeAfterTest(new EdgeProxy(
                 ProxyConfig.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), List.of(pool))));
         proxy.start();
-        MinerSocket small = logIn(closing(new MinerSocket(proxy.localAddress())), SMALL);
-        MinerSocket large = logIn(closing(new MinerSocket(proxy.localAddress())), LARGE);
-        readUpTo(small, JOB);
-        readUpTo(large, JOB);
+        MinerSocket small = logIn(closeAfterTest(new MinerSocket(proxy.localAddress())), SMALL_COINBASE_AGENT);
+        MinerSocket large = logIn(closeAfterTest(new MinerSocket(proxy.localAddress())), LARGE_COINBASE_AGENT);
+        readUpTo(small, NOTIFY);
+        readUpTo(large, NOTIFY);
 
         engine.publish(job(5));
 
-        readUpTo(large, JOB);
-        assertThat(readUpTo(small, "client.show_message")).contains(CODE);
+        readUpTo(large, NOTIFY);
+        assertThat(readUpTo(small, "client.show_message")).contains(ERROR_CODE);
         assertThat(small.read()).isNull();
-        assertThat(readUpTo(logIn(closing(new MinerSocket(proxy.localAddress())), SMALL), "\"id\":2"))
-                .contains(CODE);
+        assertThat(readUpTo(
+                        logIn(closeAfterTest(new MinerSocket(proxy.localAddress())), SMALL_COINBASE_AGENT), "\"id\":2"))
+                .contains(ERROR_CODE);
     }
 }

@@ -31,13 +31,13 @@ class LifeCycleIT extends ServerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void closeLeavesNoThread(boolean nativeTransport) throws IOException {
+    void closeLeavesNoThreadRunning(boolean nativeTransport) throws IOException {
         engine.job = FakeJob.newBlock(1);
         StratumServer server =
                 start(limits -> limits, config -> config.name("lifecycle").nativeTransport(nativeTransport));
         assertThat(server.health().status()).isEqualTo(Status.UP);
         MinerSocket miner = connect().handshake(true);
-        assertThat(miner.ask(MinerSocket.submit(1, "1"))).contains("true");
+        assertThat(miner.request(MinerSocket.submit(1, "1"))).contains("true");
         server.close();
         server.close();
         assertThat(miner.read()).isNull();
@@ -48,7 +48,7 @@ class LifeCycleIT extends ServerTest {
     }
 
     @Test
-    void drainRefusesNewMinersAndServesTheOthers() throws IOException {
+    void drainRejectsNewMinersAndServesExistingOnes() throws IOException {
         engine.job = FakeJob.newBlock(1);
         StratumServer server = start(limits -> limits, config -> config.reconnectSpreadMillis(50));
         MinerSocket miner = connect().handshake(true);
@@ -58,13 +58,13 @@ class LifeCycleIT extends ServerTest {
                 .isInstanceOf(ConnectException.class);
         assertThat(server.health().status()).isEqualTo(Status.DEGRADED);
         assertThat(miner.read()).isEqualTo("{\"id\":null,\"method\":\"client.reconnect\",\"params\":[]}");
-        assertThat(miner.ask(MinerSocket.submit(1, "1"))).contains("true");
+        assertThat(miner.request(MinerSocket.submit(1, "1"))).contains("true");
         engine.publish(FakeJob.newBlock(2));
         assertThat(miner.read()).contains("mining.notify");
     }
 
     @Test
-    void aSuspendedServerSendsItsMinersAwayUntilThereIsWorkAgain() throws IOException {
+    void suspendedServerDisconnectsMinersUntilWorkResumes() throws IOException {
         engine.job = FakeJob.newBlock(1);
         StratumServer server = start();
         InetSocketAddress address = server.localAddress();
@@ -83,24 +83,25 @@ class LifeCycleIT extends ServerTest {
         assertThat(server.localAddress()).isEqualTo(address);
         assertThat(server.isAccepting()).isTrue();
         assertThat(server.health().status()).isEqualTo(Status.UP);
-        assertThat(connect().handshake(true).ask(MinerSocket.submit(1, "1"))).contains("true");
+        assertThat(connect().handshake(true).request(MinerSocket.submit(1, "1")))
+                .contains("true");
     }
 
     @Test
-    void verdictsThatHaveArrivedAreSentBeforeTheEnd() throws IOException {
+    void completedVerdictsAreSentBeforeClose() throws IOException {
         engine.verdict = share -> ShareVerdict.PENDING;
         StratumServer server = start();
         MinerSocket miner = connect().handshake(false);
         miner.send(MinerSocket.submit(1, "1"));
         await().until(() -> engine.submits.get() == 1);
-        engine.answerWaiting(ShareVerdict.ACCEPTED);
+        engine.completePendingShares(ShareVerdict.ACCEPTED);
         server.close();
         assertThat(miner.read()).isEqualTo("{\"id\":1,\"result\":true,\"error\":null}");
         assertThat(miner.read()).isNull();
     }
 
     @Test
-    void whatWasReadIsAnsweredBeforeTheEndAndNothingMoreIsRead() throws Exception {
+    void closeRespondsToInFlightSharesAndReadsNoMore() throws Exception {
         engine.verdict = share -> ShareVerdict.PENDING;
         StratumServer server = start();
         MinerSocket miner = connect().handshake(false);
@@ -108,14 +109,14 @@ class LifeCycleIT extends ServerTest {
         await().until(() -> engine.submits.get() == 1);
         CompletableFuture<Void> closing = CompletableFuture.runAsync(server::close);
         await().until(() -> server.health().status() == Status.DOWN);
-        engine.answerWaiting(ShareVerdict.ACCEPTED);
+        engine.completePendingShares(ShareVerdict.ACCEPTED);
         assertThat(miner.read()).isEqualTo("{\"id\":1,\"result\":true,\"error\":null}");
         assertThat(miner.read()).isNull();
         closing.get(1, TimeUnit.MINUTES);
     }
 
     @Test
-    void aPortInUseIsSaidAndNothingRuns() throws IOException {
+    void portInUseFailsStartAndLeavesNothingRunning() throws IOException {
         try (ServerSocket taken = new ServerSocket(0)) {
             InetSocketAddress address = new InetSocketAddress("127.0.0.1", taken.getLocalPort());
             assertThatThrownBy(() -> start(
@@ -128,7 +129,7 @@ class LifeCycleIT extends ServerTest {
     }
 
     @Test
-    void aPortSharedWithAnotherServerIsRefused() {
+    void secondServerCannotBindSamePort() {
         StratumServer first = start();
         StratumServer second = new StratumServer(
                 StratumConfig.builder().listen(first.localAddress()).build());
@@ -137,7 +138,7 @@ class LifeCycleIT extends ServerTest {
     }
 
     @Test
-    void wrongOrderIsAnError() {
+    void lifecycleCallsInWrongOrderThrow() {
         StratumServer server = new StratumServer(StratumConfig.builder().build());
         assertThatThrownBy(server::start).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(server::localAddress).isInstanceOf(IllegalStateException.class);
@@ -148,7 +149,7 @@ class LifeCycleIT extends ServerTest {
     }
 
     @Test
-    void everyWrongSettingIsListed() {
+    void errorListsEveryInvalidSetting() {
         assertThatThrownBy(() -> StratumConfig.builder()
                         .eventLoops(0)
                         .backlog(0)

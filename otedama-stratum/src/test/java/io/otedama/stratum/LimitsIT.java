@@ -22,17 +22,17 @@ class LimitsIT extends ServerTest {
     }
 
     @Test
-    void maxLineBytes() throws IOException {
+    void closesConnectionOnLineAboveMaxLineBytes() throws IOException {
         start(limits -> limits.maxLineBytes(600).maxPendingInboundBytes(17_000));
         MinerSocket miner = connect();
-        assertThat(miner.ask(padded(600))).contains("pong");
-        assertThat(miner.ask(padded(601)))
+        assertThat(miner.request(padded(600))).contains("pong");
+        assertThat(miner.request(padded(601)))
                 .isEqualTo("{\"id\":null,\"result\":null,\"error\":[20,\"line is too long\",null]}");
         assertThat(miner.read()).isNull();
     }
 
     @Test
-    void maxLineBytesHoldsBeforeTheLineEnds() throws IOException {
+    void enforcesMaxLineBytesBeforeLineEnds() throws IOException {
         start(limits -> limits.maxLineBytes(600).maxPendingInboundBytes(17_000));
         MinerSocket miner = connect();
         miner.sendRaw("{" + " ".repeat(600));
@@ -41,93 +41,93 @@ class LimitsIT extends ServerTest {
     }
 
     @Test
-    void maxIdBytes() throws IOException {
+    void rejectsIdAboveMaxIdBytes() throws IOException {
         start(limits -> limits.maxIdBytes(20));
         MinerSocket miner = connect().handshake(false);
         String fits = "\"" + "i".repeat(18) + "\"";
         String tooLong = "\"" + "i".repeat(19) + "\"";
-        assertThat(miner.ask(MinerSocket.submit(fits, "1")))
+        assertThat(miner.request(MinerSocket.submit(fits, "1")))
                 .isEqualTo("{\"id\":" + fits + ",\"result\":true,\"error\":null}");
-        assertThat(miner.ask(MinerSocket.submit(tooLong, "1")))
+        assertThat(miner.request(MinerSocket.submit(tooLong, "1")))
                 .isEqualTo("{\"id\":null,\"result\":null,\"error\":[20,\"id is too long\",null]}");
     }
 
     @Test
-    void maxMalformedLines() throws IOException {
+    void closesConnectionAtMaxMalformedLines() throws IOException {
         start(limits -> limits.maxMalformedLines(3));
         MinerSocket miner = connect().handshake(false);
-        assertThat(miner.ask("{")).contains("[20,");
-        assertThat(miner.ask("{")).contains("[20,");
-        assertThat(miner.ask(PING)).contains("pong");
-        assertThat(miner.ask("{")).contains("[20,");
+        assertThat(miner.request("{")).contains("[20,");
+        assertThat(miner.request("{")).contains("[20,");
+        assertThat(miner.request(PING)).contains("pong");
+        assertThat(miner.request("{")).contains("[20,");
         assertThat(miner.read()).as("the third closes").isNull();
     }
 
     @Test
-    void maxWorkers() throws IOException {
+    void rejectsNewWorkersAboveMaxWorkers() throws IOException {
         start(limits -> limits.maxWorkers(2));
         MinerSocket miner = connect().handshake(false);
         String authorize = "{\"id\":3,\"method\":\"mining.authorize\",\"params\":[\"addr.%d\",\"x\"]}";
-        assertThat(miner.ask(authorize.formatted(2))).contains("true");
-        assertThat(miner.ask(authorize.formatted(3))).contains("[24,");
-        assertThat(miner.ask(authorize.formatted(2)))
+        assertThat(miner.request(authorize.formatted(2))).contains("true");
+        assertThat(miner.request(authorize.formatted(3))).contains("[24,");
+        assertThat(miner.request(authorize.formatted(2)))
                 .as("known ones may come again")
                 .contains("true");
     }
 
     @Test
-    void maxConnectionsPerAddress() throws IOException {
+    void rejectsConnectionsAboveMaxConnectionsPerAddress() throws IOException {
         start(limits -> limits.maxConnectionsPerAddress(2));
-        assertThat(connect().ask(PING)).contains("pong");
+        assertThat(connect().request(PING)).contains("pong");
         MinerSocket second = connect();
-        assertThat(second.ask(PING)).contains("pong");
+        assertThat(second.request(PING)).contains("pong");
         assertThat(connect().read()).as("one past the limit").isNull();
         assertThat(engine.counter("stratum.connections.refused")).isEqualTo(1);
         second.close();
         await().until(() -> Objects.requireNonNull(server).connections() == 1);
-        assertThat(connect().ask(PING)).contains("pong");
+        assertThat(connect().request(PING)).contains("pong");
     }
 
     @Test
-    void exemptNetworksHaveNoBoundPerAddress() throws IOException {
+    void exemptNetworksHaveNoPerAddressLimit() throws IOException {
         start(limits -> limits.maxConnectionsPerAddress(1), config -> config.exemptNetworks(List.of("127.0.0.0/8")));
-        assertThat(connect().ask(PING)).contains("pong");
-        assertThat(connect().ask(PING)).contains("pong");
+        assertThat(connect().request(PING)).contains("pong");
+        assertThat(connect().request(PING)).contains("pong");
     }
 
     @Test
-    void maxConnections() throws IOException {
+    void rejectsConnectionsAboveMaxConnections() throws IOException {
         start(limits -> limits.maxConnections(1));
-        assertThat(connect().ask(PING)).contains("pong");
+        assertThat(connect().request(PING)).contains("pong");
         assertThat(connect().read()).isNull();
     }
 
     @Test
-    void handshakeTimeOut() throws IOException {
+    void closesConnectionThatMissesHandshakeTimeout() throws IOException {
         start(limits -> limits.handshakeMillis(60_000).idleMillis(3_600_000));
         MinerSocket done = connect().handshake(false);
         MinerSocket late = connect();
-        assertThat(late.ask(PING)).contains("pong");
+        assertThat(late.request(PING)).contains("pong");
         engine.clockOffsetNs.set(TimeUnit.SECONDS.toNanos(120));
         assertThat(late.read()).isNull();
-        assertThat(done.ask(PING)).contains("pong");
+        assertThat(done.request(PING)).contains("pong");
         assertThat(engine.counter("stratum.connections.timeout")).isEqualTo(1);
     }
 
     @Test
-    void idleTimeOutIsForThoseWhoDoNotMine() throws IOException {
+    void idleTimeoutSparesAuthorizedMiners() throws IOException {
         start(limits -> limits.handshakeMillis(10_000_000).idleMillis(3_600_000));
         MinerSocket slowMiner = connect().handshake(false);
         MinerSocket idle = connect();
-        assertThat(idle.ask(PING)).contains("pong");
+        assertThat(idle.request(PING)).contains("pong");
         engine.clockOffsetNs.set(TimeUnit.SECONDS.toNanos(3_601));
         assertThat(idle.read()).isNull();
-        assertThat(slowMiner.ask(PING)).contains("pong");
+        assertThat(slowMiner.request(PING)).contains("pong");
     }
 
     /** Miners reconnect when they receive nothing for 90 seconds. */
     @Test
-    void aLongSilenceIsBrokenWithTheDifficulty() throws IOException {
+    void resendsDifficultyAsKeepAlive() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();
         MinerSocket miner = connect().handshake(true);
@@ -147,11 +147,11 @@ class LimitsIT extends ServerTest {
      * after that.
      */
     @Test
-    void whoRollsVersionsHearsItsMaskInALongSilence() throws IOException {
+    void resendsVersionMaskAsKeepAliveToVersionRollingMiner() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();
         MinerSocket miner = connect();
-        miner.ask("{\"id\":9,\"method\":\"mining.configure\",\"params\":[[\"version-rolling\"],{}]}");
+        miner.request("{\"id\":9,\"method\":\"mining.configure\",\"params\":[[\"version-rolling\"],{}]}");
         assertThat(miner.handshake(true).read()).contains("mining.notify");
         engine.clockOffsetNs.set(TimeUnit.SECONDS.toNanos(61));
         assertThat(miner.read())
@@ -159,31 +159,31 @@ class LimitsIT extends ServerTest {
     }
 
     @Test
-    void requestsPerSecondDelayButNeverDrop() throws IOException {
+    void requestRateLimitDelaysButNeverDrops() throws IOException {
         start(limits -> limits.requestBurst(5).maxRequestsPerSecond(50));
         MinerSocket miner = connect();
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         miner.sendRaw((PING + "\n").repeat(25));
         for (int i = 0; i < 25; i++) {
             assertThat(miner.read()).contains("pong");
         }
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofMillis(390));
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofMillis(390));
     }
 
     @Test
-    void maxInFlightSubmits() throws IOException {
+    void delaysSubmitsAboveMaxInFlightSubmits() throws IOException {
         start(limits -> limits.maxInFlightSubmits(3));
-        overBound(4, "%d");
+        assertSubmitAboveLimitIsDelayed(4, "%d");
     }
 
     @Test
-    void maxOddIds() throws IOException {
+    void delaysSubmitsWithStringIdsAboveMaxOddIds() throws IOException {
         start(limits -> limits.maxOddIds(3));
-        overBound(4, "\"%d\"");
+        assertSubmitAboveLimitIsDelayed(4, "\"%d\"");
     }
 
     /** Three submits fit. The fourth stays unread until a verdict frees a slot, and then gets its response too. */
-    private void overBound(int count, String id) throws IOException {
+    private void assertSubmitAboveLimitIsDelayed(int count, String id) throws IOException {
         engine.verdict = share -> ShareVerdict.PENDING;
         MinerSocket miner = connect().handshake(false);
         for (int i = 0; i < count; i++) {
@@ -191,17 +191,17 @@ class LimitsIT extends ServerTest {
         }
         await().until(() -> engine.submits.get() == count - 1);
         await().during(Duration.ofMillis(100)).until(() -> engine.submits.get() == count - 1);
-        engine.answerWaiting(ShareVerdict.ACCEPTED);
+        engine.completePendingShares(ShareVerdict.ACCEPTED);
         for (int i = 0; i < count - 1; i++) {
             assertThat(miner.read()).startsWith("{\"id\":" + id.formatted(i) + ",\"result\":true");
         }
         await().until(() -> engine.submits.get() == count);
-        engine.answerWaiting(ShareVerdict.DUPLICATE);
+        engine.completePendingShares(ShareVerdict.DUPLICATE);
         assertThat(miner.read()).startsWith("{\"id\":" + id.formatted(count - 1) + ",\"result\":null,\"error\":[22,");
     }
 
     @Test
-    void everyWrongLimitIsListed() {
+    void errorListsEveryInvalidLimit() {
         assertThatThrownBy(() -> StratumLimits.builder()
                         .maxLineBytes(10)
                         .maxWorkers(65)

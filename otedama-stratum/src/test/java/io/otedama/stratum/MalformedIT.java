@@ -38,13 +38,13 @@ class MalformedIT extends ServerTest {
     void rule20_malformedInputFromRealFirmware_idsAreEchoedAsReceived(String id) throws IOException {
         start();
         MinerSocket miner = connect().handshake(false);
-        assertThat(miner.ask("{\"id\":" + id + ",\"method\":\"mining.ping\"}"))
+        assertThat(miner.request("{\"id\":" + id + ",\"method\":\"mining.ping\"}"))
                 .isEqualTo("{\"id\":" + id + ",\"result\":\"pong\",\"error\":null}");
-        assertThat(miner.ask(MinerSocket.submit(id, "1"))).isEqualTo("{\"id\":" + id + "," + OK);
+        assertThat(miner.request(MinerSocket.submit(id, "1"))).isEqualTo("{\"id\":" + id + "," + OK);
         engine.verdict = share -> ShareVerdict.PENDING;
         miner.send(MinerSocket.submit(id, "1"));
-        miner.ask("{\"id\":99,\"method\":\"mining.ping\"}");
-        engine.answerWaiting(ShareVerdict.ACCEPTED);
+        miner.request("{\"id\":99,\"method\":\"mining.ping\"}");
+        engine.completePendingShares(ShareVerdict.ACCEPTED);
         assertThat(miner.read()).isEqualTo("{\"id\":" + id + "," + OK);
     }
 
@@ -54,10 +54,10 @@ class MalformedIT extends ServerTest {
         start();
         MinerSocket miner = connect();
         String user = "a".repeat(chars);
-        miner.ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}");
-        assertThat(miner.ask("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}"))
+        miner.request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}");
+        assertThat(miner.request("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}"))
                 .contains(admitted ? OK : "[24,");
-        assertThat(miner.ask(MinerSocket.submit(3, user, "1", "00000355", "514f20ac", "01cdf8d0")))
+        assertThat(miner.request(MinerSocket.submit(3, user, "1", "00000355", "514f20ac", "01cdf8d0")))
                 .contains(admitted ? OK : "[24,");
     }
 
@@ -65,20 +65,20 @@ class MalformedIT extends ServerTest {
     void rule20_malformedInputFromRealFirmware_missingParts() throws IOException {
         start();
         MinerSocket miner = connect();
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.subscribe\"}")).startsWith("{\"id\":1,\"result\":[[");
-        assertThat(miner.ask("{\"id\":2,\"method\":\"mining.authorize\"}")).contains("[24,");
-        assertThat(miner.ask("{\"id\":3,\"method\":\"mining.authorize\",\"params\":[null,null]}"))
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.subscribe\"}")).startsWith("{\"id\":1,\"result\":[[");
+        assertThat(miner.request("{\"id\":2,\"method\":\"mining.authorize\"}")).contains("[24,");
+        assertThat(miner.request("{\"id\":3,\"method\":\"mining.authorize\",\"params\":[null,null]}"))
                 .contains("[24,");
         assertThat(
-                        miner.ask(
+                        miner.request(
                                 "{\"id\":4,\"jsonrpc\":\"2.0\",\"method\":\"mining.authorize\",\"params\":[\"addr.w\"],\"x\":{}}"))
                 .isEqualTo("{\"id\":4," + OK);
-        assertThat(miner.ask("{\"params\":[\"addr.w\",\"1\",\"00000355\",\"514f20ac\",\"01cdf8d0\"] , \"method\" :"
+        assertThat(miner.request("{\"params\":[\"addr.w\",\"1\",\"00000355\",\"514f20ac\",\"01cdf8d0\"] , \"method\" :"
                         + "\"mining.submit\",\"jsonrpc\":\"2.0\",\"id\":5}\r"))
                 .isEqualTo("{\"id\":5," + OK);
-        assertThat(miner.sendRaw("\n\r\n\n").ask("{\"id\":6,\"method\":\"mining.ping\"}"))
+        assertThat(miner.sendRaw("\n\r\n\n").request("{\"id\":6,\"method\":\"mining.ping\"}"))
                 .contains("pong");
-        assertThat(miner.ask("{\"id\":7,\"method\":\"mining.configure\"}")).contains("[20,");
+        assertThat(miner.request("{\"id\":7,\"method\":\"mining.configure\"}")).contains("[20,");
     }
 
     @Test
@@ -104,10 +104,10 @@ class MalformedIT extends ServerTest {
     void rule20_malformedInputFromRealFirmware_outOfOrder() throws IOException {
         start();
         MinerSocket miner = connect();
-        assertThat(miner.ask(MinerSocket.submit(1, "1")))
+        assertThat(miner.request(MinerSocket.submit(1, "1")))
                 .isEqualTo("{\"id\":1,\"result\":null,\"error\":[25,\"not subscribed\",null]}");
-        miner.ask("{\"id\":2,\"method\":\"mining.subscribe\"}");
-        assertThat(miner.ask(MinerSocket.submit(3, "1")))
+        miner.request("{\"id\":2,\"method\":\"mining.subscribe\"}");
+        assertThat(miner.request(MinerSocket.submit(3, "1")))
                 .isEqualTo("{\"id\":3,\"result\":null,\"error\":[24,\"unauthorized worker\",null]}");
         assertThat(engine.submits.get()).isZero();
     }
@@ -124,18 +124,18 @@ class MalformedIT extends ServerTest {
     void rule03_extranonce2MustBeWholeBytesOfHex(String extranonce2, String named) throws IOException {
         start();
         MinerSocket miner = connect().handshake(false);
-        assertThat(miner.ask(MinerSocket.submit(1, "addr.w", "1", extranonce2, "514f20ac", "01cdf8d0")))
+        assertThat(miner.request(MinerSocket.submit(1, "addr.w", "1", extranonce2, "514f20ac", "01cdf8d0")))
                 .startsWith("{\"id\":1,\"result\":null,\"error\":[20,\"" + named);
         assertThat(engine.submits.get()).isZero();
     }
 
     @Test
-    void rule03_extranonce2OfAnotherSizeIsTheEnginesBusiness() throws IOException {
+    void rule03_extranonce2OfOtherSizeIsPassedToEngine() throws IOException {
         start();
         MinerSocket miner = connect().handshake(false);
-        miner.ask(MinerSocket.submit(1, "addr.w", "1", "0355", "514f20ac", "01cdf8d0"));
-        miner.ask(MinerSocket.submit(1, "addr.w", "1", "FFEEddccbbaa9988", "514f20ac", "01cdf8d0"));
-        miner.ask(MinerSocket.submit(1, "addr.w", "1", "               1", "514f20ac", "1cdf8d0"));
+        miner.request(MinerSocket.submit(1, "addr.w", "1", "0355", "514f20ac", "01cdf8d0"));
+        miner.request(MinerSocket.submit(1, "addr.w", "1", "FFEEddccbbaa9988", "514f20ac", "01cdf8d0"));
+        miner.request(MinerSocket.submit(1, "addr.w", "1", "               1", "514f20ac", "1cdf8d0"));
         assertThat(engine.submitted)
                 .containsExactly(
                         "addr.w 1 355/2 514f20ac 1cdf8d0 -",
@@ -155,10 +155,10 @@ class MalformedIT extends ServerTest {
         "fffffffffffffff,1152921504606846975",
         "1000000000000000,-1"
     })
-    void onlyCanonicalJobIdsAreJobs(String id, long number) throws IOException {
+    void onlyCanonicalJobIdsResolveToJobs(String id, long number) throws IOException {
         start();
         MinerSocket miner = connect().handshake(false);
-        miner.ask(MinerSocket.submit(1, id));
+        miner.request(MinerSocket.submit(1, id));
         assertThat(engine.submitted.peek()).startsWith("addr.w " + number + " ");
     }
 
@@ -170,37 +170,37 @@ class MalformedIT extends ServerTest {
         "514f20ac,001cdf8d0,nonce",
         "514f20ac,0x1cdf8d,nonce"
     })
-    void rule03_numbersHaveEightDigits(String ntime, String nonce, String named) throws IOException {
+    void rule03_ntimeAndNonceMustHaveEightHexDigits(String ntime, String nonce, String named) throws IOException {
         start();
         MinerSocket miner = connect().handshake(false);
-        assertThat(miner.ask(MinerSocket.submit(1, "addr.w", "1", "00000355", ntime, nonce)))
+        assertThat(miner.request(MinerSocket.submit(1, "addr.w", "1", "00000355", ntime, nonce)))
                 .startsWith("{\"id\":1,\"result\":null,\"error\":[20,\"" + named + " must be ")
                 .endsWith("8 hex digits\",null]}");
     }
 
     @Test
-    void malformedRequestsKeepTheirIdWhenItWasRead() throws IOException {
+    void errorForMalformedRequestEchoesIdIfParsed() throws IOException {
         start();
         MinerSocket miner = connect().handshake(false);
-        assertThat(miner.ask("{\"id\":8,\"method\":\"mining.ping\""))
+        assertThat(miner.request("{\"id\":8,\"method\":\"mining.ping\""))
                 .startsWith("{\"id\":8,\"result\":null,\"error\":[20,");
-        assertThat(miner.ask("{\"method\":\"mining.ping\" \"id\":8}")).startsWith("{\"id\":null,\"result\":null,");
-        assertThat(miner.ask("{\"id\":[1],\"method\":\"mining.ping\"}")).startsWith("{\"id\":null,");
-        assertThat(miner.ask("{\"id\":1}"))
+        assertThat(miner.request("{\"method\":\"mining.ping\" \"id\":8}")).startsWith("{\"id\":null,\"result\":null,");
+        assertThat(miner.request("{\"id\":[1],\"method\":\"mining.ping\"}")).startsWith("{\"id\":null,");
+        assertThat(miner.request("{\"id\":1}"))
                 .isEqualTo("{\"id\":1,\"result\":null,\"error\":[20,\"method is missing\",null]}");
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.ping\"} {}")).startsWith("{\"id\":1,\"result\":null,");
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.submit\",\"params\":[\"addr.w\",1,2,3,4]}"))
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.ping\"} {}")).startsWith("{\"id\":1,\"result\":null,");
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.submit\",\"params\":[\"addr.w\",1,2,3,4]}"))
                 .contains("must be strings");
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.submit\",\"params\":[\"addr.w\"]}"))
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.submit\",\"params\":[\"addr.w\"]}"))
                 .contains("submit needs");
         assertThat(engine.counter("stratum.requests.malformed")).isEqualTo(7);
     }
 
     @Test
-    void garbageFirstIsNoMiner() throws IOException {
+    void closesConnectionThatStartsWithGarbage() throws IOException {
         start();
         MinerSocket http = connect();
-        assertThat(http.ask("GET / HTTP/1.1\r\nHost: pool"))
+        assertThat(http.request("GET / HTTP/1.1\r\nHost: pool"))
                 .isEqualTo("{\"id\":null,\"result\":null,\"error\":[20,\"not a JSON object\",null]}");
         assertThat(http.read()).isNull();
     }
@@ -209,11 +209,11 @@ class MalformedIT extends ServerTest {
     void rule32_noSecretIsLoggedOrSentBack() throws IOException {
         start();
         MinerSocket miner = connect().handshake(false);
-        String answers =
-                miner.ask("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"banned\\u001b[31m\",\"hunter2\"]}")
-                        + miner.ask("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"hunter2\"")
-                        + miner.ask("hunter2");
-        assertThat(answers).doesNotContain("hunter2");
+        String responses = miner.request(
+                        "{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"banned\\u001b[31m\",\"hunter2\"]}")
+                + miner.request("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"hunter2\"")
+                + miner.request("hunter2");
+        assertThat(responses).doesNotContain("hunter2");
         assertThat(logged.list).noneMatch(event -> event.getFormattedMessage().contains("hunter2"));
         assertThat(logged.list).anyMatch(event -> event.getFormattedMessage().contains("refused worker 'banned?[31m'"));
     }

@@ -23,57 +23,57 @@ class MetersTest extends ServerTest {
     @TempDir
     Path directory;
 
-    private MetricsSnapshot numbers() {
+    private MetricsSnapshot metricsSnapshot() {
         return ((io.otedama.metrics.InMemoryMetrics) engine.metrics()).snapshot();
     }
 
     @Test
-    void connectionsAreCountedByProtocolAndSeenInHealth() throws IOException {
+    void connectionsAreCountedByProtocolAndShownInHealth() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();
         StratumServer running = Objects.requireNonNull(server);
         try (MinerSocket first = connect().handshake(true)) {
             MinerSocket second = connect().handshake(true);
-            assertThat(first.ask(MinerSocket.submit(1, "1"))).contains("true");
-            assertThat(numbers().gauges()).containsEntry("stratum.connections.open.v1", 2.0);
+            assertThat(first.request(MinerSocket.submit(1, "1"))).contains("true");
+            assertThat(metricsSnapshot().gauges()).containsEntry("stratum.connections.open.v1", 2.0);
             assertThat(running.health().facts())
                     .containsEntry("connections", "2")
                     .containsEntry("connectionsV1", "2");
             second.close();
-            await().until(() -> numbers().gauges().get("stratum.connections.open.v1") == 1.0);
+            await().until(() -> metricsSnapshot().gauges().get("stratum.connections.open.v1") == 1.0);
         }
         assertThat(running.isAccepting()).isTrue();
         running.drain();
         assertThat(running.isAccepting()).isFalse();
         running.close();
-        assertThat(numbers().gauges()).as("who is closed is not asked").isEmpty();
+        assertThat(metricsSnapshot().gauges()).as("who is closed is not asked").isEmpty();
         assertThat(running.isAccepting()).isFalse();
     }
 
     @Test
-    void aJobIsMeasuredUntilTheLastLoopHasWrittenIt() throws IOException {
+    void jobLatencyIsMeasuredUntilLastEventLoopHasWrittenIt() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();
         MinerSocket miner = connect().handshake(true);
         engine.publish(FakeJob.refresh(2));
         assertThat(miner.read()).contains("[\"2\"");
-        await().until(() -> fanOut().count() == 2); // The first sample is from the job at startup.
-        assertThat(fanOut().maxNs()).isPositive();
+        await().until(() -> fanOutLatency().count() == 2); // The first sample is from the job at startup.
+        assertThat(fanOutLatency().maxNs()).isPositive();
     }
 
-    private LatencySnapshot fanOut() {
-        return numbers().latencies().get("stratum.job.fanout.latency");
+    private LatencySnapshot fanOutLatency() {
+        return metricsSnapshot().latencies().get("stratum.job.fanout.latency");
     }
 
     @Test
-    void aFlightRecordingThatAsksSeesJobsGoOut() throws IOException {
+    void flightRecorderCapturesJobBroadcastsWhenEnabled() throws IOException {
         engine.job = FakeJob.newBlock(1);
         start();
         try (Recording recording = new Recording()) {
             recording.enable(JobBroadcastEvent.class);
             recording.start();
             engine.publish(FakeJob.refresh(2));
-            await().until(() -> fanOut().count() == 2);
+            await().until(() -> fanOutLatency().count() == 2);
             recording.stop();
             Path file = directory.resolve("jobs.jfr");
             recording.dump(file);

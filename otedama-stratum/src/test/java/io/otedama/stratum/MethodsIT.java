@@ -22,12 +22,12 @@ class MethodsIT extends ServerTest {
     }
 
     @Test
-    void subscribeGivesExtranonceAndSubscriptions() throws IOException {
+    void subscribeReturnsExtranonceAndSubscriptions() throws IOException {
         String expected = "\"result\":[[[\"mining.set_difficulty\",\"58029a11\"],[\"mining.notify\",\"58029a11\"]],"
                 + "\"58029a11\",4],\"error\":null}";
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"cgminer/4.10\"]}"))
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"cgminer/4.10\"]}"))
                 .isEqualTo("{\"id\":1," + expected);
-        assertThat(miner.ask("{\"id\":2,\"method\":\"mining.subscribe\",\"params\":[\"x\",\"deadbeef\"]}"))
+        assertThat(miner.request("{\"id\":2,\"method\":\"mining.subscribe\",\"params\":[\"x\",\"deadbeef\"]}"))
                 .as("a second subscribe answers the same")
                 .isEqualTo("{\"id\":2," + expected);
     }
@@ -35,54 +35,55 @@ class MethodsIT extends ServerTest {
     @Test
     void authorizeBeforeSubscribeWorks() throws IOException {
         engine.publish(FakeJob.newBlock(1));
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"x\"]}"))
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"x\"]}"))
                 .isEqualTo("{\"id\":1,\"result\":true,\"error\":null}");
-        assertThat(miner.ask("{\"id\":2,\"method\":\"mining.subscribe\",\"params\":[]}"))
+        assertThat(miner.request("{\"id\":2,\"method\":\"mining.subscribe\",\"params\":[]}"))
                 .startsWith("{\"id\":2,\"result\":[[");
         assertThat(miner.read()).isEqualTo("{\"id\":null,\"method\":\"mining.set_difficulty\",\"params\":[1024]}");
         assertThat(miner.read()).contains("mining.notify");
     }
 
     @Test
-    void aWishThatIsNotUnderstoodIsAnsweredBehindTheFirstJob() throws IOException {
+    void invalidDifficultyOptionIsReportedAfterFirstJob() throws IOException {
         engine.publish(FakeJob.newBlock(1));
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"d=\\\"fast\\\"\"]}"))
+        assertThat(miner.request(
+                        "{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"d=\\\"fast\\\"\"]}"))
                 .contains("true");
-        assertThat(miner.ask("{\"id\":2,\"method\":\"mining.subscribe\",\"params\":[]}"))
+        assertThat(miner.request("{\"id\":2,\"method\":\"mining.subscribe\",\"params\":[]}"))
                 .startsWith("{\"id\":2,\"result\":[[");
         assertThat(miner.read()).contains("mining.set_difficulty");
         assertThat(miner.read()).contains("mining.notify");
         assertThat(miner.read())
                 .startsWith("{\"id\":null,\"method\":\"client.show_message\",\"params\":[\"'d=\\\"fast\\\"' is not"
                         + " a valid difficulty option; ");
-        assertThat(miner.ask("{\"id\":3,\"method\":\"mining.ping\",\"params\":[]}"))
+        assertThat(miner.request("{\"id\":3,\"method\":\"mining.ping\",\"params\":[]}"))
                 .as("once")
                 .contains("pong");
     }
 
     @Test
-    void refusedWorkerGets24() throws IOException {
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"banned\",\"x\"]}"))
+    void rejectedWorkerGetsErrorCode24() throws IOException {
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"banned\",\"x\"]}"))
                 .isEqualTo("{\"id\":1,\"result\":null,\"error\":[24,\"unauthorized worker\",null]}");
     }
 
     @Test
-    void severalWorkersOnOneConnection() throws IOException {
+    void supportsSeveralWorkersOnOneConnection() throws IOException {
         miner.handshake(false);
-        assertThat(miner.ask("{\"id\":3,\"method\":\"mining.authorize\",\"params\":[\"addr.second\"]}"))
+        assertThat(miner.request("{\"id\":3,\"method\":\"mining.authorize\",\"params\":[\"addr.second\"]}"))
                 .contains("true");
         for (String worker : new String[] {"addr.w", "addr.second", "addr.w"}) {
-            assertThat(miner.ask(MinerSocket.submit(4, worker, "1", "00000355", "514f20ac", "01cdf8d0")))
+            assertThat(miner.request(MinerSocket.submit(4, worker, "1", "00000355", "514f20ac", "01cdf8d0")))
                     .isEqualTo("{\"id\":4,\"result\":true,\"error\":null}");
         }
         assertThat(engine.submitted.peek()).isEqualTo("addr.w 1 355/4 514f20ac 1cdf8d0 -");
-        assertThat(miner.ask(MinerSocket.submit(5, "addr.third", "1", "00000355", "514f20ac", "01cdf8d0")))
+        assertThat(miner.request(MinerSocket.submit(5, "addr.third", "1", "00000355", "514f20ac", "01cdf8d0")))
                 .contains("[24,");
     }
 
     @Test
-    void configureAnswersEveryExtension() throws IOException {
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.configure\",\"params\":[[\"version-rolling\","
+    void configureRespondsToEveryExtension() throws IOException {
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.configure\",\"params\":[[\"version-rolling\","
                         + "\"minimum-difficulty\",\"subscribe-extranonce\",\"info\",\"other\"],"
                         + "{\"version-rolling.mask\":\"1fffe000\",\"version-rolling.min-bit-count\":16,"
                         + "\"minimum-difficulty.value\":2048}]}"))
@@ -98,16 +99,16 @@ class MethodsIT extends ServerTest {
 
     @ParameterizedTest
     @CsvSource({"1fffe000,1fffe000", "ffffffff,1fffe000", "18000000,18000000", "'',1fffe000", "e000,0000e000"})
-    void rule01_versionRollingMaskIsTheIntersection(String asked, String agreed) throws IOException {
+    void rule01_versionRollingMaskIsTheIntersection(String requestedMask, String agreed) throws IOException {
         engine.publish(FakeJob.newBlock(1));
-        String options = asked.isEmpty() ? "{}" : "{\"version-rolling.mask\":\"" + asked + "\"}";
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.configure\",\"params\":[[\"version-rolling\"]," + options
-                        + "]}"))
+        String options = requestedMask.isEmpty() ? "{}" : "{\"version-rolling.mask\":\"" + requestedMask + "\"}";
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.configure\",\"params\":[[\"version-rolling\"],"
+                        + options + "]}"))
                 .contains("\"version-rolling\":true,\"version-rolling.mask\":\"" + agreed + "\"");
         assertThat(miner.handshake(false).read()).contains("set_version_mask").contains(agreed);
         assertThat(miner.read()).contains("set_difficulty");
         assertThat(miner.read()).contains("mining.notify");
-        miner.ask("{\"id\":5,\"method\":\"mining.configure\",\"params\":[[\"version-rolling\"],{}]}");
+        miner.request("{\"id\":5,\"method\":\"mining.configure\",\"params\":[[\"version-rolling\"],{}]}");
         assertThat(miner.read()).as("at once when it mines").contains("set_version_mask");
     }
 
@@ -115,15 +116,15 @@ class MethodsIT extends ServerTest {
     void rule01_versionRollingWithoutCommonBitsIsFalse() throws IOException {
         String configure = "{\"id\":1,\"method\":\"mining.configure\",\"params\":[[\"version-rolling\"],"
                 + "{\"version-rolling.mask\":\"%s\"}]}";
-        assertThat(miner.ask(configure.formatted("00000007")))
+        assertThat(miner.request(configure.formatted("00000007")))
                 .isEqualTo("{\"id\":1,\"result\":{\"version-rolling\":false},\"error\":null}");
-        assertThat(miner.ask(configure.formatted("zz")))
+        assertThat(miner.request(configure.formatted("zz")))
                 .isEqualTo("{\"id\":1,\"result\":{\"version-rolling\":\"mask must be hex\"},\"error\":null}");
     }
 
     @Test
-    void rule01_versionRollingMaskHasNoHoles() throws IOException {
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.configure\",\"params\":[[\"version-rolling\"],"
+    void rule01_versionRollingMaskIsContiguous() throws IOException {
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.configure\",\"params\":[[\"version-rolling\"],"
                         + "{\"version-rolling.mask\":\"1f00e000\"}]}"))
                 .contains("\"version-rolling.mask\":\"1f000000\"");
     }
@@ -132,36 +133,36 @@ class MethodsIT extends ServerTest {
     void rule01_sixthParameterGoesToTheEngine() throws IOException {
         miner.handshake(false);
         String base = MinerSocket.submit(4, "1");
-        miner.ask(base.replace("]}", ",\"00c00000\"]}"));
-        miner.ask(base.replace("]}", ",\"\"]}"));
-        miner.ask(base.replace("]}", ",null]}"));
+        miner.request(base.replace("]}", ",\"00c00000\"]}"));
+        miner.request(base.replace("]}", ",\"\"]}"));
+        miner.request(base.replace("]}", ",null]}"));
         assertThat(engine.submitted)
                 .containsExactly(
                         "addr.w 1 355/4 514f20ac 1cdf8d0 c00000",
                         "addr.w 1 355/4 514f20ac 1cdf8d0 -",
                         "addr.w 1 355/4 514f20ac 1cdf8d0 -");
-        assertThat(miner.ask(base.replace("]}", ",\"c00000\"]}"))).contains("version bits must be 8 hex digits");
+        assertThat(miner.request(base.replace("]}", ",\"c00000\"]}"))).contains("version bits must be 8 hex digits");
     }
 
     @Test
-    void aBlockWithTransactionsIsNotCalledEmpty() throws IOException {
-        String question = "{\"id\":\"txlist1\",\"method\":\"mining.get_transactions\",\"params\":[\"1\"]}";
+    void getTransactionsDoesNotReportNonEmptyBlockAsEmpty() throws IOException {
+        String request = "{\"id\":\"txlist1\",\"method\":\"mining.get_transactions\",\"params\":[\"1\"]}";
         engine.publish(FakeJob.newBlock(1)); // The job reaches the connection's event loop a moment later.
         await().atMost(Duration.ofMinutes(5))
-                .untilAsserted(() -> assertThat(miner.ask(question))
+                .untilAsserted(() -> assertThat(miner.request(request))
                         .isEqualTo("{\"id\":\"txlist1\",\"result\":null,\"error\":[20,\"transactions are not"
                                 + " listed\",null]}"));
     }
 
     @Test
-    void smallMethods() throws IOException {
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.extranonce.subscribe\",\"params\":[]}"))
+    void respondsToAuxiliaryAndUnknownMethods() throws IOException {
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.extranonce.subscribe\",\"params\":[]}"))
                 .isEqualTo("{\"id\":1,\"result\":true,\"error\":null}");
-        assertThat(miner.ask("{\"id\":2,\"method\":\"mining.get_transactions\",\"params\":[\"1\"]}"))
+        assertThat(miner.request("{\"id\":2,\"method\":\"mining.get_transactions\",\"params\":[\"1\"]}"))
                 .isEqualTo("{\"id\":2,\"result\":[],\"error\":null}");
-        assertThat(miner.ask("{\"id\":3,\"method\":\"mining.ping\"}"))
+        assertThat(miner.request("{\"id\":3,\"method\":\"mining.ping\"}"))
                 .isEqualTo("{\"id\":3,\"result\":\"pong\",\"error\":null}");
-        assertThat(miner.ask("{\"id\":4,\"method\":\"mining.nonsense\",\"params\":[]}"))
+        assertThat(miner.request("{\"id\":4,\"method\":\"mining.nonsense\",\"params\":[]}"))
                 .isEqualTo("{\"id\":4,\"result\":null,\"error\":[-3,\"method not found\",null]}");
     }
 
@@ -178,7 +179,7 @@ class MethodsIT extends ServerTest {
             })
     void suggestedDifficultyComesWithTheFirstJob(String method, String params, String expected) throws IOException {
         engine.publish(FakeJob.newBlock(1));
-        assertThat(miner.ask("{\"id\":9,\"method\":\"" + method + "\",\"params\":" + params + "}"))
+        assertThat(miner.request("{\"id\":9,\"method\":\"" + method + "\",\"params\":" + params + "}"))
                 .isEqualTo("{\"id\":9,\"result\":true,\"error\":null}");
         miner.handshake(false);
         assertThat(miner.read())
@@ -189,26 +190,26 @@ class MethodsIT extends ServerTest {
     @CsvSource(
             delimiter = '|',
             value = {"[]", "[0]", "[-1]", "[\"x\"]", "[1e999999999]", "{}"})
-    void suggestedNonsenseIsRefused(String params) throws IOException {
-        assertThat(miner.ask("{\"id\":9,\"method\":\"mining.suggest_difficulty\",\"params\":" + params + "}"))
+    void rejectsInvalidSuggestedDifficulty(String params) throws IOException {
+        assertThat(miner.request("{\"id\":9,\"method\":\"mining.suggest_difficulty\",\"params\":" + params + "}"))
                 .contains("[20,");
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PENDING")
-    void everyVerdictHasItsAnswer(ShareVerdict verdict) throws IOException {
+    void everyVerdictMapsToItsResponse(ShareVerdict verdict) throws IOException {
         miner.handshake(false);
         engine.verdict = share -> verdict;
         String expected = verdict.isAccepted()
                 ? "{\"id\":7,\"result\":true,\"error\":null}"
                 : "{\"id\":7,\"result\":null,\"error\":[" + verdict.code() + ",\"" + verdict.message() + "\",null]}";
-        assertThat(miner.ask(MinerSocket.submit(7, "1"))).isEqualTo(expected);
+        assertThat(miner.request(MinerSocket.submit(7, "1"))).isEqualTo(expected);
         assertThat(engine.counter("stratum.shares." + verdict.name().toLowerCase(java.util.Locale.ROOT)))
                 .isEqualTo(1);
     }
 
     @Test
-    void notificationsAreHandledWithoutAnswer() throws IOException {
+    void notificationsAreHandledWithoutResponse() throws IOException {
         engine.publish(FakeJob.newBlock(1));
         miner.send("{\"id\":null,\"method\":\"mining.suggest_difficulty\",\"params\":[16]}");
         miner.send("{\"method\":\"mining.suggest_difficulty\",\"params\":[8]}");
@@ -219,9 +220,9 @@ class MethodsIT extends ServerTest {
     }
 
     @Test
-    void fullPoolRefusesAndCloses() throws IOException {
+    void fullPoolRejectsSubscribeAndClosesConnection() throws IOException {
         engine.full = true;
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.subscribe\"}"))
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.subscribe\"}"))
                 .isEqualTo("{\"id\":1,\"result\":null,\"error\":[20,\"pool accepts no more connections\",null]}");
         assertThat(miner.read()).isNull();
     }

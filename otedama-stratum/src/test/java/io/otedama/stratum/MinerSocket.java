@@ -34,11 +34,11 @@ public final class MinerSocket implements AutoCloseable {
     }
 
     /** Connects from the given source address. Tests can use 127.0.0.2 and higher to simulate distinct clients. */
-    public MinerSocket(InetSocketAddress address, String from) throws IOException {
+    public MinerSocket(InetSocketAddress address, String sourceAddress) throws IOException {
         socket = new Socket();
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MILLIS);
-        socket.bind(new InetSocketAddress(from, 0));
+        socket.bind(new InetSocketAddress(sourceAddress, 0));
         socket.connect(new InetSocketAddress("127.0.0.1", address.getPort()), TIMEOUT_MILLIS);
         in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
     }
@@ -104,7 +104,7 @@ public final class MinerSocket implements AutoCloseable {
     }
 
     /** Sends a request and returns the next line. */
-    public String ask(String line) throws IOException {
+    public String request(String line) throws IOException {
         return String.valueOf(send(line).read());
     }
 
@@ -113,8 +113,8 @@ public final class MinerSocket implements AutoCloseable {
      * notify.
      */
     public MinerSocket handshake(boolean jobExpected) throws IOException {
-        ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"test/1\"]}");
-        ask("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"x\"]}");
+        request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"test/1\"]}");
+        request("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"x\"]}");
         if (jobExpected) {
             read();
             read();

@@ -37,77 +37,77 @@ class OperatorLogIT extends TlsServerTest {
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
 
     @BeforeEach
-    void listen() {
+    void captureStratumLog() {
         lines.start();
         logger.setLevel(Level.INFO);
         logger.addAppender(lines);
     }
 
     @AfterEach
-    void stopListening() {
+    void stopCapturingStratumLog() {
         logger.detachAppender(lines);
         logger.setLevel(null);
     }
 
-    private List<String> told() {
+    private List<String> loggedLines() {
         return List.copyOf(lines.list).stream()
                 .map(ILoggingEvent::getFormattedMessage)
                 .filter(line -> line.matches("(refused|rejected|cut off|worker) .*"))
                 .toList();
     }
 
-    private MinerSocket from(String address) throws IOException {
+    private MinerSocket connectFrom(String address) throws IOException {
         int port = Objects.requireNonNull(server).localAddress().getPort();
-        return closing(
+        return closeAfterTest(
                 new MinerSocket(new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.getByName(address), 0)));
     }
 
     @Test
-    void aRefusedWorkerHasHisWholeNameHisAddressAndTheReason() throws IOException {
+    void rejectedWorkerIsLoggedWithFullNameAddressAndReason() throws IOException {
         start();
         String user = "banned-bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4.rig1";
         for (int i = 0; i < 3; i++) {
-            assertThat(from("127.0.0.9")
-                            .ask("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}"))
+            assertThat(connectFrom("127.0.0.9")
+                            .request("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}"))
                     .contains("unauthorized worker");
         }
-        Awaitility.await().until(() -> !told().isEmpty());
-        assertThat(told()).containsExactly("refused worker '" + user + "' from 127.0.0.9: unauthorized worker");
+        Awaitility.await().until(() -> !loggedLines().isEmpty());
+        assertThat(loggedLines()).containsExactly("refused worker '" + user + "' from 127.0.0.9: unauthorized worker");
     }
 
     @Test
-    void aWishThatIsNotUnderstoodIsNamedOnce() throws IOException {
+    void invalidDifficultyOptionIsLoggedOnce() throws IOException {
         start();
         for (int i = 0; i < 3; i++) {
-            assertThat(from("127.0.0.9")
-                            .ask("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"addr.rig\",\"d=64k\"]}"))
+            assertThat(connectFrom("127.0.0.9")
+                            .request("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"addr.rig\",\"d=64k\"]}"))
                     .contains("true");
         }
-        Awaitility.await().until(() -> !told().isEmpty());
-        assertThat(told())
+        Awaitility.await().until(() -> !loggedLines().isEmpty());
+        assertThat(loggedLines())
                 .containsExactly(
                         "worker 'addr.rig' from 127.0.0.9: 'd=64k' is not a valid difficulty option; use d=, sd= or md="
                                 + " with a number, such as d=1024");
     }
 
     @Test
-    void aLoadBalancerThatIsNotSetUpIsNamed() throws IOException {
+    void misconfiguredLoadBalancerIsLoggedWithRemedy() throws IOException {
         start(limits -> limits, config -> config.proxies(List.of("127.0.0.2/32")));
-        assertThat(from("127.0.0.3")
+        assertThat(connectFrom("127.0.0.3")
                         .sendRaw(ProxyHeaders.text("203.0.113.7"))
                         .send(PING)
                         .read())
                 .isNull();
-        assertThat(from("127.0.0.2").send(PING).read()).isNull();
-        Awaitility.await().until(() -> told().size() == 2);
-        assertThat(told())
+        assertThat(connectFrom("127.0.0.2").send(PING).read()).isNull();
+        Awaitility.await().until(() -> loggedLines().size() == 2);
+        assertThat(loggedLines())
                 .anySatisfy(line -> assertThat(line).contains("127.0.0.3", "add proxies: [127.0.0.3]"))
                 .anySatisfy(line -> assertThat(line).contains("127.0.0.2", "send-proxy"));
     }
 
     private void awaitRejection(String... keyPhrases) {
         Awaitility.await()
-                .untilAsserted(() -> assertThat(told())
+                .untilAsserted(() -> assertThat(loggedLines())
                         .anySatisfy(line -> assertThat(line)
                                 .startsWith("rejected a")
                                 .contains("127.0.0.")
@@ -115,25 +115,25 @@ class OperatorLogIT extends TlsServerTest {
     }
 
     @Test
-    void tlsAtAPlainPortIsLoggedOnce() {
+    void tlsOnPlaintextPortIsLoggedOnce() {
         startTls(TlsUse.OFF);
         for (int i = 0; i < 3; i++) {
-            assertThatThrownBy(() -> handshake(first.certificate())).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> handshake(firstCertificate.certificate())).isInstanceOf(IOException.class);
         }
         awaitRejection("TLS", "stratum+tcp://");
-        assertThat(told()).hasSize(1);
+        assertThat(loggedLines()).hasSize(1);
     }
 
     @Test
-    void plainTextAtATlsPortIsLogged() throws IOException {
+    void plaintextOnTlsPortIsLogged() throws IOException {
         startTls(TlsUse.REQUIRED);
-        assertThat(from("127.0.0.9").send(PING).read()).isNull();
+        assertThat(connectFrom("127.0.0.9").send(PING).read()).isNull();
         awaitRejection("127.0.0.9", "requires TLS", "stratum+ssl://");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void aCertificateThatTheMinerDistrustsIsLogged(String version) {
+    void certificateDistrustedByMinerIsLogged(String version) {
         startTls(TlsUse.REQUIRED);
         TestCertificate other = TestCertificate.of("EC", "other", Duration.ofDays(1));
         assertThatThrownBy(() -> handshake(other.certificate(), version)).isInstanceOf(IOException.class);
@@ -141,35 +141,35 @@ class OperatorLogIT extends TlsServerTest {
     }
 
     @Test
-    void aMinerThatLeavesAfterSeeingTheCertificateIsLogged() throws IOException {
+    void minerThatDisconnectsAfterTlsHandshakeIsLogged() throws IOException {
         startTls(TlsUse.REQUIRED);
-        handshake(first.certificate()).close();
+        handshake(firstCertificate.certificate()).close();
         awaitRejection("certificate");
     }
 
     @Test
-    void httpAndNoiseAtAV1PortAreLogged() throws IOException {
+    void httpAndNoiseOnV1PortAreLogged() throws IOException {
         start();
-        from("127.0.0.8").sendRaw("POST / HTTP/1.1\r\n\r\n");
+        connectFrom("127.0.0.8").sendRaw("POST / HTTP/1.1\r\n\r\n");
         awaitRejection("127.0.0.8", "HTTP", "stratum+tcp://");
         byte[] noise = new byte[64];
         Arrays.fill(noise, (byte) 0xe5);
-        from("127.0.0.9").sendRaw(noise);
+        connectFrom("127.0.0.9").sendRaw(noise);
         awaitRejection("127.0.0.9", "Stratum V2");
     }
 
     @Test
-    void v1AtAV2PortIsLogged() throws IOException {
+    void v1OnV2PortIsLogged() throws IOException {
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         startTls(List.of(StratumPort.of(free).withProtocols(Set.of(StratumPort.Protocol.V2))));
-        from("127.0.0.9").send(PING);
+        connectFrom("127.0.0.9").send(PING);
         awaitRejection("127.0.0.9", "Stratum V1");
     }
 
     @Test
-    void aLoginThatNeverComesIsLogged() throws IOException {
+    void loginTimeoutIsLogged() throws IOException {
         start();
-        from("127.0.0.9").ask(PING);
+        connectFrom("127.0.0.9").request(PING);
         engine.clockOffsetNs.addAndGet(Duration.ofHours(1).toNanos());
         awaitRejection("127.0.0.9", "timed out");
     }
@@ -188,25 +188,30 @@ class OperatorLogIT extends TlsServerTest {
     }
 
     @Test
-    void theHealthCheckOfALoadBalancerIsNoAlarm() throws IOException {
+    void loadBalancerHealthCheckIsNotLogged() throws IOException {
         start(limits -> limits, config -> config.proxies(List.of("127.0.0.2/32")));
         for (int i = 0; i < 3; i++) {
-            MinerSocket check = from("127.0.0.2");
+            MinerSocket check = connectFrom("127.0.0.2");
             check.socket.setSoLinger(true, 0); // A linger time of zero makes the close send a reset.
             check.close();
         }
-        assertThat(from("127.0.0.2").send(PING).read()).isNull();
-        Awaitility.await().until(() -> !told().isEmpty());
-        assertThat(told()).singleElement().asString().contains("send-proxy").doesNotContain("reset");
+        assertThat(connectFrom("127.0.0.2").send(PING).read()).isNull();
+        Awaitility.await().until(() -> !loggedLines().isEmpty());
+        assertThat(loggedLines())
+                .singleElement()
+                .asString()
+                .contains("send-proxy")
+                .doesNotContain("reset");
     }
 
     @ParameterizedTest
     @CsvSource({"banned-bob.rig.password=hunter2, x", "bob.rig.PASSWORD=hunter2, d=many"})
-    void aPasswordInAUserNameIsNotLogged(String user, String password) throws IOException {
+    void passwordInUserNameIsNotLogged(String user, String password) throws IOException {
         start();
-        from("127.0.0.9")
-                .ask("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"" + password + "\"]}");
-        Awaitility.await().until(() -> !told().isEmpty());
-        assertThat(told()).singleElement().asString().contains("bob.rig").doesNotContain("hunter2");
+        connectFrom("127.0.0.9")
+                .request("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"" + password
+                        + "\"]}");
+        Awaitility.await().until(() -> !loggedLines().isEmpty());
+        assertThat(loggedLines()).singleElement().asString().contains("bob.rig").doesNotContain("hunter2");
     }
 }

@@ -21,10 +21,10 @@ class ReconnectStormIT extends ServerTest {
     private static final int THREADS = 4;
 
     @Test
-    void rule30_aThousandReconnectsDoNotStallThoseWhoStayed() throws Exception {
+    void rule30_massReconnectDoesNotStallConnectedMiners() throws Exception {
         engine.job = FakeJob.newBlock(1);
         start();
-        MinerSocket stays = connect().handshake(true);
+        MinerSocket existingMiner = connect().handshake(true);
         List<MinerSocket> before = new ArrayList<>();
         for (int i = 0; i < MINERS; i++) {
             before.add(connect());
@@ -36,23 +36,24 @@ class ReconnectStormIT extends ServerTest {
         try {
             List<CompletableFuture<Void>> storms = new ArrayList<>();
             for (int t = 0; t < THREADS; t++) {
-                storms.add(CompletableFuture.runAsync(this::storm, threads));
+                storms.add(CompletableFuture.runAsync(this::connectManyMiners, threads));
             }
             CompletableFuture<Void> all = CompletableFuture.allOf(storms.toArray(CompletableFuture<?>[]::new));
-            List<Long> answerNs = new ArrayList<>();
-            while (!all.isDone() || answerNs.size() < 100) {
-                long asked = System.nanoTime();
-                assertThat(stays.ask(MinerSocket.submit(answerNs.size(), "1"))).contains("true");
-                answerNs.add(System.nanoTime() - asked);
+            List<Long> responseNs = new ArrayList<>();
+            while (!all.isDone() || responseNs.size() < 100) {
+                long requestedNs = System.nanoTime();
+                assertThat(existingMiner.request(MinerSocket.submit(responseNs.size(), "1")))
+                        .contains("true");
+                responseNs.add(System.nanoTime() - requestedNs);
             }
             all.get(60, TimeUnit.SECONDS);
-            answerNs.sort(null);
+            responseNs.sort(null);
             System.out.printf(
                     "storm of %d: %d answers to the one who stayed, the middle one after %d us, the last after %d ms%n",
                     MINERS,
-                    answerNs.size(),
-                    answerNs.get(answerNs.size() / 2) / 1_000,
-                    answerNs.get(answerNs.size() - 1) / 1_000_000);
+                    responseNs.size(),
+                    responseNs.get(responseNs.size() / 2) / 1_000,
+                    responseNs.get(responseNs.size() - 1) / 1_000_000);
         } finally {
             threads.shutdownNow();
         }
@@ -60,7 +61,7 @@ class ReconnectStormIT extends ServerTest {
     }
 
     /** Connects miners that subscribe and authorize in a single write, and asserts that each gets the first job. */
-    private void storm() {
+    private void connectManyMiners() {
         try {
             List<MinerSocket> miners = new ArrayList<>();
             for (int i = 0; i < MINERS / THREADS; i++) {
@@ -82,7 +83,7 @@ class ReconnectStormIT extends ServerTest {
     }
 
     @Test
-    void rule30_theRequestToReconnectIsSpreadOverItsTime() throws IOException {
+    void rule30_reconnectRequestsAreSpreadOverConfiguredTime() throws IOException {
         engine.job = FakeJob.newBlock(1);
         int spreadMillis = 2_000;
         StratumServer started = start(limits -> limits, config -> config.reconnectSpreadMillis(spreadMillis));
@@ -97,7 +98,7 @@ class ReconnectStormIT extends ServerTest {
         List<MinerSocket> waiting = new ArrayList<>(miners);
         await().pollInterval(Duration.ofMillis(20)).until(() -> {
             for (var each = waiting.iterator(); each.hasNext(); ) {
-                if (isAsked(each.next())) {
+                if (receivedReconnect(each.next())) {
                     each.remove();
                     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
                     perQuarter[(int) Math.min(3, millis * 4 / spreadMillis)]++;
@@ -110,7 +111,7 @@ class ReconnectStormIT extends ServerTest {
                 .isLessThan(miners.size() * 3 / 4);
     }
 
-    private static boolean isAsked(MinerSocket miner) throws IOException {
+    private static boolean receivedReconnect(MinerSocket miner) throws IOException {
         if (miner.socket.getInputStream().available() == 0) {
             return false;
         }

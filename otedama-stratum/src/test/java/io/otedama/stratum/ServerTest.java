@@ -28,11 +28,11 @@ import org.slf4j.LoggerFactory;
 public abstract class ServerTest {
     private static final Logger DETECTOR = (Logger) LoggerFactory.getLogger(ResourceLeakDetector.class);
     private static final ListAppender<ILoggingEvent> LEAKS = new ListAppender<>();
-    private static final long GC_PATIENCE_MS = 60_000;
+    private static final long GC_TIMEOUT_MS = 60_000;
 
     protected final FakeEngine engine = new FakeEngine();
     protected final ListAppender<ILoggingEvent> logged = new ListAppender<>();
-    private final List<AutoCloseable> open = new ArrayList<>();
+    private final List<AutoCloseable> resources = new ArrayList<>();
     protected @Nullable StratumServer server;
 
     @BeforeEach
@@ -44,7 +44,7 @@ public abstract class ServerTest {
 
     @AfterEach
     void closeAll() throws Exception {
-        for (AutoCloseable resource : open) {
+        for (AutoCloseable resource : resources) {
             resource.close();
         }
         if (server != null) {
@@ -69,7 +69,7 @@ public abstract class ServerTest {
         for (int i = 0; i < 2; i++) {
             WeakReference<Object> mark = new WeakReference<>(new Object(), collected);
             System.gc();
-            Assertions.assertThat(collected.remove(GC_PATIENCE_MS)).isSameAs(mark);
+            Assertions.assertThat(collected.remove(GC_TIMEOUT_MS)).isSameAs(mark);
         }
         // An allocation makes the leak detector report its findings.
         PooledByteBufAllocator.DEFAULT.directBuffer().release();
@@ -101,8 +101,8 @@ public abstract class ServerTest {
     }
 
     /** Registers a resource to be closed after the test. */
-    protected <T extends AutoCloseable> T closing(T resource) {
-        open.add(resource);
+    protected <T extends AutoCloseable> T closeAfterTest(T resource) {
+        resources.add(resource);
         return resource;
     }
 
@@ -113,7 +113,7 @@ public abstract class ServerTest {
     protected MinerSocket connect(int receiveBufferBytes) throws IOException {
         MinerSocket socket =
                 new MinerSocket(java.util.Objects.requireNonNull(server).localAddress(), receiveBufferBytes);
-        open.add(socket);
+        resources.add(socket);
         return socket;
     }
 }

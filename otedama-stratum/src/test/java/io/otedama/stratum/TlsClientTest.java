@@ -24,21 +24,21 @@ import org.junit.jupiter.api.Test;
 
 /** Tests this module's client against its server over TLS. */
 class TlsClientTest extends TlsServerTest {
-    private StratumClientBuilder client(X509Certificate believed, InetAddress host) {
+    private StratumClientBuilder client(X509Certificate trusted, InetAddress host) {
         int port = Objects.requireNonNull(server).localAddress().getPort();
         return StratumClient.builder()
                 .server(new InetSocketAddress(host, port))
-                .tls(TestCertificate.clientContext(believed))
+                .tls(TestCertificate.clientContext(trusted))
                 .user("addr.w")
                 .reconnect(ReconnectPolicy.OFF);
     }
 
     @Test
-    void itMinesInsideTls() throws Exception {
+    void clientMinesOverTls() throws Exception {
         engine.job = FakeJob.newBlock(1);
         startTls(TlsUse.REQUIRED);
-        try (StratumClient client =
-                client(first.certificate(), InetAddress.getByName("127.0.0.1")).build()) {
+        try (StratumClient client = client(firstCertificate.certificate(), InetAddress.getByName("127.0.0.1"))
+                .build()) {
             client.start().get(60, TimeUnit.SECONDS);
             await().until(() -> client.currentJob() != null);
             StratumJob job = Objects.requireNonNull(client.currentJob());
@@ -50,31 +50,32 @@ class TlsClientTest extends TlsServerTest {
     }
 
     @Test
-    void itBelievesNoOtherCertificateAndNoOtherHost() throws Exception {
+    void rejectsUntrustedCertificateAndWrongHostName() throws Exception {
         startTls(TlsUse.REQUIRED);
         X509Certificate other =
                 TestCertificate.of("EC", "other", Duration.ofDays(1)).certificate();
-        InetAddress unnamed = InetAddress.getByAddress("elsewhere.example", new byte[] {127, 0, 0, 1});
+        InetAddress hostNotInCertificate = InetAddress.getByAddress("elsewhere.example", new byte[] {127, 0, 0, 1});
         for (StratumClientBuilder builder : new StratumClientBuilder[] {
-            client(other, InetAddress.getByName("127.0.0.1")), client(first.certificate(), unnamed)
+            client(other, InetAddress.getByName("127.0.0.1")),
+            client(firstCertificate.certificate(), hostNotInCertificate)
         }) {
-            CompletableFuture<DisconnectReason> end = new CompletableFuture<>();
+            CompletableFuture<DisconnectReason> disconnectReason = new CompletableFuture<>();
             builder.listener(new ClientListener() {
                 @Override
                 public void onDisconnected(DisconnectReason reason, String detail) {
-                    end.complete(reason);
+                    disconnectReason.complete(reason);
                 }
             });
             try (StratumClient client = builder.build()) {
                 assertThatThrownBy(() -> client.start().get(60, TimeUnit.SECONDS))
                         .isInstanceOf(ExecutionException.class);
-                assertThat(end.get(60, TimeUnit.SECONDS)).isEqualTo(DisconnectReason.UNTRUSTED);
+                assertThat(disconnectReason.get(60, TimeUnit.SECONDS)).isEqualTo(DisconnectReason.UNTRUSTED);
             }
         }
     }
 
     @Test
-    void anAddressSaysWhetherItIsEncrypted() {
+    void urlRequiresStratumSchemeAndPort() {
         assertThat(StratumClient.builder()
                         .url("stratum+ssl://pool.example:3335")
                         .user("a"))

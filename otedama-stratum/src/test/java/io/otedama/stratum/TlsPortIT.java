@@ -34,32 +34,32 @@ class TlsPortIT extends TlsServerTest {
     private static final long NTIME = 0x514f20acL;
 
     private MinerSocket tlsMiner(TestCertificate expected) throws IOException {
-        return closing(new MinerSocket(handshake(expected.certificate())));
+        return closeAfterTest(new MinerSocket(handshake(expected.certificate())));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
-    void aV1MinerMinesInsideTls(String protocol) throws IOException {
+    void v1MinerMinesOverTls(String protocol) throws IOException {
         engine.job = FakeJob.newBlock(1);
         startTls(TlsUse.REQUIRED);
-        SSLSocket socket = handshake(first.certificate(), protocol);
+        SSLSocket socket = handshake(firstCertificate.certificate(), protocol);
         assertThat(socket.getSession().getProtocol()).isEqualTo(protocol);
-        MinerSocket miner = closing(new MinerSocket(socket)).handshake(true);
-        assertThat(miner.ask(MinerSocket.submit(7, "1"))).isEqualTo("{\"id\":7,\"result\":true,\"error\":null}");
+        MinerSocket miner = closeAfterTest(new MinerSocket(socket)).handshake(true);
+        assertThat(miner.request(MinerSocket.submit(7, "1"))).isEqualTo("{\"id\":7,\"result\":true,\"error\":null}");
         engine.publish(FakeJob.newBlock(2));
         assertThat(miner.read()).contains("mining.notify", "[\"2\"");
         assertThat(engine.counter("stratum.tls.handshakes")).isEqualTo(1);
     }
 
     @Test
-    void aConnectionHasOneHandshake() throws IOException {
+    void tls12RenegotiationClosesConnection() throws IOException {
         startTls(TlsUse.REQUIRED);
-        SSLSocket socket = handshake(first.certificate(), "TLSv1.2");
-        MinerSocket miner = closing(new MinerSocket(socket));
-        assertThat(miner.ask("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
+        SSLSocket socket = handshake(firstCertificate.certificate(), "TLSv1.2");
+        MinerSocket miner = closeAfterTest(new MinerSocket(socket));
+        assertThat(miner.request("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
         assertThatThrownBy(() -> {
                     socket.startHandshake(); // In TLS 1.2 this starts a renegotiation.
-                    miner.ask("{\"id\":2,\"method\":\"mining.ping\"}");
+                    miner.request("{\"id\":2,\"method\":\"mining.ping\"}");
                 })
                 .isInstanceOf(IOException.class);
         Awaitility.await().until(() -> Objects.requireNonNull(server).connections() == 0);
@@ -67,28 +67,28 @@ class TlsPortIT extends TlsServerTest {
     }
 
     @Test
-    void newKeysInTls13AreNoHandshake() throws IOException {
+    void tls13KeyUpdateIsAllowed() throws IOException {
         startTls(TlsUse.REQUIRED);
-        SSLSocket socket = handshake(first.certificate(), "TLSv1.3");
-        MinerSocket miner = closing(new MinerSocket(socket));
+        SSLSocket socket = handshake(firstCertificate.certificate(), "TLSv1.3");
+        MinerSocket miner = closeAfterTest(new MinerSocket(socket));
         for (int i = 0; i < 3; i++) {
             socket.startHandshake(); // In TLS 1.3 this only updates the keys.
-            assertThat(miner.ask("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
+            assertThat(miner.request("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
         }
     }
 
     @Test
-    void everythingIsSpokenOnOnePort() throws Exception {
+    void onePortServesAllProtocols() throws Exception {
         engine.job = FakeJob.newBlock(9);
         StratumServer started = startTls(TlsUse.ALLOWED);
         MinerSocket plainV1 = connect().handshake(true);
-        MinerSocket tlsV1 = tlsMiner(first).handshake(true);
+        MinerSocket tlsV1 = tlsMiner(firstCertificate).handshake(true);
         V2Peer noise = peer();
         NoiseInitiator initiator = new NoiseInitiator(authority.publicKey(), new SecureRandom());
         byte[] act2 = noise.sendRaw(initiator.act1()).readRaw(NoiseInitiator.ACT2_BYTES);
         NoiseKeys keys = initiator.finish(act2, System.currentTimeMillis() / 1000);
         noise.encrypted(keys.sending(), keys.receiving()).setup(0).expect(SetupConnectionSuccess.class);
-        V2Peer tlsV2 = closing(new V2Peer(handshake(first.certificate())));
+        V2Peer tlsV2 = closeAfterTest(new V2Peer(handshake(firstCertificate.certificate())));
         tlsV2.setup(0).expect(SetupConnectionSuccess.class);
         long id = openExtended(tlsV2, "addr.w").channelId();
         firstExtendedJob(tlsV2);
@@ -96,14 +96,14 @@ class TlsPortIT extends TlsServerTest {
         assertThat(tlsV2.expect(SubmitSharesSuccess.class).newSubmitsAcceptedCount())
                 .isEqualTo(1);
         for (MinerSocket miner : List.of(plainV1, tlsV1)) {
-            assertThat(miner.ask(MinerSocket.submit(1, "9"))).contains("true");
+            assertThat(miner.request(MinerSocket.submit(1, "9"))).contains("true");
         }
         assertThat(started.connections()).isEqualTo(4);
         assertThat(engine.counter("stratum.requests.malformed")).isZero();
     }
 
     @Test
-    void whereTlsIsRequiredNothingElseIsServed() throws IOException {
+    void tlsRequiredPortRejectsOtherProtocols() throws IOException {
         startTls(TlsUse.REQUIRED);
         assertThat(connect().send("{\"id\":1,\"method\":\"mining.ping\"}").read())
                 .isNull();
@@ -112,23 +112,24 @@ class TlsPortIT extends TlsServerTest {
                         .read())
                 .isNull();
         Awaitility.await().until(() -> engine.counter("stratum.requests.malformed") == 3);
-        assertThat(tlsMiner(first).ask("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
+        assertThat(tlsMiner(firstCertificate).request("{\"id\":1,\"method\":\"mining.ping\"}"))
+                .contains("pong");
     }
 
     @Test
-    void tlsInsideTlsIsGarbage() throws IOException {
+    void rejectsTlsInsideTls() throws IOException {
         startTls(TlsUse.ALLOWED);
-        MinerSocket miner = tlsMiner(first);
+        MinerSocket miner = tlsMiner(firstCertificate);
         byte[] hello = new byte[65]; // One byte longer than Noise act 1, so that it cannot be mistaken for one.
         System.arraycopy(new byte[] {0x16, 3, 1, 0, 60, 1}, 0, hello, 0, 6);
         assertThat(miner.sendRaw(hello).read()).isNull();
     }
 
     @Test
-    void aWholeRecordOfRequestsIsDecodedAtTheMinersPace() throws IOException {
+    void respondsToEveryRequestInFullTlsRecord() throws IOException {
         engine.job = FakeJob.newBlock(1);
         startTls(TlsUse.REQUIRED);
-        MinerSocket miner = tlsMiner(first).handshake(true);
+        MinerSocket miner = tlsMiner(firstCertificate).handshake(true);
         StringBuilder all = new StringBuilder();
         for (int i = 0; i < 600; i++) {
             all.append(MinerSocket.submit(i, "1")).append('\n');
@@ -142,25 +143,26 @@ class TlsPortIT extends TlsServerTest {
     // ---- certificate reload
 
     @Test
-    void aNewCertificateIsForNewConnectionsAndTheOthersLiveOn() throws IOException {
+    void reloadedCertificateAppliesToNewConnectionsAndKeepsExistingOnes() throws IOException {
         engine.job = FakeJob.newBlock(1);
         StratumServer started = startTls(TlsUse.ALLOWED);
-        MinerSocket before = tlsMiner(first).handshake(true);
+        MinerSocket before = tlsMiner(firstCertificate).handshake(true);
         String expires = started.health().facts().get("certificateExpiresAt");
         assertThat(expires)
-                .isEqualTo(first.certificate().getNotAfter().toInstant().toString());
+                .isEqualTo(
+                        firstCertificate.certificate().getNotAfter().toInstant().toString());
         TestCertificate second = TestCertificate.of("EC", "second", Duration.ofDays(30));
         write(second);
-        awaitServed(second.certificate());
-        assertThatThrownBy(() -> handshake(first.certificate())).isInstanceOf(SSLException.class);
-        assertThat(before.ask(MinerSocket.submit(1, "1"))).contains("true");
-        assertThat(tlsMiner(second).handshake(true).ask(MinerSocket.submit(1, "1")))
+        awaitCertificateServed(second.certificate());
+        assertThatThrownBy(() -> handshake(firstCertificate.certificate())).isInstanceOf(SSLException.class);
+        assertThat(before.request(MinerSocket.submit(1, "1"))).contains("true");
+        assertThat(tlsMiner(second).handshake(true).request(MinerSocket.submit(1, "1")))
                 .contains("true");
         assertThat(started.health().facts().get("certificateExpiresAt")).isNotEqualTo(expires);
         assertThat(started.health().status()).isEqualTo(Status.UP);
     }
 
-    private void awaitServed(X509Certificate expected) {
+    private void awaitCertificateServed(X509Certificate expected) {
         Awaitility.await().ignoreExceptionsInstanceOf(SSLException.class).until(() -> {
             handshake(expected).close();
             return true;
@@ -168,17 +170,19 @@ class TlsPortIT extends TlsServerTest {
     }
 
     @Test
-    void aBrokenNewFileIsSaidAndTheOldCertificateGoesOn() throws IOException {
+    void invalidNewCertificateIsLoggedAndOldOneStaysInUse() throws IOException {
         StratumServer started = startTls(TlsUse.ALLOWED);
         Files.writeString(directory.resolve("tls.crt"), "-----BEGIN CERTIFICATE-----\nbroken");
         Awaitility.await().until(() -> started.health().detail().contains("without an end"));
         assertThat(started.health().status()).isEqualTo(Status.DEGRADED);
         assertThat(started.health().detail()).contains("the old certificate remains");
         assertThat(started.health().facts()).containsKey("certificateExpiresAt");
-        assertThat(tlsMiner(first).ask("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
+        assertThat(tlsMiner(firstCertificate).request("{\"id\":1,\"method\":\"mining.ping\"}"))
+                .contains("pong");
         write(TestCertificate.of("EC", "late", Duration.ofDays(-1)));
         Awaitility.await().until(() -> started.health().detail().contains("outside its validity period"));
-        assertThat(tlsMiner(first).ask("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
+        assertThat(tlsMiner(firstCertificate).request("{\"id\":1,\"method\":\"mining.ping\"}"))
+                .contains("pong");
         for (String reason : List.of(
                 "without an end",
                 "outside its validity period")) { // The server may also see the new files half written.
@@ -191,10 +195,11 @@ class TlsPortIT extends TlsServerTest {
     }
 
     @Test
-    void rule32_noLogAndNoHealthShowsTheKey() throws IOException {
+    void rule32_privateKeyAppearsInNeitherLogNorHealth() throws IOException {
         StratumServer started = startTls(TlsUse.ALLOWED);
-        String secret = first.keyPem().split("\n", -1)[1];
-        Files.writeString(directory.resolve("tls.key"), first.keyPem().replace("-----END", "#"));
+        String secret = firstCertificate.keyPem().split("\n", -1)[1];
+        Files.writeString(
+                directory.resolve("tls.key"), firstCertificate.keyPem().replace("-----END", "#"));
         Awaitility.await().until(() -> started.health().status() == Status.DEGRADED);
         assertThat(started.health().toString()).contains("TLS key file").doesNotContain(secret);
         assertThat(logged.list)
@@ -205,27 +210,28 @@ class TlsPortIT extends TlsServerTest {
     // ---- failures
 
     @Test
-    void failedHandshakesAreCountedAndHarmNobody() throws IOException {
+    void failedHandshakesAreCountedAndDoNotAffectOtherMiners() throws IOException {
         engine.job = FakeJob.newBlock(1);
         StratumServer started = startTls(TlsUse.ALLOWED);
-        MinerSocket stays = tlsMiner(first).handshake(true);
+        MinerSocket existingMiner = tlsMiner(firstCertificate).handshake(true);
         X509Certificate stranger =
                 TestCertificate.of("EC", "stranger", Duration.ofDays(1)).certificate();
         assertThatThrownBy(() -> handshake(stranger)).isInstanceOf(SSLException.class);
         byte[] nonsense = new byte[1024];
         System.arraycopy(new byte[] {0x16, 3, 1, 3, (byte) 0xfb, 1}, 0, nonsense, 0, 6);
         assertThat(connect().sendRaw(nonsense).read()).isNotEqualTo("");
-        try (MinerSocket leaves = new MinerSocket(started.localAddress())) {
-            leaves.sendRaw(new byte[] {0x16, 3, 1, 1, 0, 1});
+        try (MinerSocket leavingMiner = new MinerSocket(started.localAddress())) {
+            leavingMiner.sendRaw(new byte[] {0x16, 3, 1, 1, 0, 1});
         }
         Awaitility.await().until(() -> engine.counter("stratum.tls.failed") >= 2);
         Awaitility.await().until(() -> started.connections() == 1);
-        assertThat(stays.ask(MinerSocket.submit(1, "1"))).contains("true");
+        assertThat(existingMiner.request(MinerSocket.submit(1, "1"))).contains("true");
     }
 
     @Test
-    void aHandshakeThatDoesNotEndIsEnded() throws IOException {
-        StratumServer started = start(limits -> limits.handshakeMillis(2_000), config -> config.tls(write(first)));
+    void incompleteHandshakeTimesOut() throws IOException {
+        StratumServer started =
+                start(limits -> limits.handshakeMillis(2_000), config -> config.tls(write(firstCertificate)));
         List<MinerSocket> slow = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             slow.add(connect().sendRaw(new byte[] {0x16, 3, 1, 1, 0, 1}));
@@ -239,8 +245,8 @@ class TlsPortIT extends TlsServerTest {
 
     @ParameterizedTest
     @EnumSource(value = TlsUse.class, mode = Mode.EXCLUDE, names = "OFF")
-    void aCertificateThatCannotBeUsedIsAMistakeInTheSettings(TlsUse use) throws IOException {
-        write(first);
+    void unusableCertificateIsConfigurationError(TlsUse use) throws IOException {
+        write(firstCertificate);
         Files.delete(directory.resolve("tls.key"));
         InetSocketAddress free = new InetSocketAddress("127.0.0.1", 0);
         assertThatThrownBy(() -> start(
@@ -255,7 +261,7 @@ class TlsPortIT extends TlsServerTest {
     }
 
     @Test
-    void settingsThatDoNotFitAreListed() {
+    void errorListsInconsistentPortSettings() {
         InetSocketAddress free = new InetSocketAddress("127.0.0.1", 0);
         StratumPort encrypted = StratumPort.of(free).withTls(TlsUse.REQUIRED);
         assertThatThrownBy(() -> StratumConfig.builder()

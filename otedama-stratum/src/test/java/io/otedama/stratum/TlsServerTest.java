@@ -20,7 +20,7 @@ public abstract class TlsServerTest extends V2ServerTest {
     @TempDir
     Path directory;
 
-    protected final TestCertificate first = TestCertificate.of("EC", "first", Duration.ofDays(365));
+    protected final TestCertificate firstCertificate = TestCertificate.of("EC", "first", Duration.ofDays(365));
 
     protected StratumServer startTls(TlsUse use) {
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -28,7 +28,7 @@ public abstract class TlsServerTest extends V2ServerTest {
     }
 
     protected StratumServer startTls(List<StratumPort> ports) {
-        TlsFiles files = write(first);
+        TlsFiles files = write(firstCertificate);
         return start(
                 limits -> limits,
                 config -> config.ports(ports).sv2(Sv2Config.of(authority)).tls(files));
@@ -48,7 +48,7 @@ public abstract class TlsServerTest extends V2ServerTest {
         SSLSocket socket = (SSLSocket) TestCertificate.clientContext(expected)
                 .getSocketFactory()
                 .createSocket(address.getAddress(), address.getPort());
-        closing(socket);
+        closeAfterTest(socket);
         socket.setSoTimeout(TIMEOUT_MILLIS);
         if (protocols.length > 0) {
             socket.setEnabledProtocols(protocols);

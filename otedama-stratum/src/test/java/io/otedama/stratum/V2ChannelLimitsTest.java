@@ -31,114 +31,116 @@ import org.junit.jupiter.api.Test;
  * server sends nothing else.
  */
 class V2ChannelLimitsTest extends V2ServerTest {
-    private static final String ONE = "127.0.0.2";
-    private static final String OTHER = "127.0.0.3";
+    private static final String FIRST_ADDRESS = "127.0.0.2";
+    private static final String SECOND_ADDRESS = "127.0.0.3";
     private static final String ADDRESS_FULL = "too-many-channels-from-this-address";
     private static final String POOL_FULL = "pool-takes-no-more-channels";
     private static final String TOO_FAST = "channels-opened-too-fast";
 
-    private void guarded(UnaryOperator<GuardConfigBuilder> settings) {
+    private void installGuard(UnaryOperator<GuardConfigBuilder> settings) {
         GuardConfig config =
                 settings.apply(GuardConfig.builder().exempt(List.of())).build();
         engine.guard = new Guard(config, engine.clock(), engine.metrics, event -> {});
     }
 
-    private static String refusal(V2Peer peer) throws IOException {
+    private static String openChannelError(V2Peer peer) throws IOException {
         peer.send(new OpenStandardMiningChannel(1, "addr.w", 1e12f, Target.MAX));
         return peer.expect(OpenMiningChannelError.class).errorCode();
     }
 
     /** Requests a channel and returns whether it was opened. */
-    private static boolean opens(V2Peer peer) throws IOException {
+    private static boolean tryOpenChannel(V2Peer peer) throws IOException {
         peer.send(new OpenStandardMiningChannel(1, "addr.w", 1e12f, Target.MAX));
         return Objects.requireNonNull(peer.read()).type() == MessageType.OPEN_STANDARD_MINING_CHANNEL_SUCCESS;
     }
 
-    private int sessions() {
+    private int sessionCount() {
         return engine.lanes.stream().mapToInt(lane -> lane.sessions.size()).sum();
     }
 
     @Test
-    void theChannelsOfAllConnectionsOfAnAddressCountTogether() throws IOException {
-        guarded(config -> config);
+    void addressChannelLimitSpansAllItsConnections() throws IOException {
+        installGuard(config -> config);
         startV2(settings -> settings.withChannelsOfAll(3, 100));
-        V2Peer first = miner(0, ONE);
-        V2Peer second = miner(0, ONE);
+        V2Peer first = miner(0, FIRST_ADDRESS);
+        V2Peer second = miner(0, FIRST_ADDRESS);
         openStandard(first, "addr.a");
         openStandard(first, "addr.b");
         long third = openStandard(second, "addr.c").channelId();
-        assertThat(refusal(first)).isEqualTo(ADDRESS_FULL);
-        assertThat(refusal(second)).isEqualTo(ADDRESS_FULL);
-        V2Peer elsewhere = miner(0, OTHER);
+        assertThat(openChannelError(first)).isEqualTo(ADDRESS_FULL);
+        assertThat(openChannelError(second)).isEqualTo(ADDRESS_FULL);
+        V2Peer elsewhere = miner(0, SECOND_ADDRESS);
         openStandard(elsewhere, "addr.w");
-        assertThat(sessions()).isEqualTo(4);
+        assertThat(sessionCount()).isEqualTo(4);
         second.send(new CloseChannel(third, "done"));
         openStandard(second, "addr.d");
-        assertThat(refusal(second)).isEqualTo(ADDRESS_FULL);
+        assertThat(openChannelError(second)).isEqualTo(ADDRESS_FULL);
     }
 
     @Test
-    void aConnectionThatLeavesGivesItsPlacesBack() throws IOException {
-        guarded(config -> config);
+    void closedConnectionReleasesItsChannelSlots() throws IOException {
+        installGuard(config -> config);
         startV2(settings -> settings.withChannelsOfAll(2, 100));
-        V2Peer first = miner(0, ONE);
-        V2Peer second = miner(0, ONE);
+        V2Peer first = miner(0, FIRST_ADDRESS);
+        V2Peer second = miner(0, FIRST_ADDRESS);
         openStandard(first, "addr.a");
         openStandard(first, "addr.b");
-        assertThat(refusal(second)).isEqualTo(ADDRESS_FULL);
+        assertThat(openChannelError(second)).isEqualTo(ADDRESS_FULL);
         first.close();
-        await().until(() -> opens(second));
-        await().until(() -> opens(second));
-        assertThat(refusal(second)).isEqualTo(ADDRESS_FULL);
+        await().until(() -> tryOpenChannel(second));
+        await().until(() -> tryOpenChannel(second));
+        assertThat(openChannelError(second)).isEqualTo(ADDRESS_FULL);
     }
 
     @Test
-    void aRefusedWorkerTakesNoPlace() throws IOException {
-        guarded(config -> config);
+    void rejectedWorkerConsumesNoChannelSlot() throws IOException {
+        installGuard(config -> config);
         engine.authenticator = (user, password) -> Admission.refused("nobody");
         startV2(settings -> settings.withChannelsOfAll(1, 100));
-        V2Peer peer = miner(0, ONE);
-        assertThat(refusal(peer)).isEqualTo("unknown-user");
+        V2Peer peer = miner(0, FIRST_ADDRESS);
+        assertThat(openChannelError(peer)).isEqualTo("unknown-user");
         engine.full = true;
-        assertThat(refusal(peer)).isEqualTo(POOL_FULL);
+        assertThat(openChannelError(peer)).isEqualTo(POOL_FULL);
         engine.full = false;
         engine.authenticator = MinerAuthenticator.everybody();
         openStandard(peer, "addr.w");
     }
 
     @Test
-    void theServerTakesSoManyInAll() throws IOException {
-        guarded(config -> config);
+    void enforcesTotalChannelLimit() throws IOException {
+        installGuard(config -> config);
         startV2(settings -> settings.withChannelsOfAll(2, 3));
-        V2Peer one = miner(0, ONE);
-        V2Peer other = miner(0, OTHER);
+        V2Peer one = miner(0, FIRST_ADDRESS);
+        V2Peer other = miner(0, SECOND_ADDRESS);
         openStandard(one, "addr.a");
         openStandard(one, "addr.b");
         openStandard(other, "addr.c");
-        assertThat(refusal(other)).isEqualTo(POOL_FULL);
+        assertThat(openChannelError(other)).isEqualTo(POOL_FULL);
     }
 
     @Test
-    void openingAndClosingBeyondTheRateIsRefused() throws IOException {
-        guarded(config -> config.address(GuardedAction.CHANNEL, new RateLimit(5, 1)));
+    void rejectsChannelChurnAboveRateLimit() throws IOException {
+        installGuard(config -> config.address(GuardedAction.CHANNEL, new RateLimit(5, 1)));
         engine.stopClock();
         startV2();
-        V2Peer churning = miner(0, ONE);
-        V2Peer beside = miner(0, ONE);
+        V2Peer churning = miner(0, FIRST_ADDRESS);
+        V2Peer beside = miner(0, FIRST_ADDRESS);
         for (int i = 0; i < 5; i++) {
             long id = openStandard(churning, "addr.w").channelId();
             churning.send(new CloseChannel(id, "again"));
         }
-        assertThat(refusal(churning)).isEqualTo(TOO_FAST);
-        assertThat(refusal(beside)).as("another connection of that address").isEqualTo(TOO_FAST);
+        assertThat(openChannelError(churning)).isEqualTo(TOO_FAST);
+        assertThat(openChannelError(beside))
+                .as("another connection of that address")
+                .isEqualTo(TOO_FAST);
         assertThat(engine.counter("guard.refused.channel")).isEqualTo(2);
-        openStandard(miner(0, OTHER), "addr.w");
+        openStandard(miner(0, SECOND_ADDRESS), "addr.w");
         engine.clockOffsetNs.addAndGet(2_000_000_000L);
         openStandard(churning, "addr.w");
     }
 
     @Test
-    void whoIsExemptOpensAsManyAsTheServerTakes() throws IOException {
+    void exemptAddressIsBoundOnlyByTotalChannelLimit() throws IOException {
         engine.guard = new Guard(
                 GuardConfig.builder()
                         .address(GuardedAction.CHANNEL, new RateLimit(1, 1))
@@ -153,11 +155,11 @@ class V2ChannelLimitsTest extends V2ServerTest {
         for (int i = 0; i < 4; i++) {
             openStandard(own, "addr.w");
         }
-        assertThat(refusal(own)).isEqualTo(POOL_FULL);
+        assertThat(openChannelError(own)).isEqualTo(POOL_FULL);
     }
 
     @Test
-    void longerExtranoncesAreAGroupOfTheirOwn() throws IOException {
+    void channelsWithLongerExtranonceFormSeparateGroup() throws IOException {
         startV2();
         V2Peer peer = miner(0);
         var usual = openExtended(peer, "addr.w");
@@ -167,6 +169,6 @@ class V2ChannelLimitsTest extends V2ServerTest {
         peer.send(new CloseChannel(longer.groupChannelId(), "bye"));
         peer.send(new UpdateChannel(longer.channelId(), 1e12f, Target.MAX));
         assertThat(peer.expect(UpdateChannelError.class).channelId()).isEqualTo(longer.channelId());
-        assertThat(sessions()).isEqualTo(1);
+        assertThat(sessionCount()).isEqualTo(1);
     }
 }

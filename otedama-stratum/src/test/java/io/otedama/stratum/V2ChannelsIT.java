@@ -42,7 +42,7 @@ class V2ChannelsIT extends V2ServerTest {
     // ---- setup
 
     @Test
-    void setupIsAnswered() throws IOException {
+    void setupConnectionSucceeds() throws IOException {
         startV2();
         SetupConnectionSuccess success = peer().setup(VERSION_ROLLING).expect(SetupConnectionSuccess.class);
         assertThat(success.usedVersion()).isEqualTo(2);
@@ -59,7 +59,7 @@ class V2ChannelsIT extends V2ServerTest {
         "2, 2, 2, 0, 0, unsupported-protocol",
         "9, 2, 2, 0, 0, unsupported-protocol",
     })
-    void whatIsNotSupportedIsSaidAndTheConnectionEnds(
+    void unsupportedSetupGetsErrorAndClosesConnection(
             int protocol, int min, int max, long flags, long unsupported, String code) throws IOException {
         startV2();
         V2Peer peer = peer().setup(protocol, min, max, flags);
@@ -70,14 +70,14 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void anythingBeforeSetupEndsTheConnection() throws IOException {
+    void messageBeforeSetupClosesConnection() throws IOException {
         startV2();
         V2Peer peer = peer().send(new SetTarget(1, Target.MAX)).send(new SetTarget(1, Target.MAX));
         assertThat(peer.read()).isNull();
     }
 
     @Test
-    void aSecondSetupIsNotUnderstood() throws IOException {
+    void secondSetupCountsAsMalformed() throws IOException {
         startV2();
         V2Peer peer = miner(0);
         peer.setup(0);
@@ -88,14 +88,14 @@ class V2ChannelsIT extends V2ServerTest {
     // ---- opening
 
     @Test
-    void aStandardChannelGetsAFutureJobWithItsMerkleRoot() throws IOException {
+    void standardChannelGetsFutureJobWithItsMerkleRoot() throws IOException {
         FakeJob job = FakeJob.newBlock(9);
         engine.publish(job);
         startV2();
         V2Peer peer = miner(STANDARD_JOBS);
         var open = openStandard(peer, "addr.w");
         assertThat(open.requestId()).isEqualTo(1);
-        assertThat(open.target()).isEqualTo(D1024);
+        assertThat(open.target()).isEqualTo(DIFFICULTY_1024_TARGET);
         assertThat(open.extranoncePrefix()).hasSize(8).endsWith(0, 0, 0, 0);
         NewMiningJob future = peer.expect(NewMiningJob.class);
         assertThat(future.minNtime()).isEqualTo(FrameWriter.ABSENT);
@@ -116,7 +116,7 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void anExtendedChannelGetsTheCoinbase() throws IOException {
+    void extendedChannelGetsCoinbaseAndMerklePath() throws IOException {
         FakeJob job = FakeJob.newBlock(9);
         engine.publish(job);
         startV2();
@@ -133,7 +133,7 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void numbersAndPrefixesAreNeverGivenTwice() throws IOException {
+    void channelIdsAndExtranoncePrefixesAreNeverReused() throws IOException {
         startV2();
         V2Peer peer = miner(0);
         var first = openStandard(peer, "addr.w");
@@ -147,9 +147,9 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void theExtranonceComesFromTheAllocatorThatV1Uses() throws IOException {
+    void extranonceAllocatorIsSharedWithV1() throws IOException {
         startV2();
-        String v1 = connect().ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"test/1\"]}");
+        String v1 = connect().request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"test/1\"]}");
         var open = openExtended(miner(0), "addr.w");
         long before = Long.parseLong(v1.replaceAll(".*\\]\\],\"([0-9a-f]{8})\".*", "$1"), 16);
         assertThat(Long.parseLong(Hex.encode(open.extranoncePrefix()), 16)).isEqualTo(before + 1);
@@ -164,7 +164,8 @@ class V2ChannelsIT extends V2ServerTest {
         "addr.w,  Infinity,  4, invalid-nominal-hashrate",
         "addr.w,  1e12,      17, min-extranonce-size-too-large",
     })
-    void whoMayNotOpenIsToldWhy(String user, float hashrate, int minSize, String code) throws IOException {
+    void rejectedOpenChannelRequestGetsErrorCode(String user, float hashrate, int minSize, String code)
+            throws IOException {
         startV2();
         V2Peer peer = miner(0);
         peer.send(new OpenExtendedMiningChannel(77, user, hashrate, Target.MAX, minSize));
@@ -175,7 +176,7 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void aProxyWithoutMachinesOpensAndUpdatesWithNoSpeed() throws IOException {
+    void proxyWithoutMinersCanOpenAndUpdateWithZeroHashrate() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(0);
@@ -183,28 +184,28 @@ class V2ChannelsIT extends V2ServerTest {
         long id = peer.expect(OpenExtendedMiningChannelSuccess.class).channelId();
         firstExtendedJob(peer);
         peer.send(new UpdateChannel(id, 0, Target.MAX));
-        assertThat(peer.expect(SetTarget.class).maximumTarget()).isEqualTo(D1024);
+        assertThat(peer.expect(SetTarget.class).maximumTarget()).isEqualTo(DIFFICULTY_1024_TARGET);
     }
 
     @Test
-    void aLongSilenceIsBrokenWithTheTarget() throws IOException {
+    void resendsTargetAsKeepAlive() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(0);
         long id = openStandard(peer, "addr.w").channelId();
         firstStandardJob(peer);
         engine.clockOffsetNs.set(TimeUnit.SECONDS.toNanos(61));
-        assertThat(peer.expect(SetTarget.class).maximumTarget()).isEqualTo(D1024);
+        assertThat(peer.expect(SetTarget.class).maximumTarget()).isEqualTo(DIFFICULTY_1024_TARGET);
         Target harder = Difficulty.of(2_000).toTarget(1);
         peer.send(new UpdateChannel(id, 1e12f, harder));
-        Awaitility.await().until(() -> engine.redifficulties.get() > 0);
+        Awaitility.await().until(() -> engine.redifficultyRequests.get() > 0);
         // The job that would carry the target change may be a long time away.
         engine.clockOffsetNs.set(TimeUnit.SECONDS.toNanos(122));
         assertThat(peer.expect(SetTarget.class).maximumTarget()).isEqualTo(harder);
     }
 
     @Test
-    void theBoundOfChannelsHolds() throws IOException {
+    void enforcesChannelLimitPerConnection() throws IOException {
         startV2(settings -> settings.withMaxChannels(2));
         V2Peer peer = miner(0);
         openStandard(peer, "addr.w");
@@ -214,7 +215,7 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void aFullPoolRefuses() throws IOException {
+    void fullPoolRejectsNewChannel() throws IOException {
         engine.full = true;
         startV2();
         V2Peer peer = miner(0);
@@ -223,19 +224,19 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void noTargetIsEasierThanTheMinerTakes() throws IOException {
+    void targetNeverExceedsMinerMaximum() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(0);
-        Target most = Difficulty.of(5_000).toTarget(1);
-        peer.send(new OpenStandardMiningChannel(1, "addr.w", 1e12f, most));
-        assertThat(peer.expect(OpenStandardMiningChannelSuccess.class).target()).isLessThanOrEqualTo(most);
+        Target maxTarget = Difficulty.of(5_000).toTarget(1);
+        peer.send(new OpenStandardMiningChannel(1, "addr.w", 1e12f, maxTarget));
+        assertThat(peer.expect(OpenStandardMiningChannelSuccess.class).target()).isLessThanOrEqualTo(maxTarget);
     }
 
     // ---- jobs
 
     @Test
-    void aRefreshIsActiveAtOnceAndANewBlockIsNot() throws IOException {
+    void refreshJobIsActiveAtOnceButNewBlockJobIsFuture() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(0);
@@ -251,7 +252,7 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void severalChannelsShareOneJobOfTheirGroup() throws IOException {
+    void channelsOfGroupShareOneJob() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(0);
@@ -268,7 +269,7 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void otherBitsOnTheSameBlockAreSaid() throws IOException {
+    void changedBitsOnSameTipResendPrevHash() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(0);
@@ -287,7 +288,7 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void whoNeedsStandardJobsGetsNoOther() throws IOException {
+    void minerRequiringStandardJobsGetsNoGroupJobs() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(STANDARD_JOBS);
@@ -301,19 +302,19 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void aChannelThatOpensBeforeTheFirstJobGetsItsTargetWithIt() throws IOException {
+    void channelOpenedBeforeFirstJobGetsItsTargetWithThatJob() throws IOException {
         startV2();
         V2Peer peer = miner(0);
         assertThat(openStandard(peer, "addr.w").target()).isEqualTo(Target.MAX);
         engine.publish(FakeJob.newBlock(9));
-        assertThat(peer.expect(SetTarget.class).maximumTarget()).isEqualTo(D1024);
+        assertThat(peer.expect(SetTarget.class).maximumTarget()).isEqualTo(DIFFICULTY_1024_TARGET);
         firstStandardJob(peer);
     }
 
     // ---- updates
 
     @Test
-    void aHarderWishIsGrantedWithTheNextJob() throws IOException {
+    void requestedHarderTargetAppliesWithNextJob() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(0);
@@ -321,25 +322,25 @@ class V2ChannelsIT extends V2ServerTest {
         firstStandardJob(peer);
         Target harder = Difficulty.of(2_000).toTarget(1);
         peer.send(new UpdateChannel(id, 1e12f, harder));
-        Awaitility.await().until(() -> engine.redifficulties.get() > 0);
+        Awaitility.await().until(() -> engine.redifficultyRequests.get() > 0);
         engine.publish(FakeJob.redifficulty(10));
         assertThat(peer.expect(SetTarget.class).maximumTarget()).isEqualTo(harder);
         assertThat(peer.expect(NewMiningJob.class).jobId()).isEqualTo(10);
     }
 
     @Test
-    void anUpdateThatChangesNothingIsConfirmed() throws IOException {
+    void updateWithoutChangeIsConfirmed() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(0);
         long id = openStandard(peer, "addr.w").channelId();
         firstStandardJob(peer);
         peer.send(new UpdateChannel(id, 1e12f, Target.MAX));
-        assertThat(peer.expect(SetTarget.class).maximumTarget()).isEqualTo(D1024);
+        assertThat(peer.expect(SetTarget.class).maximumTarget()).isEqualTo(DIFFICULTY_1024_TARGET);
     }
 
     @Test
-    void whoNeedsStandardJobsCannotOpenAnExtendedChannel() throws IOException {
+    void minerRequiringStandardJobsCannotOpenExtendedChannel() throws IOException {
         startV2();
         V2Peer peer = miner(STANDARD_JOBS);
         peer.send(new OpenExtendedMiningChannel(7, "addr.w", 1e12f, Target.MAX, 4));
@@ -349,7 +350,7 @@ class V2ChannelsIT extends V2ServerTest {
 
     @ParameterizedTest
     @CsvSource({"99, 1e12, invalid-channel-id", "3, NaN, invalid-nominal-hashrate"})
-    void aSenselessUpdateIsRefused(long id, float hashrate, String code) throws IOException {
+    void rejectsInvalidChannelUpdate(long id, float hashrate, String code) throws IOException {
         startV2();
         V2Peer peer = miner(0);
         assertThat(openStandard(peer, "addr.w").channelId()).isEqualTo(3);
@@ -360,7 +361,7 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void closingTheGroupClosesAll() throws IOException {
+    void closingGroupClosesAllItsChannels() throws IOException {
         startV2();
         V2Peer peer = miner(0);
         var first = openStandard(peer, "addr.w");
@@ -372,7 +373,7 @@ class V2ChannelsIT extends V2ServerTest {
     }
 
     @Test
-    void theEndOfAConnectionEndsItsSessions() throws IOException {
+    void closingConnectionClosesItsSessions() throws IOException {
         startV2();
         V2Peer peer = miner(0);
         openStandard(peer, "addr.w");

@@ -46,7 +46,7 @@ class V2ClientTest extends V2ServerTest {
 
     @ParameterizedTest
     @CsvSource({"STANDARD, false", "EXTENDED, false", "STANDARD, true", "EXTENDED, true"})
-    void sharesAreAcceptedAndRefused(ChannelKind kind, boolean encrypted) throws Exception {
+    void clientReportsAcceptedAndRejectedShares(ChannelKind kind, boolean encrypted) throws Exception {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         Sv2ClientBuilder builder = client(kind);
@@ -58,41 +58,41 @@ class V2ClientTest extends V2ServerTest {
         try (Sv2Client client = builder.build()) {
             Sv2Channel channel = client.start().get(60, TimeUnit.SECONDS);
             assertThat(channel.kind()).isEqualTo(kind);
-            assertThat(channel.target()).isEqualTo(D1024);
+            assertThat(channel.target()).isEqualTo(DIFFICULTY_1024_TARGET);
             events.next(Sv2Recorder.Opened.class);
             Sv2Job job = events.next(Sv2Job.class);
             assertThat(job.id()).isEqualTo(9);
-            assertThat(job.target()).isEqualTo(D1024);
+            assertThat(job.target()).isEqualTo(DIFFICULTY_1024_TARGET);
             assertThat(job.time()).isEqualTo(0x514f20ac);
 
             SubmitReply accepted = client.submit(job, new byte[job.extranonceSize()], job.time(), 7, 0)
                     .get(60, TimeUnit.SECONDS);
             assertThat(accepted.accepted()).isTrue();
             engine.verdict = share -> ShareVerdict.DUPLICATE;
-            SubmitReply refused = client.submit(job, new byte[job.extranonceSize()], job.time(), 7, 0)
+            SubmitReply rejected = client.submit(job, new byte[job.extranonceSize()], job.time(), 7, 0)
                     .get(60, TimeUnit.SECONDS);
-            assertThat(refused.code()).isEqualTo(SubmitReply.DUPLICATE_SHARE);
-            assertThat(refused.message()).isEqualTo("duplicate-share");
+            assertThat(rejected.code()).isEqualTo(SubmitReply.DUPLICATE_SHARE);
+            assertThat(rejected.message()).isEqualTo("duplicate-share");
             assertThat(engine.submitted).hasSize(2).allMatch(share -> share.startsWith("addr.rig 9 0/4 514f20ac 7 2"));
         }
     }
 
     @Test
-    void aServerOfAnotherAuthorityIsNotBelieved() {
+    void rejectsServerSignedByAnotherAuthority() {
         startV2();
         AuthorityKeyPair other = AuthorityKeyPair.generate(new SecureRandom());
         try (Sv2Client client =
                 client(ChannelKind.STANDARD).authority(other.publicKey()).build()) {
             client.start();
-            Sv2Recorder.Disconnected end = events.next(Sv2Recorder.Disconnected.class);
-            assertThat(end.reason()).isEqualTo(DisconnectReason.UNTRUSTED);
-            assertThat(end.detail()).contains("not signed by the authority");
+            Sv2Recorder.Disconnected disconnected = events.next(Sv2Recorder.Disconnected.class);
+            assertThat(disconnected.reason()).isEqualTo(DisconnectReason.UNTRUSTED);
+            assertThat(disconnected.detail()).contains("not signed by the authority");
             events.next(Sv2Recorder.Stopped.class);
         }
     }
 
     @Test
-    void aServerWhoseAuthorityIsNotKnownCanBeBelieved() {
+    void anyAuthorityConnectsWithoutVerifyingServer() {
         startV2();
         try (Sv2Client client = client(ChannelKind.EXTENDED).anyAuthority().build()) {
             client.start();
@@ -101,7 +101,7 @@ class V2ClientTest extends V2ServerTest {
     }
 
     @Test
-    void manySharesAreAcknowledgedTogetherAndJobsFollowEachOther() throws Exception {
+    void handlesBatchedAcknowledgementsAndJobRefresh() throws Exception {
         engine.publish(FakeJob.newBlock(9));
         startV2(settings -> settings.withAcknowledgements(10, Duration.ofMillis(1)));
         try (Sv2Client client = client(ChannelKind.EXTENDED)
@@ -126,7 +126,7 @@ class V2ClientTest extends V2ServerTest {
     }
 
     @Test
-    void theHeaderIsThatOfBothProtocols() throws Exception {
+    void buildsCorrectHeaderForBothChannelKinds() throws Exception {
         FakeJob published = FakeJob.newBlock(9);
         engine.publish(published);
         startV2();

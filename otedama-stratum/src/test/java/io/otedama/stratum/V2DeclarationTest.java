@@ -63,17 +63,17 @@ class V2DeclarationTest extends V2ServerTest {
     private static final int DECLARATION = 1;
     private static final int DECLARE_TX_DATA = 1;
     private static final int EASY_BITS = 0x207fffff;
-    private static final byte[] POOL = Hex.decode("0014ebe1b7dcc293ccaa0ee743a86f89df8258c208fc");
+    private static final byte[] POOL_SCRIPT = Hex.decode("0014ebe1b7dcc293ccaa0ee743a86f89df8258c208fc");
     private static final String FIFTY_COINS = "00f2052a01000000";
-    private static final TemplateTransaction KNOWN = transaction(1);
-    private static final TemplateTransaction STRANGE = transaction(2);
+    private static final TemplateTransaction IN_TEMPLATE = transaction(1);
+    private static final TemplateTransaction NOT_IN_TEMPLATE = transaction(2);
 
     private final JobTable table = new JobTable();
     private final JobFactory factory = new JobFactory(
-            ExtranonceLayout.DEFAULT, POOL, "", (value, size, budget) -> CoinbaseSplit.POOL_ONLY, s -> {}, 1);
-    private final BlockingQueue<FoundBlock> judged = new LinkedBlockingQueue<>(100);
+            ExtranonceLayout.DEFAULT, POOL_SCRIPT, "", (value, size, budget) -> CoinbaseSplit.POOL_ONLY, s -> {}, 1);
+    private final BlockingQueue<FoundBlock> validated = new LinkedBlockingQueue<>(100);
     private final BlockingQueue<FoundBlock> sent = new LinkedBlockingQueue<>(100);
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final CountDownLatch releaseNode = new CountDownLatch(1);
     private volatile Function<FoundBlock, Optional<String>> node = block -> Optional.empty();
 
     private static TemplateTransaction transaction(int number) {
@@ -85,7 +85,7 @@ class V2DeclarationTest extends V2ServerTest {
     private final class Nodes implements DeclaredBlocks {
         @Override
         public Optional<String> refusalOf(FoundBlock block) {
-            judged.add(block);
+            validated.add(block);
             return node.apply(block);
         }
 
@@ -96,15 +96,15 @@ class V2DeclarationTest extends V2ServerTest {
     }
 
     @BeforeEach
-    void aPoolWithANode() {
-        engine.customJobs = new CustomJobs(table, POOL, ExtranonceLayout.DEFAULT, new Nodes());
+    void startPoolWithNode() {
+        engine.customJobs = new CustomJobs(table, POOL_SCRIPT, ExtranonceLayout.DEFAULT, new Nodes());
         publish(2, 0);
         startV2();
     }
 
     @AfterEach
-    void letTheNodeGo() {
-        end.countDown();
+    void unblockNode() {
+        releaseNode.countDown();
     }
 
     private void publish(int height, int previous) {
@@ -125,20 +125,20 @@ class V2DeclarationTest extends V2ServerTest {
                 .minTime(1_700_000_000)
                 .curTime(1_700_000_100)
                 .coinbaseValue(value)
-                .transactions(List.of(KNOWN))
+                .transactions(List.of(IN_TEMPLATE))
                 .build();
         Job job = factory.make(template, Purpose.NEW_BLOCK, template.curTime());
         table.add(job);
         return job;
     }
 
-    private V2Peer declarator() throws IOException {
+    private V2Peer connectDeclarator() throws IOException {
         V2Peer peer = peer().setup(DECLARATION, 2, 2, DECLARE_TX_DATA);
         peer.expect(SetupConnectionSuccess.class);
         return peer;
     }
 
-    private static byte[] token(V2Peer peer) throws IOException {
+    private static byte[] allocateToken(V2Peer peer) throws IOException {
         peer.send(new AllocateMiningJobToken("addr", 1));
         return peer.expect(AllocateMiningJobTokenSuccess.class).miningJobToken();
     }
@@ -150,9 +150,9 @@ class V2DeclarationTest extends V2ServerTest {
 
     private static void declare(V2Peer peer, int id, int height, String value, TemplateTransaction... transactions)
             throws IOException {
-        byte[] token = token(peer);
+        byte[] token = allocateToken(peer);
         String prefix = "0200000001" + "00".repeat(32) + "ffffffff" + "15" + String.format("%02x", 0x50 + height);
-        String suffix = "ffffffff" + "01" + value + "16" + Hex.encode(POOL) + "00000000";
+        String suffix = "ffffffff" + "01" + value + "16" + Hex.encode(POOL_SCRIPT) + "00000000";
         List<Hash256> wtxids =
                 List.of(transactions).stream().map(TemplateTransaction::wtxid).toList();
         peer.send(new DeclareMiningJob(
@@ -166,175 +166,176 @@ class V2DeclarationTest extends V2ServerTest {
         peer.send(new ProvideMissingTransactionsSuccess(id, data));
     }
 
-    private static void isGranted(V2Peer peer, int id) throws IOException {
+    private static void assertAccepted(V2Peer peer, int id) throws IOException {
         assertThat(peer.expect(DeclareMiningJobSuccess.class).requestId()).isEqualTo(id);
     }
 
-    private static String refusal(V2Peer peer, int id) throws IOException {
+    private static String expectRejection(V2Peer peer, int id) throws IOException {
         DeclareMiningJobError error = peer.expect(DeclareMiningJobError.class);
         assertThat(error.requestId()).isEqualTo(id);
         return error.errorCode() + ": " + new String(error.errorDetails(), StandardCharsets.UTF_8);
     }
 
     @Test
-    void theNodeJudgesTheWholeBlock() throws Exception {
-        V2Peer peer = declarator();
-        declare(peer, 5, 2, STRANGE, KNOWN);
-        provide(peer, STRANGE);
-        isGranted(peer, 5);
-        FoundBlock block = judged.take();
+    void nodeValidatesWholeDeclaredBlock() throws Exception {
+        V2Peer peer = connectDeclarator();
+        declare(peer, 5, 2, NOT_IN_TEMPLATE, IN_TEMPLATE);
+        provide(peer, NOT_IN_TEMPLATE);
+        assertAccepted(peer, 5);
+        FoundBlock block = validated.take();
         assertThat(block.transactions())
                 .extracting(TemplateTransaction::txid)
-                .containsExactly(STRANGE.txid(), KNOWN.txid());
-        assertThat(block.transactions().get(1)).as("kept once").isSameAs(KNOWN);
-        declare(peer, 6, 2, KNOWN, STRANGE);
-        isGranted(peer, 6); // A transaction that was provided once is not requested again.
+                .containsExactly(NOT_IN_TEMPLATE.txid(), IN_TEMPLATE.txid());
+        assertThat(block.transactions().get(1)).as("kept once").isSameAs(IN_TEMPLATE);
+        declare(peer, 6, 2, IN_TEMPLATE, NOT_IN_TEMPLATE);
+        assertAccepted(peer, 6); // A transaction that was provided once is not requested again.
         node = any -> Optional.of("bad-txns");
-        declare(peer, 7, 2, KNOWN);
-        assertThat(refusal(peer, 7)).isEqualTo("invalid-job: bad-txns");
+        declare(peer, 7, 2, IN_TEMPLATE);
+        assertThat(expectRejection(peer, 7)).isEqualTo("invalid-job: bad-txns");
     }
 
     @Test
-    void aJobOnARivalBlockIsStaleRatherThanInvalid() throws Exception {
-        V2Peer peer = declarator();
+    void jobOnCompetingTipIsStaleRatherThanInvalid() throws Exception {
+        V2Peer peer = connectDeclarator();
         for (String reason : List.of("bad-txns-inputs-missingorspent", "bad-txns-BIP30", "bad-txns-nonfinal")) {
             node = any -> Optional.of(reason);
-            declare(peer, 1, 2, KNOWN);
-            assertThat(refusal(peer, 1)).isEqualTo("stale-chain-tip: " + reason);
+            declare(peer, 1, 2, IN_TEMPLATE);
+            assertThat(expectRejection(peer, 1)).isEqualTo("stale-chain-tip: " + reason);
         }
     }
 
     @Test
-    void theNodeDecidesAboutFeesThatThePoolsTemplateLacks() throws Exception {
+    void nodeDecidesOnFeesBeyondPoolTemplate() throws Exception {
         String hundredCoins = "00e40b5402000000";
-        V2Peer peer = declarator();
-        declare(peer, 1, 2, hundredCoins, KNOWN);
-        isGranted(peer, 1);
+        V2Peer peer = connectDeclarator();
+        declare(peer, 1, 2, hundredCoins, IN_TEMPLATE);
+        assertAccepted(peer, 1);
         node = any -> Optional.of("bad-cb-amount");
-        declare(peer, 2, 2, hundredCoins, KNOWN);
-        assertThat(refusal(peer, 2)).startsWith("invalid-coinbase-tx: ");
+        declare(peer, 2, 2, hundredCoins, IN_TEMPLATE);
+        assertThat(expectRejection(peer, 2)).startsWith("invalid-coinbase-tx: ");
         node = any -> {
             throw new NodeException("down");
         };
-        declare(peer, 3, 2, hundredCoins, KNOWN);
-        assertThat(refusal(peer, 3)).startsWith("stale-chain-tip: ");
+        declare(peer, 3, 2, hundredCoins, IN_TEMPLATE);
+        assertThat(expectRejection(peer, 3)).startsWith("stale-chain-tip: ");
     }
 
     @Test
-    void aJobThatLacksALargeFeeIsStaleAndRefreshesTheTemplate() throws Exception {
+    void jobMissingLargeFeeIsStaleAndRefreshesTemplate() throws Exception {
         CountDownLatch refreshed = new CountDownLatch(1);
-        engine.customJobs = new CustomJobs(table, POOL, ExtranonceLayout.DEFAULT, new Nodes())
+        engine.customJobs = new CustomJobs(table, POOL_SCRIPT, ExtranonceLayout.DEFAULT, new Nodes())
                 .withSubsidy(job -> 5_000_000_000L)
                 .withRefresh(refreshed::countDown);
         publish(2, 0, 6_000_000_000L);
-        V2Peer peer = declarator();
-        declare(peer, 1, 2, KNOWN);
-        assertThat(refusal(peer, 1)).startsWith("stale-chain-tip: ");
+        V2Peer peer = connectDeclarator();
+        declare(peer, 1, 2, IN_TEMPLATE);
+        assertThat(expectRejection(peer, 1)).startsWith("stale-chain-tip: ");
         assertThat(refreshed.getCount()).isZero();
     }
 
     @Test
-    void aNodeThatIsAwayOrSlowIsNotTheMinersFault() throws Exception {
-        V2Peer peer = declarator();
+    void acceptsJobWhenNodeIsDownOrSlow() throws Exception {
+        V2Peer peer = connectDeclarator();
         node = any -> {
             throw new NodeException("away");
         };
-        declare(peer, 1, 2, KNOWN);
-        isGranted(peer, 1);
-        judged.clear();
+        declare(peer, 1, 2, IN_TEMPLATE);
+        assertAccepted(peer, 1);
+        validated.clear();
         node = any -> {
-            awaitEnd();
+            awaitRelease();
             return Optional.of("too late");
         };
-        declare(peer, 2, 2, KNOWN);
-        judged.take();
+        declare(peer, 2, 2, IN_TEMPLATE);
+        validated.take();
         engine.clockOffsetNs.addAndGet(TimeUnit.SECONDS.toNanos(5));
-        isGranted(peer, 2);
+        assertAccepted(peer, 2);
     }
 
-    private void awaitEnd() {
+    private void awaitRelease() {
         try {
-            end.await();
+            releaseNode.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     @Test
-    void aMinerMayHearOfABlockFirst() throws Exception {
-        V2Peer peer = declarator();
-        declare(peer, 1, 3, KNOWN);
-        token(peer); // This round trip ensures that the declaration has been read.
+    void acceptsJobOnTipThatMinerSawBeforePool() throws Exception {
+        V2Peer peer = connectDeclarator();
+        declare(peer, 1, 3, IN_TEMPLATE);
+        allocateToken(peer); // This round trip ensures that the declaration has been read.
         publish(3, 1);
-        isGranted(peer, 1);
-        assertThat(judged.take().height()).isEqualTo(3);
-        declare(peer, 2, 2, KNOWN);
-        assertThat(refusal(peer, 2)).isEqualTo("stale-chain-tip: the pool works on height 3");
-        declare(peer, 3, 4, KNOWN);
-        token(peer);
+        assertAccepted(peer, 1);
+        assertThat(validated.take().height()).isEqualTo(3);
+        declare(peer, 2, 2, IN_TEMPLATE);
+        assertThat(expectRejection(peer, 2)).isEqualTo("stale-chain-tip: the pool works on height 3");
+        declare(peer, 3, 4, IN_TEMPLATE);
+        allocateToken(peer);
         engine.clockOffsetNs.addAndGet(TimeUnit.SECONDS.toNanos(5));
-        isGranted(peer, 3);
+        assertAccepted(peer, 3);
     }
 
     @Test
-    void theNextBlockMayCreateLess() throws Exception {
-        engine.customJobs = new CustomJobs(table, POOL, ExtranonceLayout.DEFAULT, new Nodes())
+    void jobForNextHeightIsCheckedAgainstReducedSubsidy() throws Exception {
+        engine.customJobs = new CustomJobs(table, POOL_SCRIPT, ExtranonceLayout.DEFAULT, new Nodes())
                 .withSubsidy(job -> job.height() < 3 ? 5_000_000_000L : 2_500_000_000L);
-        V2Peer peer = declarator();
-        declare(peer, 1, 3, "00f9029500000000", KNOWN);
-        token(peer); // This round trip ensures that the declaration has been read.
+        V2Peer peer = connectDeclarator();
+        declare(peer, 1, 3, "00f9029500000000", IN_TEMPLATE);
+        allocateToken(peer); // This round trip ensures that the declaration has been read.
         publish(3, 1, 2_500_000_000L);
-        isGranted(peer, 1);
-        declare(peer, 2, 3, "fff8029500000000", KNOWN);
-        assertThat(refusal(peer, 2)).startsWith("invalid-coinbase-tx: ");
+        assertAccepted(peer, 1);
+        declare(peer, 2, 3, "fff8029500000000", IN_TEMPLATE);
+        assertThat(expectRejection(peer, 2)).startsWith("invalid-coinbase-tx: ");
     }
 
     @Test
-    void whatDoesNotComeAsDeclaredIsNamed() throws Exception {
-        V2Peer peer = declarator();
-        declare(peer, 1, 2, STRANGE);
+    void errorExplainsMissingOrMismatchedTransactions() throws Exception {
+        V2Peer peer = connectDeclarator();
+        declare(peer, 1, 2, NOT_IN_TEMPLATE);
         provide(peer);
-        assertThat(refusal(peer, 1)).isEqualTo("missing-txs: 1 of 1 missing transactions were not provided");
-        declare(peer, 2, 2, STRANGE);
-        provide(peer, KNOWN);
-        assertThat(refusal(peer, 2))
-                .isEqualTo("missing-txs: transaction 0 was declared as " + STRANGE.wtxid() + " but provided as "
-                        + KNOWN.wtxid());
-        declare(peer, 3, 2, "fff1052a01000000", KNOWN);
-        assertThat(refusal(peer, 3)).startsWith("invalid-coinbase-tx: ");
-        declare(peer, 4, 2, STRANGE);
+        assertThat(expectRejection(peer, 1)).isEqualTo("missing-txs: 1 of 1 missing transactions were not provided");
+        declare(peer, 2, 2, NOT_IN_TEMPLATE);
+        provide(peer, IN_TEMPLATE);
+        assertThat(expectRejection(peer, 2))
+                .isEqualTo("missing-txs: transaction 0 was declared as " + NOT_IN_TEMPLATE.wtxid() + " but provided as "
+                        + IN_TEMPLATE.wtxid());
+        declare(peer, 3, 2, "fff1052a01000000", IN_TEMPLATE);
+        assertThat(expectRejection(peer, 3)).startsWith("invalid-coinbase-tx: ");
+        declare(peer, 4, 2, NOT_IN_TEMPLATE);
         peer.expect(ProvideMissingTransactions.class);
         engine.clockOffsetNs.addAndGet(TimeUnit.SECONDS.toNanos(30));
-        assertThat(refusal(peer, 4)).isEqualTo("missing-txs: the missing transactions were not provided in time");
+        assertThat(expectRejection(peer, 4))
+                .isEqualTo("missing-txs: the missing transactions were not provided in time");
     }
 
     @Test
-    void theOldestMakesRoom() throws Exception {
-        V2Peer peer = declarator();
+    void oldestPendingDeclarationIsEvicted() throws Exception {
+        V2Peer peer = connectDeclarator();
         for (int id = 0; id < 8; id++) {
-            declare(peer, id, 2, STRANGE);
+            declare(peer, id, 2, NOT_IN_TEMPLATE);
             assertThat(peer.expect(ProvideMissingTransactions.class).requestId())
                     .isEqualTo(id);
         }
-        declare(peer, 8, 2, STRANGE);
-        assertThat(refusal(peer, 0)).isEqualTo("missing-txs: newer jobs were declared");
+        declare(peer, 8, 2, NOT_IN_TEMPLATE);
+        assertThat(expectRejection(peer, 0)).isEqualTo("missing-txs: newer jobs were declared");
         assertThat(peer.expect(ProvideMissingTransactions.class).requestId()).isEqualTo(8);
     }
 
     @Test
-    void megabytesOfTransactionsAreTaken() throws Exception {
+    void acceptsMultiMegabyteTransaction() throws Exception {
         byte[] large = Hex.decode("0200000001" + "07".repeat(36) + "00ffffffff" + "01" + "0100000000000000");
         byte[] data = java.util.Arrays.copyOf(large, large.length + 5 + 3_900_000 + 4);
         System.arraycopy(Hex.decode("fe60823b00"), 0, data, large.length, 5);
         TemplateTransaction huge = RawTransaction.ofTemplate(data, new Sha256d());
-        V2Peer peer = declarator();
+        V2Peer peer = connectDeclarator();
         declare(peer, 1, 2, huge);
         provide(peer, huge);
-        isGranted(peer, 1);
+        assertAccepted(peer, 1);
     }
 
     /** Sends a message as client releases before May 2026 do, for the messages whose channel bit has since changed. */
-    private static void sendWithFormerBit(V2Peer peer, Consumer<FrameWriter> message) throws IOException {
+    private static void sendWithLegacyChannelBit(V2Peer peer, Consumer<FrameWriter> message) throws IOException {
         FrameWriter out = new FrameWriter();
         message.accept(out);
         byte[] frame = out.toBytes();
@@ -343,17 +344,17 @@ class V2DeclarationTest extends V2ServerTest {
     }
 
     @Test
-    void clientsOfFormerReleasesMineTheirOwnWork() throws Exception {
-        byte[] token = token(declarator());
+    void legacyClientCanSetCustomJob() throws Exception {
+        byte[] token = allocateToken(connectDeclarator());
         V2Peer peer = miner(SetupFlags.REQUIRES_WORK_SELECTION);
         long channel = openExtended(peer, "addr.w").channelId();
-        sendWithFormerBit(peer, out -> customJob(channel, token).encode(out));
+        sendWithLegacyChannelBit(peer, out -> customJob(channel, token).encode(out));
         assertThat(peer.expect(SetCustomMiningJobSuccess.class).requestId()).isEqualTo(3);
     }
 
     @Test
-    void workForAGroupIsForEachOfItsChannels() throws Exception {
-        byte[] token = token(declarator());
+    void customJobForGroupAppliesToEachOfItsChannels() throws Exception {
+        byte[] token = allocateToken(connectDeclarator());
         V2Peer peer = miner(SetupFlags.REQUIRES_WORK_SELECTION);
         var one = openExtended(peer, "addr.one");
         long other = openExtended(peer, "addr.other").channelId();
@@ -374,25 +375,25 @@ class V2DeclarationTest extends V2ServerTest {
 
     /** A client applies the last target that it received before the job was accepted, and never changes it. */
     @Test
-    void aCustomJobThatOvertakesThePoolsJobIsPrecededByItsTarget() throws Exception {
-        byte[] token = token(declarator());
+    void customJobAheadOfPoolJobIsPrecededByItsTarget() throws Exception {
+        byte[] token = allocateToken(connectDeclarator());
         V2Peer peer = miner(SetupFlags.REQUIRES_WORK_SELECTION);
         long channel = openExtended(peer, "addr.w").channelId();
         Target harder = Difficulty.of(4096).toTarget(1);
         peer.send(new UpdateChannel(channel, 1e12f, harder));
-        Job stillOnItsWay = addToTable(2, 0, 5_000_000_000L);
+        Job unpublishedJob = addToTable(2, 0, 5_000_000_000L);
 
         peer.send(customJob(channel, token));
 
         assertThat(peer.expect(SetTarget.class)).isEqualTo(new SetTarget(channel, harder));
         peer.expect(SetCustomMiningJobSuccess.class);
-        engine.publish(stillOnItsWay);
+        engine.publish(unpublishedJob);
         peer.send(customJob(channel, token));
         peer.expect(SetCustomMiningJobSuccess.class);
     }
 
     private static SetCustomMiningJob customJob(long channel, byte[] token) {
-        byte[] outputs = Hex.decode("01" + FIFTY_COINS + "16" + Hex.encode(POOL));
+        byte[] outputs = Hex.decode("01" + FIFTY_COINS + "16" + Hex.encode(POOL_SCRIPT));
         return new SetCustomMiningJob(
                 channel,
                 3,
@@ -410,39 +411,39 @@ class V2DeclarationTest extends V2ServerTest {
     }
 
     @Test
-    void aSolutionGoesToTheNodes() throws Exception {
-        V2Peer peer = declarator();
-        declare(peer, 1, 2, KNOWN);
-        isGranted(peer, 1);
+    void pushedSolutionIsSubmittedToNodes() throws Exception {
+        V2Peer peer = connectDeclarator();
+        declare(peer, 1, 2, IN_TEMPLATE);
+        assertAccepted(peer, 1);
         byte[] extranonce = new byte[20];
         extranonce[19] = 9;
-        sendWithFormerBit(
+        sendWithLegacyChannelBit(
                 peer,
                 out -> new PushSolution(extranonce, Hash256.ZERO, 7, 1_700_000_100L, EASY_BITS, 0x20000000)
                         .encode(out));
         FoundBlock block = Objects.requireNonNull(sent.poll(60, TimeUnit.SECONDS));
-        assertThat(block.transactions()).containsExactly(KNOWN);
+        assertThat(block.transactions()).containsExactly(IN_TEMPLATE);
         assertThat(Hex.encode(block.coinbase())).contains("52" + "00".repeat(19) + "09" + "ffffffff");
     }
 
     @Test
-    void withoutANodeOnlyCoinbasesAreDeclared() throws Exception {
-        engine.customJobs = new CustomJobs(table, POOL, ExtranonceLayout.DEFAULT);
-        V2Peer refused = peer().setup(DECLARATION, 2, 2, DECLARE_TX_DATA);
-        SetupConnectionError error = refused.expect(SetupConnectionError.class);
+    void withoutNodeOnlyCoinbaseOnlyModeIsSupported() throws Exception {
+        engine.customJobs = new CustomJobs(table, POOL_SCRIPT, ExtranonceLayout.DEFAULT);
+        V2Peer rejected = peer().setup(DECLARATION, 2, 2, DECLARE_TX_DATA);
+        SetupConnectionError error = rejected.expect(SetupConnectionError.class);
         assertThat(error.flags()).isEqualTo(DECLARE_TX_DATA);
         V2Peer peer = peer().setup(DECLARATION, 2, 2, 0);
         peer.expect(SetupConnectionSuccess.class);
-        declare(peer, 1, 2, KNOWN);
-        assertThat(refusal(peer, 1)).isEqualTo("missing-declare-tx-data-flag: ");
+        declare(peer, 1, 2, IN_TEMPLATE);
+        assertThat(expectRejection(peer, 1)).isEqualTo("missing-declare-tx-data-flag: ");
     }
 
     @Test
-    void aBlockHasNoMoreTransactions() throws Exception {
-        V2Peer peer = declarator();
+    void rejectsMoreTransactionsThanBlockCanHold() throws Exception {
+        V2Peer peer = connectDeclarator();
         TemplateTransaction[] many =
-                IntStream.rangeClosed(0, 16_666).mapToObj(i -> KNOWN).toArray(TemplateTransaction[]::new);
+                IntStream.rangeClosed(0, 16_666).mapToObj(i -> IN_TEMPLATE).toArray(TemplateTransaction[]::new);
         declare(peer, 1, 2, many);
-        assertThat(refusal(peer, 1)).isEqualTo("invalid-job: more transactions than fit a block");
+        assertThat(expectRejection(peer, 1)).isEqualTo("invalid-job: more transactions than fit a block");
     }
 }

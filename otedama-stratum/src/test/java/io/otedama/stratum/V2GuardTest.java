@@ -54,12 +54,12 @@ class V2GuardTest extends V2ServerTest {
     }
 
     @Test
-    void rule21AWorkerWithBadSharesClimbsTheLadder() throws IOException {
+    void rule21PenaltiesEscalateForWorkerWithBadShares() throws IOException {
         engine.verdict = share -> ShareVerdict.LOW_DIFFICULTY;
         engine.onRedifficulty = () -> engine.publish(FakeJob.redifficulty(10));
         startV2();
         List<MessageType> types = new ArrayList<>();
-        int answers = 0;
+        int responses = 0;
         for (int connection = 0; connection < 2; connection++) {
             V2Peer peer = miner(0);
             long id = openStandard(peer, "addr.w").channelId();
@@ -67,15 +67,15 @@ class V2GuardTest extends V2ServerTest {
             submit(peer, id, 0);
             for (V2Peer.Frame frame = peer.read(); frame != null; frame = peer.read()) {
                 if (frame.type() == MessageType.SUBMIT_SHARES_ERROR) {
-                    answers++;
-                    submit(peer, id, answers);
+                    responses++;
+                    submit(peer, id, responses);
                 } else {
                     types.add(frame.type());
                 }
             }
         }
         assertThat(types).containsExactly(MessageType.SET_TARGET, MessageType.NEW_MINING_JOB, MessageType.RECONNECT);
-        assertThat(answers).isEqualTo(50);
+        assertThat(responses).isEqualTo(50);
         assertThat(guard().bans(10)).extracting(Ban::network).containsExactly("127.0.0.1 addr.w");
         V2Peer banned = miner(0);
         banned.send(new OpenStandardMiningChannel(1, "addr.w", 1e12f, Target.MAX));
@@ -84,7 +84,7 @@ class V2GuardTest extends V2ServerTest {
     }
 
     @Test
-    void rule21ABadChannelIsClosedAndTheOthersGoOn() throws IOException {
+    void rule21BadChannelIsClosedAndOthersAreUnaffected() throws IOException {
         engine.verdict = share -> Objects.requireNonNull(share.worker).name().endsWith("bad")
                 ? ShareVerdict.DUPLICATE
                 : ShareVerdict.ACCEPTED;
@@ -105,9 +105,9 @@ class V2GuardTest extends V2ServerTest {
             if (frame.type() == MessageType.SUBMIT_SHARES_SUCCESS) {
                 accepted += (int) frame.as(SubmitSharesSuccess.class).newSubmitsAcceptedCount();
             } else if (frame.type() == MessageType.CLOSE_CHANNEL) {
-                CloseChannel end = frame.as(CloseChannel.class);
-                assertThat(end.channelId()).isEqualTo(bad);
-                assertThat(end.reasonCode()).isEqualTo("worker-banned");
+                CloseChannel closeMessage = frame.as(CloseChannel.class);
+                assertThat(closeMessage.channelId()).isEqualTo(bad);
+                assertThat(closeMessage.reasonCode()).isEqualTo("worker-banned");
                 closed = true;
             }
         }
@@ -116,26 +116,26 @@ class V2GuardTest extends V2ServerTest {
     }
 
     @Test
-    void rule21ABanSpokenElsewhereEndsTheWorkersChannelAndNoOther() throws IOException {
+    void rule21BanFromAnotherConnectionClosesOnlyThatWorkersChannel() throws IOException {
         startV2();
         V2Peer proxy = miner(0);
         long good = openStandard(proxy, "addr.good").channelId();
         firstStandardJob(proxy);
         long bad = openStandard(proxy, "addr.bad").channelId();
         firstStandardJob(proxy);
-        InetAddress here = InetAddress.getByName("127.0.0.1");
+        InetAddress loopback = InetAddress.getByName("127.0.0.1");
         for (int i = 0; i < 50; i++) {
-            guard().onMisbehaviour(here, "addr.bad", Misbehaviour.DUPLICATE_SHARE);
+            guard().onMisbehaviour(loopback, "addr.bad", Misbehaviour.DUPLICATE_SHARE);
         }
-        CloseChannel end = proxy.expect(CloseChannel.class);
-        assertThat(end.channelId()).isEqualTo(bad);
+        CloseChannel closeMessage = proxy.expect(CloseChannel.class);
+        assertThat(closeMessage.channelId()).isEqualTo(bad);
         submit(proxy, good, 1);
         assertThat(proxy.expect(SubmitSharesSuccess.class).channelId()).isEqualTo(good);
     }
 
     /** An error response to the channel request would make a translator disconnect, with all its miners. */
     @Test
-    void rule21AWorkerThatWasExpelledFromAProxyComesBackInVain() throws IOException {
+    void rule21ReopenedChannelOfBannedWorkerBehindProxyIsClosedAgain() throws IOException {
         engine.authenticator = (user, password) -> Admission.admitted(Owner.of("addr"), user.toLowerCase(Locale.ROOT));
         engine.verdict = share -> Objects.requireNonNull(share.worker).name().endsWith("bad")
                 ? ShareVerdict.DUPLICATE
@@ -149,15 +149,16 @@ class V2GuardTest extends V2ServerTest {
         for (int i = 0; i < 60; i++) {
             submit(proxy, bad, i);
         }
-        assertThat(next(proxy, CloseChannel.class).channelId()).isEqualTo(bad);
+        assertThat(skipTo(proxy, CloseChannel.class).channelId()).isEqualTo(bad);
         assertThat(guard().bans(10)).isEmpty();
         for (String name : List.of("addr.bad", "ADDR.BAD")) {
             proxy.send(new OpenStandardMiningChannel(1, name, 1e12f, Target.MAX));
-            long again = next(proxy, OpenStandardMiningChannelSuccess.class).channelId();
-            assertThat(proxy.expect(CloseChannel.class).channelId()).isEqualTo(again);
+            long reopened =
+                    skipTo(proxy, OpenStandardMiningChannelSuccess.class).channelId();
+            assertThat(proxy.expect(CloseChannel.class).channelId()).isEqualTo(reopened);
         }
         submit(proxy, good, 1);
-        assertThat(next(proxy, SubmitSharesSuccess.class).channelId()).isEqualTo(good);
+        assertThat(skipTo(proxy, SubmitSharesSuccess.class).channelId()).isEqualTo(good);
     }
 
     private V2Peer referenceClient(String vendor, String hardware) throws IOException {
@@ -168,7 +169,7 @@ class V2GuardTest extends V2ServerTest {
 
     /** Reconnect would abort the translator, and all its miners with it. */
     @Test
-    void aTranslatorLosesTheChannelOfALateMinerInsteadOfBeingAskedToReconnect() throws IOException {
+    void translatorWithStaleMinerGetsChannelClosedInsteadOfReconnect() throws IOException {
         engine.verdict = share -> Objects.requireNonNull(share.worker).name().endsWith("late")
                 ? ShareVerdict.STALE
                 : ShareVerdict.ACCEPTED;
@@ -188,12 +189,12 @@ class V2GuardTest extends V2ServerTest {
         assertThat(frame.as(CloseChannel.class).channelId()).isEqualTo(late);
         assertThat(guard().bans(10)).isEmpty();
         submit(translator, good, 1);
-        assertThat(next(translator, SubmitSharesSuccess.class).channelId()).isEqualTo(good);
+        assertThat(skipTo(translator, SubmitSharesSuccess.class).channelId()).isEqualTo(good);
     }
 
     @ParameterizedTest
     @CsvSource({"SRI, Translator Proxy, true", "SRI, Translator Proxy, false", "SRI, JDC, true", "'', '', true"})
-    void drainingClosesTheConnectionOfAClientThatCannotHandleReconnect(String vendor, String hardware, boolean mines)
+    void drainClosesConnectionOfClientThatCannotHandleReconnect(String vendor, String hardware, boolean mines)
             throws IOException {
         StratumServer draining = start(
                 limits -> limits, config -> config.sv2(Sv2Config.of(authority)).reconnectSpreadMillis(1));
@@ -208,7 +209,7 @@ class V2GuardTest extends V2ServerTest {
         assertThat(Objects.requireNonNull(other.read()).type()).isEqualTo(MessageType.RECONNECT);
     }
 
-    private static <M extends Message> M next(V2Peer peer, Class<M> message) throws IOException {
+    private static <M extends Message> M skipTo(V2Peer peer, Class<M> message) throws IOException {
         V2Peer.Frame frame = Objects.requireNonNull(peer.read());
         while (frame.type().message() != message) {
             frame = Objects.requireNonNull(peer.read());
@@ -219,7 +220,7 @@ class V2GuardTest extends V2ServerTest {
     /** The second name is banned in its normalised form; the pool would reject the third anyway. */
     @ParameterizedTest
     @ValueSource(strings = {"addr.w", "ADDR.W", "banned.w"})
-    void aBannedWorkerGetsTheSameAnswerOnBothProtocols(String user) throws IOException {
+    void bannedWorkerGetsSameResponseOnBothProtocols(String user) throws IOException {
         engine.authenticator = (name, password) -> name.startsWith("banned")
                 ? Admission.refused("unauthorized worker")
                 : Admission.admitted(Owner.of("addr"), name.toLowerCase(Locale.ROOT));
@@ -234,8 +235,8 @@ class V2GuardTest extends V2ServerTest {
         InetSocketAddress pool = startV2().localAddress();
         String ban = "worker is banned from this address for ";
 
-        MinerSocket v1 = closing(new MinerSocket(pool, "127.0.0.2"));
-        assertThat(v1.ask("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}"))
+        MinerSocket v1 = closeAfterTest(new MinerSocket(pool, "127.0.0.2"));
+        assertThat(v1.request("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}"))
                 .contains("[24,\"" + ban);
         V2Peer v2 = miner(0, "127.0.0.3");
         v2.send(new OpenStandardMiningChannel(1, user, 1e12f, Target.MAX));
@@ -249,35 +250,35 @@ class V2GuardTest extends V2ServerTest {
     }
 
     @Test
-    void onlyARefusedNameIsTheMinersFault() throws IOException {
+    void onlyRejectedUserNameCountsAsFailedLogin() throws IOException {
         engine.perOwner = true; // No worker in this test has a payout script.
         startV2();
         V2Peer peer = miner(0);
-        assertRefused(peer, "addr.w");
+        assertRejected(peer, "addr.w");
         assertThat(guard().standing("127.0.0.1").orElseThrow().events()).isEmpty();
-        assertRefused(peer, "banned.w");
+        assertRejected(peer, "banned.w");
         assertThat(guard().standing("127.0.0.1").orElseThrow().events())
                 .extracting(event -> event.kind() + event.times())
                 .containsExactly("FAILED_LOGIN1");
     }
 
-    private static void assertRefused(V2Peer peer, String user) throws IOException {
+    private static void assertRejected(V2Peer peer, String user) throws IOException {
         peer.send(new OpenStandardMiningChannel(1, user, 1e12f, Target.MAX));
         assertThat(peer.expect(OpenMiningChannelError.class).errorCode()).isEqualTo("unknown-user");
     }
 
     @Test
-    void rule21NoiseThatIsNoHandshakeBansTheAddress() throws IOException {
+    void rule21RepeatedInvalidHandshakesBanAddress() throws IOException {
         startV2();
-        InetAddress here = InetAddress.getByName("127.0.0.1");
+        InetAddress loopback = InetAddress.getByName("127.0.0.1");
         for (int i = 0; i < 10; i++) {
-            assertThat(guard().isBanned(here)).isFalse();
+            assertThat(guard().isBanned(loopback)).isFalse();
             byte[] noise = new byte[65];
             Arrays.fill(noise, (byte) 0xe5);
             V2Peer peer = peer().sendRaw(noise);
             assertThat(peer.read()).isNull();
         }
-        assertThat(guard().isBanned(here)).isTrue();
+        assertThat(guard().isBanned(loopback)).isTrue();
         assertThat(peer().read()).as("refused at connect").isNull();
     }
 }

@@ -38,7 +38,7 @@ class V2NoiseIT extends V2ServerTest {
     private static final long NTIME = 0x514f20acL;
     private final SecureRandom random = new SecureRandom();
 
-    private V2Peer shakeHands(@Nullable AuthorityKey expected) throws Exception {
+    private V2Peer noiseHandshake(@Nullable AuthorityKey expected) throws Exception {
         V2Peer peer = peer();
         NoiseInitiator initiator = new NoiseInitiator(expected, random);
         byte[] act2 = peer.sendRaw(initiator.act1()).readRaw(NoiseInitiator.ACT2_BYTES);
@@ -47,10 +47,10 @@ class V2NoiseIT extends V2ServerTest {
     }
 
     @Test
-    void aMinerWithTheKeyMinesEncrypted() throws Exception {
+    void minerWithAuthorityKeyMinesEncrypted() throws Exception {
         engine.publish(FakeJob.newBlock(9));
         startV2();
-        V2Peer peer = shakeHands(authority.publicKey());
+        V2Peer peer = noiseHandshake(authority.publicKey());
         peer.setup(4).expect(SetupConnectionSuccess.class);
         long id = openExtended(peer, "addr.w").channelId();
         NewExtendedMiningJob job = firstExtendedJob(peer);
@@ -60,14 +60,14 @@ class V2NoiseIT extends V2ServerTest {
     }
 
     @Test
-    void anotherAuthorityIsNoticed() throws IOException {
+    void handshakeFailsWithWrongAuthorityKey() throws IOException {
         startV2();
         AuthorityKey other = AuthorityKeyPair.generate(random).publicKey();
-        assertThatThrownBy(() -> shakeHands(other)).isInstanceOf(HandshakeException.class);
+        assertThatThrownBy(() -> noiseHandshake(other)).isInstanceOf(HandshakeException.class);
     }
 
     @Test
-    void replayedAndReorderedFramesEndTheConnection() throws Exception {
+    void replayedOrReorderedFramesCloseConnection() throws Exception {
         startV2();
         for (boolean replay : new boolean[] {true, false}) {
             V2Peer peer = peer();
@@ -96,9 +96,9 @@ class V2NoiseIT extends V2ServerTest {
     }
 
     @Test
-    void garbageBehindTheHandshakeEndsTheConnection() throws Exception {
+    void garbageAfterHandshakeClosesConnection() throws Exception {
         startV2();
-        V2Peer peer = shakeHands(authority.publicKey());
+        V2Peer peer = noiseHandshake(authority.publicKey());
         byte[] garbage = new byte[22];
         random.nextBytes(garbage);
         peer.sendRaw(garbage);
@@ -106,18 +106,18 @@ class V2NoiseIT extends V2ServerTest {
     }
 
     @Test
-    void nothingMayFollowTheFirstActBeforeTheSecondIsOut() throws IOException {
+    void extraBytesAfterAct1CloseConnection() throws IOException {
         startV2();
         byte[] act1 = new NoiseInitiator(null, random).act1();
-        byte[] tooMuch = java.util.Arrays.copyOf(act1, act1.length + 1);
+        byte[] oversized = java.util.Arrays.copyOf(act1, act1.length + 1);
         // Makes the first byte neither a brace nor zero, so that it is not detected as another protocol.
-        tooMuch[0] |= 1;
-        assertThat(peer().sendRaw(tooMuch).readRaw(1)).isEmpty();
+        oversized[0] |= 1;
+        assertThat(peer().sendRaw(oversized).readRaw(1)).isEmpty();
         Awaitility.await().until(() -> server != null && server.connections() == 0);
     }
 
     @Test
-    void theFirstActMayComeInPieces() throws Exception {
+    void act1MayArriveInPieces() throws Exception {
         startV2();
         V2Peer peer = peer();
         NoiseInitiator initiator = new NoiseInitiator(authority.publicKey(), random);
@@ -131,12 +131,12 @@ class V2NoiseIT extends V2ServerTest {
     }
 
     @Test
-    void oneGateCountsAllProtocols() throws Exception {
+    void connectionCountIncludesAllProtocols() throws Exception {
         StratumServer started = startV2();
-        V2Peer noise = shakeHands(authority.publicKey());
+        V2Peer noise = noiseHandshake(authority.publicKey());
         V2Peer undecided = peer().sendRaw(new byte[] {'{'});
         MinerSocket v1 = connect();
-        v1.ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"test/1\"]}");
+        v1.request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"test/1\"]}");
         V2Peer plain = miner(0);
         assertThat(started.connections()).isEqualTo(4);
         for (V2Peer peer : List.of(noise, undecided, plain)) {
@@ -148,7 +148,7 @@ class V2NoiseIT extends V2ServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{\"id\":1,\"method\":\"mining.ping\"}\n", "{ \"id\": 1, \"method\": \"mining.ping\"}\n"})
-    void v1IsToldByItsFirstBytes(String line) throws IOException {
+    void detectsV1FromFirstBytes(String line) throws IOException {
         startV2();
         MinerSocket socket = connect();
         for (char c : line.toCharArray()) {
@@ -158,7 +158,7 @@ class V2NoiseIT extends V2ServerTest {
     }
 
     @Test
-    void whoSaysNothingIsClosedInTime() throws IOException {
+    void silentOrIncompleteHandshakeTimesOut() throws IOException {
         Sv2Config sv2 = Sv2Config.of(authority);
         start(limits -> limits.handshakeMillis(200), config -> config.sv2(sv2));
         V2Peer silent = peer();
@@ -169,41 +169,41 @@ class V2NoiseIT extends V2ServerTest {
     }
 
     @Test
-    void whoSetsNothingUpIsClosedInTime() throws Exception {
+    void connectionWithoutSetupTimesOut() throws Exception {
         Sv2Config sv2 = Sv2Config.of(authority);
         start(limits -> limits.handshakeMillis(60_000), config -> config.sv2(sv2));
-        V2Peer peer = shakeHands(authority.publicKey());
-        awaitEndWhileTimeLeaps(peer);
+        V2Peer peer = noiseHandshake(authority.publicKey());
+        advanceClockUntilClosed(peer);
     }
 
     /**
      * Advances the clock repeatedly until the connection closes. The server starts its timer slightly after sending act
      * 2, so a single jump might come too early.
      */
-    private void awaitEndWhileTimeLeaps(V2Peer peer) throws IOException {
-        ScheduledExecutorService time = Executors.newSingleThreadScheduledExecutor();
+    private void advanceClockUntilClosed(V2Peer peer) throws IOException {
+        ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
         try {
-            var unused = time.scheduleAtFixedRate(
+            var unused = scheduler.scheduleAtFixedRate(
                     () -> engine.clockOffsetNs.addAndGet(TimeUnit.SECONDS.toNanos(120)), 0, 500, TimeUnit.MILLISECONDS);
             assertThat(peer.read()).isNull();
         } finally {
-            time.shutdownNow();
+            scheduler.shutdownNow();
         }
     }
 
     @Test
-    void aProxyHasMoreTimeThanAHandshakeUntilItsFirstMinerComes() throws Exception {
+    void proxyWithoutChannelsOutlivesHandshakeTimeout() throws Exception {
         Sv2Config sv2 = Sv2Config.of(authority);
         start(limits -> limits.handshakeMillis(60_000).idleMillis(3_600_000), config -> config.sv2(sv2));
-        V2Peer peer = shakeHands(authority.publicKey());
+        V2Peer peer = noiseHandshake(authority.publicKey());
         peer.setup(4).expect(SetupConnectionSuccess.class);
-        V2Peer other = shakeHands(authority.publicKey());
-        awaitEndWhileTimeLeaps(other); // By now the server has checked its timeouts.
+        V2Peer other = noiseHandshake(authority.publicKey());
+        advanceClockUntilClosed(other); // By now the server has checked its timeouts.
         openExtended(peer, "addr.w");
     }
 
     @Test
-    void aPortOfItsOwnSpeaksBothToo() throws Exception {
+    void dedicatedV2PortAlsoServesV1() throws Exception {
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         StratumServer started = start(
                 limits -> limits, config -> config.sv2(Sv2Config.of(authority).withListen(free)));
@@ -213,30 +213,30 @@ class V2NoiseIT extends V2ServerTest {
             second.setup(0).expect(SetupConnectionSuccess.class);
         }
         try (MinerSocket v1 = new MinerSocket(started.sv2Address())) {
-            assertThat(v1.ask("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
+            assertThat(v1.request("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
         }
     }
 
     @Test
-    void plaintextIsForThisMachineUnlessAllowed() throws Exception {
-        InetAddress elsewhere = InetAddress.getByName("192.0.2.1");
+    void plaintextIsLoopbackOnlyUnlessAllowed() throws Exception {
+        InetAddress remote = InetAddress.getByName("192.0.2.1");
         assertThat(ProtocolStack.allowsPlaintext(false, InetAddress.getLoopbackAddress()))
                 .isTrue();
-        assertThat(ProtocolStack.allowsPlaintext(false, elsewhere)).isFalse();
-        assertThat(ProtocolStack.allowsPlaintext(true, elsewhere)).isTrue();
+        assertThat(ProtocolStack.allowsPlaintext(false, remote)).isFalse();
+        assertThat(ProtocolStack.allowsPlaintext(true, remote)).isTrue();
     }
 
     @Test
-    void aFloodOfHandshakesWaitsWhileMinersGoOn() throws Exception {
+    void handshakeFloodIsThrottledWithoutStallingMiners() throws Exception {
         engine.publish(FakeJob.newBlock(9));
         startV2(settings -> settings.withHandshakes(1, 64));
-        V2Peer miner = shakeHands(authority.publicKey());
+        V2Peer miner = noiseHandshake(authority.publicKey());
         miner.setup(0).expect(SetupConnectionSuccess.class);
         long id = openExtended(miner, "addr.w").channelId();
         firstExtendedJob(miner);
-        List<V2Peer> strangers = new ArrayList<>();
+        List<V2Peer> floodPeers = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            strangers.add(peer().sendRaw(new NoiseInitiator(null, random).act1()));
+            floodPeers.add(peer().sendRaw(new NoiseInitiator(null, random).act1()));
         }
         for (int i = 0; i < 9; i++) {
             int sequence = i;
@@ -246,13 +246,13 @@ class V2NoiseIT extends V2ServerTest {
         }
         // Sixty-four handshakes are queued and one per second is processed; the rest are rejected.
         Awaitility.await().until(() -> engine.counter("stratum.connections.refused") >= 80);
-        assertThat(strangers).hasSize(200);
+        assertThat(floodPeers).hasSize(200);
     }
 
     @Test
-    void manyChannelsOfOneEncryptedConnectionAreOpened() throws Exception {
+    void opensManyChannelsOnOneEncryptedConnection() throws Exception {
         startV2();
-        V2Peer peer = shakeHands(authority.publicKey());
+        V2Peer peer = noiseHandshake(authority.publicKey());
         peer.setup(0).expect(SetupConnectionSuccess.class);
         peer.send(out -> {
             for (int i = 0; i < 100; i++) {

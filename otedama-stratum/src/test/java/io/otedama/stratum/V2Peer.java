@@ -52,11 +52,11 @@ public final class V2Peer implements AutoCloseable {
     }
 
     /** Connects from the given source address. Tests can use 127.0.0.2 and higher to simulate distinct clients. */
-    public V2Peer(InetSocketAddress address, String from) throws IOException {
+    public V2Peer(InetSocketAddress address, String sourceAddress) throws IOException {
         socket = new Socket();
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MILLIS);
-        socket.bind(new InetSocketAddress(from, 0));
+        socket.bind(new InetSocketAddress(sourceAddress, 0));
         socket.connect(new InetSocketAddress("127.0.0.1", address.getPort()), TIMEOUT_MILLIS);
         in = new DataInputStream(socket.getInputStream());
     }
@@ -94,18 +94,18 @@ public final class V2Peer implements AutoCloseable {
     public V2Peer send(Consumer<FrameWriter> message) throws IOException {
         writer.reset();
         message.accept(writer);
-        return sendRaw(sealed(writer.toBytes()));
+        return sendRaw(encrypt(writer.toBytes()));
     }
 
-    private byte[] sealed(byte[] frames) {
+    private byte[] encrypt(byte[] frames) {
         byte[] out = new byte[frames.length + (frames.length / FrameHeader.BYTES + 1) * 2 * sealer.overheadBytes()];
         int length = 0;
         for (int at = 0; at < frames.length; ) {
             int payload = FrameHeader.payloadBytes(frames, at);
             length += sealer.seal(frames, at, FrameHeader.BYTES, out, length);
             at += FrameHeader.BYTES;
-            for (int left = payload; left > 0; left -= FrameHeader.MAX_CHUNK_BYTES) {
-                int chunk = Math.min(left, FrameHeader.MAX_CHUNK_BYTES);
+            for (int remaining = payload; remaining > 0; remaining -= FrameHeader.MAX_CHUNK_BYTES) {
+                int chunk = Math.min(remaining, FrameHeader.MAX_CHUNK_BYTES);
                 length += sealer.seal(frames, at, chunk, out, length);
                 at += chunk;
             }
@@ -121,11 +121,11 @@ public final class V2Peer implements AutoCloseable {
     /** Returns the next frame, or null at the end of the stream or after a reset. */
     public @Nullable Frame read() throws IOException {
         try {
-            byte[] header = open(FrameHeader.BYTES);
+            byte[] header = readDecrypted(FrameHeader.BYTES);
             int length = FrameHeader.payloadBytes(header, 0);
             byte[] payload = new byte[length];
             for (int at = 0; at < length; ) {
-                byte[] chunk = open(Math.min(length - at, FrameHeader.MAX_CHUNK_BYTES));
+                byte[] chunk = readDecrypted(Math.min(length - at, FrameHeader.MAX_CHUNK_BYTES));
                 System.arraycopy(chunk, 0, payload, at, chunk.length);
                 at += chunk.length;
             }
@@ -138,7 +138,7 @@ public final class V2Peer implements AutoCloseable {
         }
     }
 
-    private byte[] open(int plainBytes) throws IOException {
+    private byte[] readDecrypted(int plainBytes) throws IOException {
         byte[] sealed = new byte[plainBytes + opener.overheadBytes()];
         in.readFully(sealed);
         byte[] plain = new byte[plainBytes + opener.overheadBytes()];

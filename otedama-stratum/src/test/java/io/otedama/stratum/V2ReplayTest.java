@@ -29,7 +29,7 @@ class V2ReplayTest extends V2ServerTest {
     }
 
     @Test
-    void theReferencesMinerOpensAStandardChannelAndSubmits() throws IOException {
+    void referenceMinerOpensStandardChannelAndSubmits() throws IOException {
         engine.publish(FakeJob.newBlock(1));
         startV2();
         List<byte[]> frames = transcript("reference-miner.txt");
@@ -43,7 +43,7 @@ class V2ReplayTest extends V2ServerTest {
     }
 
     @Test
-    void theReferencesTranslatorOpensAnExtendedChannelAndSubmits() throws IOException {
+    void referenceTranslatorOpensExtendedChannelAndSubmits() throws IOException {
         engine.publish(FakeJob.newBlock(1));
         engine.extranonce2Size = 8;
         startV2();

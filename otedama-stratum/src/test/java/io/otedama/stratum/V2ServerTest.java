@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 
 /** A server that speaks both protocols, on a {@link FakeEngine}; peers speak Stratum V2 in the clear. */
 public abstract class V2ServerTest extends ServerTest {
-    protected static final Target D1024 = Difficulty.of(1024).toTarget(1);
+    protected static final Target DIFFICULTY_1024_TARGET = Difficulty.of(1024).toTarget(1);
 
     protected final AuthorityKeyPair authority = AuthorityKeyPair.generate(new SecureRandom());
     private final List<V2Peer> peers = new ArrayList<>();
@@ -49,8 +49,8 @@ public abstract class V2ServerTest extends ServerTest {
         return peer("127.0.0.1");
     }
 
-    protected V2Peer peer(String from) throws IOException {
-        V2Peer peer = new V2Peer(Objects.requireNonNull(server).localAddress(), from);
+    protected V2Peer peer(String sourceAddress) throws IOException {
+        V2Peer peer = new V2Peer(Objects.requireNonNull(server).localAddress(), sourceAddress);
         peers.add(peer);
         return peer;
     }
@@ -60,8 +60,8 @@ public abstract class V2ServerTest extends ServerTest {
         return miner(flags, "127.0.0.1");
     }
 
-    protected V2Peer miner(long flags, String from) throws IOException {
-        V2Peer peer = peer(from).setup(flags);
+    protected V2Peer miner(long flags, String sourceAddress) throws IOException {
+        V2Peer peer = peer(sourceAddress).setup(flags);
         peer.expect(SetupConnectionSuccess.class);
         return peer;
     }

@@ -27,7 +27,7 @@ class V2SharesIT extends V2ServerTest {
     private static final long NTIME = 0x514f20acL;
 
     @Test
-    void sharesOfExtendedChannelsCarryTheirExtranonceAndVersion() throws IOException {
+    void extendedSharesCarryTheirExtranonceAndVersion() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(0);
@@ -60,7 +60,7 @@ class V2SharesIT extends V2ServerTest {
         "JOURNAL_UNAVAILABLE, journal-unavailable",
         "STOPPING, stopping",
     })
-    void refusalsHaveTheWordsOfTheReference(ShareVerdict verdict, String code) throws IOException {
+    void rejectionCodesMatchReferenceImplementation(ShareVerdict verdict, String code) throws IOException {
         engine.publish(FakeJob.newBlock(9));
         engine.verdict = share -> verdict;
         startV2();
@@ -75,7 +75,7 @@ class V2SharesIT extends V2ServerTest {
     }
 
     @Test
-    void theFirstSharesAreAcknowledgedAtOnceAndLaterOnesTogether() throws IOException {
+    void firstSharesAreAcknowledgedAtOnceAndLaterOnesInBatches() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(0);
@@ -100,7 +100,7 @@ class V2SharesIT extends V2ServerTest {
     }
 
     @Test
-    void whatWaitsIsAcknowledgedWhenTheServerEnds() throws IOException {
+    void pendingAcknowledgementsAreSentOnServerClose() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         StratumServer started = startV2();
         V2Peer peer = miner(0);
@@ -118,7 +118,7 @@ class V2SharesIT extends V2ServerTest {
     }
 
     @Test
-    void whatWaitsIsAcknowledgedWithTheNextBlock() throws IOException {
+    void pendingAcknowledgementsAreSentOnNewBlock() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2();
         V2Peer peer = miner(0);
@@ -135,7 +135,7 @@ class V2SharesIT extends V2ServerTest {
     }
 
     @Test
-    void whatWaitsIsAcknowledgedInTime() throws IOException {
+    void pendingAcknowledgementsAreSentAfterTimeout() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         startV2(settings -> settings.withAcknowledgements(10, java.time.Duration.ofMillis(100)));
         V2Peer peer = miner(0);
@@ -149,7 +149,7 @@ class V2SharesIT extends V2ServerTest {
     }
 
     @Test
-    void channelsThatCloseWithSharesUnderWayTakeNoRoomForever() throws IOException {
+    void closedChannelsReleaseTheirInFlightShareSlots() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         engine.verdict = share -> ShareVerdict.PENDING;
         Sv2Config sv2 = Sv2Config.of(authority);
@@ -164,13 +164,13 @@ class V2SharesIT extends V2ServerTest {
         long last = openStandard(peer, "addr.w").channelId();
         firstStandardJob(peer);
         submit(peer, last, 7);
-        Awaitility.await().until(() -> engine.waiting.size() == 6);
-        engine.answerWaiting(ShareVerdict.ACCEPTED);
+        Awaitility.await().until(() -> engine.pendingShares.size() == 6);
+        engine.completePendingShares(ShareVerdict.ACCEPTED);
         assertThat(peer.expect(SubmitSharesSuccess.class).lastSequenceNumber()).isEqualTo(7);
     }
 
     @Test
-    void verdictsThatComeLaterReachTheirChannel() throws IOException {
+    void asynchronousVerdictsReachTheirChannel() throws IOException {
         engine.publish(FakeJob.newBlock(9));
         engine.verdict = share -> ShareVerdict.PENDING;
         startV2();
@@ -181,8 +181,8 @@ class V2SharesIT extends V2ServerTest {
         firstStandardJob(peer);
         submit(peer, other, 0);
         submit(peer, one, 0);
-        Awaitility.await().until(() -> engine.waiting.size() == 2);
-        engine.answerWaiting(ShareVerdict.ACCEPTED);
+        Awaitility.await().until(() -> engine.pendingShares.size() == 2);
+        engine.completePendingShares(ShareVerdict.ACCEPTED);
         assertThat(peer.expect(SubmitSharesSuccess.class).channelId()).isEqualTo(other);
         assertThat(peer.expect(SubmitSharesSuccess.class).channelId()).isEqualTo(one);
     }
@@ -199,7 +199,7 @@ class V2SharesIT extends V2ServerTest {
     }
 
     @Test
-    void whoAsksForExtensionsHearsWhichThereAreNot() throws IOException {
+    void requestExtensionsErrorListsUnsupportedExtensions() throws IOException {
         startV2();
         V2Peer peer = miner(0);
         peer.send(new RequestExtensions(7, new int[] {2, 0x4001}));
@@ -212,7 +212,7 @@ class V2SharesIT extends V2ServerTest {
     }
 
     @Test
-    void tooManyMistakesEndTheConnection() throws IOException {
+    void tooManyMalformedMessagesCloseConnection() throws IOException {
         startV2();
         V2Peer peer = miner(0);
         for (int i = 0; i < 10; i++) {
@@ -223,7 +223,7 @@ class V2SharesIT extends V2ServerTest {
     }
 
     @Test
-    void aFrameThatClaimsTooMuchEndsTheConnection() throws IOException {
+    void oversizedFrameClosesConnection() throws IOException {
         startV2();
         V2Peer peer = miner(0);
         peer.sendRaw(Hex.decode("00001a" + "ffffff"));

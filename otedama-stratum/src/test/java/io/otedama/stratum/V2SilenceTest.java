@@ -23,7 +23,7 @@ class V2SilenceTest extends V2ServerTest {
     private static final int MINING = 0;
     private static final int DECLARATION = 1;
 
-    private void startPatient(int maxConnections) {
+    private void startWithLongTimeouts(int maxConnections) {
         engine.customJobs = new CustomJobs(
                 new JobTable(), Hex.decode("0014ebe1b7dcc293ccaa0ee743a86f89df8258c208fc"), ExtranonceLayout.DEFAULT);
         Sv2Config sv2 = Sv2Config.of(authority);
@@ -39,14 +39,14 @@ class V2SilenceTest extends V2ServerTest {
         return peer;
     }
 
-    private static void askForToken(V2Peer peer) throws IOException {
+    private static void allocateToken(V2Peer peer) throws IOException {
         peer.send(new AllocateMiningJobToken("addr", 1));
         peer.expect(AllocateMiningJobTokenSuccess.class);
     }
 
     @Test
-    void aProxyMayWaitForItsFirstMinerForHours() throws IOException {
-        startPatient(4);
+    void proxyMayIdleForHoursBeforeFirstMiner() throws IOException {
+        startWithLongTimeouts(4);
         V2Peer proxy = setUp(MINING);
         V2Peer noToken = setUp(DECLARATION);
 
@@ -58,9 +58,9 @@ class V2SilenceTest extends V2ServerTest {
     }
 
     @Test
-    void whenPlacesAreFewSilenceIsForThoseWhoHoldAChannelOrAToken() throws IOException {
-        startPatient(5);
-        V2Peer nothing = setUp(MINING);
+    void nearConnectionLimitOnlyChannelOrTokenHoldersMayIdle() throws IOException {
+        startWithLongTimeouts(5);
+        V2Peer noChannel = setUp(MINING);
         V2Peer closed = setUp(MINING);
         long id = openStandard(closed, "addr.w").channelId();
         closed.send(new CloseChannel(id, "done"));
@@ -68,22 +68,22 @@ class V2SilenceTest extends V2ServerTest {
         V2Peer channel = setUp(MINING);
         openStandard(channel, "addr.w");
         V2Peer token = setUp(DECLARATION);
-        askForToken(token);
+        allocateToken(token);
         await().until(() ->
                 engine.lanes.stream().mapToInt(lane -> lane.sessions.size()).sum() == 1);
 
         engine.clockOffsetNs.set(TimeUnit.SECONDS.toNanos(3_601));
 
-        assertThat(nothing.read()).isNull();
+        assertThat(noChannel.read()).isNull();
         assertThat(closed.read()).isNull();
         assertThat(noToken.read()).isNull();
         openStandard(channel, "addr.other");
-        askForToken(token);
+        allocateToken(token);
         assertThat(engine.counter("stratum.connections.timeout")).isEqualTo(3);
     }
 
     @Test
-    void aConnectionThatCouldNotBeTakenOverGivesItsPlaceBack() throws IOException {
+    void failedConnectionInitialisationReleasesItsSlot() throws IOException {
         Sv2Config sv2 = Sv2Config.of(authority);
         start(limits -> limits.maxConnectionsPerAddress(1), config -> config.sv2(sv2));
         engine.broken = true;

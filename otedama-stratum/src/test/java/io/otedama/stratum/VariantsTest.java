@@ -61,15 +61,15 @@ class VariantsTest extends ServerTest {
     }
 
     private static void subscribe(MinerSocket miner, String userAgent) throws IOException {
-        miner.ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"" + userAgent + "\"]}");
+        miner.request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"" + userAgent + "\"]}");
     }
 
     private static String authorize(MinerSocket miner, String user) throws IOException {
-        return miner.ask("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}");
+        return miner.request("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}");
     }
 
     /** Returns the next job notification, skipping a preceding difficulty. */
-    private static String notify(MinerSocket miner) throws IOException {
+    private static String readNotify(MinerSocket miner) throws IOException {
         String line = String.valueOf(miner.read());
         return line.contains("set_difficulty") ? String.valueOf(miner.read()) : line;
     }
@@ -81,7 +81,7 @@ class VariantsTest extends ServerTest {
     }
 
     @Test
-    void rule12_theUserAgentOfSubscribeDecidesTheCoinbase() throws IOException {
+    void rule12_userAgentSelectsCoinbaseVariant() throws IOException {
         JobFactory factory = factory(false);
         Job current = job(factory, Purpose.NEW_BLOCK);
         engine.job = current;
@@ -99,29 +99,29 @@ class VariantsTest extends ServerTest {
             MinerSocket miner = connect();
             assertThat(authorize(miner, "a")).contains("true");
             subscribe(miner, agents.get(i));
-            assertSent(notify(miner), current.variant(expected));
+            assertSent(readNotify(miner), current.variant(expected));
             subscribe(miner, "another/1");
             current = job(factory, Purpose.REFRESH);
             engine.publish(current);
-            assertSent(notify(miner), current.variant(expected));
+            assertSent(readNotify(miner), current.variant(expected));
             assertThat(current.variant(expected).clientClass().maxCoinbaseBytes())
                     .isEqualTo(expected.maxCoinbaseBytes());
         }
     }
 
     @Test
-    void aSubscribeWithoutAgentIsAnUnknownClient() throws IOException {
+    void subscribeWithoutUserAgentGetsUnknownClientVariant() throws IOException {
         Job job = job(factory(false), Purpose.NEW_BLOCK);
         engine.job = job;
         start();
         MinerSocket miner = connect();
-        miner.ask("{\"id\":1,\"method\":\"mining.subscribe\"}");
+        miner.request("{\"id\":1,\"method\":\"mining.subscribe\"}");
         authorize(miner, "a");
-        assertSent(notify(miner), job.variant(ClientClass.UNKNOWN));
+        assertSent(readNotify(miner), job.variant(ClientClass.UNKNOWN));
     }
 
     @Test
-    void everyOwnerMinesHisOwnCoinbase() throws IOException {
+    void eachOwnerGetsOwnCoinbase() throws IOException {
         engine.perOwner = true;
         engine.authenticator = new AddressAuthenticator(Network.BITCOIN_REGTEST);
         JobFactory factory = factory(true);
@@ -134,25 +134,26 @@ class VariantsTest extends ServerTest {
         MinerSocket second = connect();
         subscribe(second, "x/1");
         assertThat(authorize(second, SECOND)).contains("true");
-        assertOwned(first, second, job);
+        assertEachGetsOwnCoinbase(first, second, job);
         Job next = job(factory, Purpose.REFRESH);
         engine.publish(next);
-        assertOwned(first, second, next);
+        assertEachGetsOwnCoinbase(first, second, next);
     }
 
-    private static void assertOwned(MinerSocket first, MinerSocket second, MiningJob job) throws IOException {
+    private static void assertEachGetsOwnCoinbase(MinerSocket first, MinerSocket second, MiningJob job)
+            throws IOException {
         Owner one = Owner.of(FIRST, Hex.decode(FIRST_SCRIPT));
         Owner two = Owner.of(SECOND, Hex.decode(SECOND_SCRIPT));
-        String sentFirst = notify(first);
+        String sentFirst = readNotify(first);
         assertSent(sentFirst, job.variant(ClientClass.NICEHASH, one));
         assertThat(sentFirst).contains(FIRST_SCRIPT).doesNotContain(SECOND_SCRIPT);
-        String sentSecond = notify(second);
+        String sentSecond = readNotify(second);
         assertSent(sentSecond, job.variant(ClientClass.UNKNOWN, two));
         assertThat(sentSecond).contains(SECOND_SCRIPT).doesNotContain(FIRST_SCRIPT);
     }
 
     @Test
-    void aSecondOwnerOnOneConnectionIsToldWhy() throws IOException {
+    void rejectsSecondOwnerOnSameConnectionWithReason() throws IOException {
         engine.perOwner = true;
         engine.authenticator = new AddressAuthenticator(Network.BITCOIN_REGTEST);
         start();
@@ -166,7 +167,7 @@ class VariantsTest extends ServerTest {
     }
 
     @Test
-    void anAddressOfAnotherNetworkIsRefusedWithWhatToUse() throws IOException {
+    void rejectsAddressOfAnotherNetworkAndNamesExpectedFormat() throws IOException {
         engine.authenticator = new AddressAuthenticator(Network.LITECOIN_REGTEST);
         start();
         MinerSocket miner = connect();

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
 class ClientFaultIT {
-    private static final ReconnectPolicy ONCE = ReconnectPolicy.OFF;
+    private static final ReconnectPolicy NO_RECONNECT = ReconnectPolicy.OFF;
 
     private final FakePool pool = new FakePool();
     private final RecordingListener events = new RecordingListener();
@@ -35,13 +35,13 @@ class ClientFaultIT {
     }
 
     @Test
-    void aDroppedConnectionIsReplaced() {
+    void reconnectsAfterDroppedConnection() {
         try (StratumClient client = pool.client().listener(events).build()) {
             client.start();
             for (long number = 1; number <= 3; number++) {
-                Conversation talk = pool.accept().handshake();
+                Conversation server = pool.accept().handshake();
                 assertThat(events.next(ClientSession.class).connection()).isEqualTo(number);
-                talk.close();
+                server.close();
                 assertThat(events.next(Disconnected.class).reason()).isEqualTo(DisconnectReason.CLOSED_BY_SERVER);
                 assertThat(client.currentJob()).isNull();
             }
@@ -49,7 +49,7 @@ class ClientFaultIT {
     }
 
     @Test
-    void theServerCanSendItsMinersToAnotherPort() {
+    void followsServerRedirectToAnotherPort() {
         try (FakePool other = new FakePool();
                 StratumClient client = pool.client().listener(events).build()) {
             client.start();
@@ -59,7 +59,7 @@ class ClientFaultIT {
                     .handshake()
                     .send("{\"id\":null,\"method\":\"client.reconnect\",\"params\":[\"" + host + "\"," + port + ",0]}");
             Conversation moved = other.accept().handshake();
-            assertThat(events.reason()).isEqualTo(DisconnectReason.RECONNECT_REQUESTED);
+            assertThat(events.awaitDisconnectReason()).isEqualTo(DisconnectReason.RECONNECT_REQUESTED);
             assertThat(events.next(ClientSession.class).connection()).isEqualTo(2);
             moved.close();
             pool.accept().handshake(); // The client returns to the configured server when that connection closes.
@@ -90,14 +90,14 @@ class ClientFaultIT {
                 "{\"id\":2,\"result\":[[],\"58029a11\"],\"error\":null}",
                 "{\"id\":2,\"result\":true,\"error\":null}"
             })
-    void garbageIsReportedAndTheConnectionReplaced(String garbage) {
+    void reportsMalformedMessageAndReconnects(String garbage) {
         try (StratumClient client = pool.client().listener(events).build()) {
             client.start();
-            Conversation talk = pool.accept();
-            talk.handshake();
+            Conversation server = pool.accept();
+            server.handshake();
             events.next(ClientSession.class);
-            talk.send(garbage);
-            assertThat(talk.readLine()).isNull();
+            server.send(garbage);
+            assertThat(server.readLine()).isNull();
             assertThat(events.next(ProtocolException.class)).hasMessageMatching("(?s).+");
             assertThat(events.next(Disconnected.class).reason()).isEqualTo(DisconnectReason.PROTOCOL_ERROR);
             pool.accept().handshake();
@@ -106,7 +106,7 @@ class ClientFaultIT {
     }
 
     @Test
-    void deepNestingIsGarbage() {
+    void deeplyNestedJsonIsProtocolError() {
         try (StratumClient client = pool.client().listener(events).build()) {
             client.start();
             pool.accept().send("{\"params\":" + "[".repeat(100) + "]".repeat(100) + "}");
@@ -115,50 +115,50 @@ class ClientFaultIT {
     }
 
     @Test
-    void aLineMayBeAsLongAsTheLimitAndNotOneByteLonger() {
+    void acceptsLineAtLimitAndRejectsOneByteMore() {
         try (StratumClient client =
                 pool.client().listener(events).maxLineBytes(256).build()) {
             client.start();
-            Conversation talk = pool.accept().handshake();
+            Conversation server = pool.accept().handshake();
             events.next(ClientSession.class);
             String head = "{\"method\":\"client.show_message\",\"params\":[\"";
             String text = "m".repeat(256 - head.length() - 3);
-            talk.send(head + text + "\"]}");
+            server.send(head + text + "\"]}");
             assertThat(events.next(RecordingListener.Message.class).text()).isEqualTo(text);
-            talk.send(head + "m" + text + "\"]}");
+            server.send(head + "m" + text + "\"]}");
             assertThat(events.next(ProtocolException.class)).hasMessageContaining("256");
-            assertThat(events.reason()).isEqualTo(DisconnectReason.PROTOCOL_ERROR);
+            assertThat(events.awaitDisconnectReason()).isEqualTo(DisconnectReason.PROTOCOL_ERROR);
         }
     }
 
     @Test
-    void anEndlessLineIsCutOff() {
+    void unterminatedLineAboveLimitIsProtocolError() {
         try (StratumClient client =
                 pool.client().listener(events).maxLineBytes(256).build()) {
             client.start();
             pool.accept().sendRaw("x".repeat(1000));
             events.next(ProtocolException.class);
-            assertThat(events.reason()).isEqualTo(DisconnectReason.PROTOCOL_ERROR);
+            assertThat(events.awaitDisconnectReason()).isEqualTo(DisconnectReason.PROTOCOL_ERROR);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"mining.subscribe", "mining.authorize"})
-    void aNoInTheHandshakeEndsTheAttempt(String refused) {
+    void rejectedHandshakeEndsConnectionAttempt(String refused) {
         try (StratumClient client =
-                pool.client().listener(events).reconnect(ONCE).build()) {
+                pool.client().listener(events).reconnect(NO_RECONNECT).build()) {
             var ready = client.start();
-            Conversation talk = pool.accept();
-            var request = talk.expect("mining.subscribe");
+            Conversation server = pool.accept();
+            var request = server.expect("mining.subscribe");
             if (refused.equals("mining.authorize")) {
-                talk.reply(request, "[[],\"00\",4]");
-                request = talk.expect("mining.authorize");
+                server.reply(request, "[[],\"00\",4]");
+                request = server.expect("mining.authorize");
             }
-            talk.send(
+            server.send(
                     "{\"id\":" + request.get("id") + ",\"result\":false,\"error\":[24,\"Unauthorized worker\",null]}");
-            Disconnected end = events.next(Disconnected.class);
-            assertThat(end.reason()).isEqualTo(DisconnectReason.REFUSED);
-            assertThat(end.detail()).contains(refused, "24", "Unauthorized worker");
+            Disconnected disconnected = events.next(Disconnected.class);
+            assertThat(disconnected.reason()).isEqualTo(DisconnectReason.REFUSED);
+            assertThat(disconnected.detail()).contains(refused, "24", "Unauthorized worker");
             events.next(Stopped.class);
             assertThat(client.state()).isEqualTo(ClientState.STOPPED);
             assertThatThrownBy(() -> ready.get(60, TimeUnit.SECONDS))
@@ -168,17 +168,17 @@ class ClientFaultIT {
     }
 
     @Test
-    void silenceEndsTheHandshake() {
+    void silentServerCausesHandshakeTimeout() {
         ClientTimeouts timeouts = ClientTimeouts.DEFAULT.withHandshake(Duration.ofMillis(50));
         try (StratumClient client =
                 pool.client().listener(events).timeouts(timeouts).build()) {
             client.start();
-            assertThat(events.reason()).isEqualTo(DisconnectReason.HANDSHAKE_TIMEOUT);
+            assertThat(events.awaitDisconnectReason()).isEqualTo(DisconnectReason.HANDSHAKE_TIMEOUT);
         }
     }
 
     @Test
-    void silenceEndsTheSession() {
+    void silentServerCausesIdleTimeout() {
         ClientTimeouts timeouts = ClientTimeouts.DEFAULT.withIdle(Duration.ofSeconds(5));
         try (StratumClient client =
                 pool.client().listener(events).timeouts(timeouts).build()) {
@@ -186,7 +186,7 @@ class ClientFaultIT {
             Conversation silent = pool.accept();
             silent.handshake();
             events.next(ClientSession.class);
-            assertThat(events.reason()).isEqualTo(DisconnectReason.IDLE_TIMEOUT);
+            assertThat(events.awaitDisconnectReason()).isEqualTo(DisconnectReason.IDLE_TIMEOUT);
             // Keeps the socket reachable, because garbage collection would close it.
             Reference.reachabilityFence(silent);
         }
@@ -208,17 +208,17 @@ class ClientFaultIT {
     }
 
     @Test
-    void aListenerThatThrowsDisturbsNobody() {
-        ClientListener rude = new ClientListener() {
+    void throwingListenerDoesNotAffectOtherListeners() {
+        ClientListener throwingListener = new ClientListener() {
             @Override
             public void onJob(StratumJob job) {
                 throw new IllegalStateException("on purpose");
             }
         };
         try (StratumClient client =
-                pool.client().listener(rude).listener(events).build()) {
+                pool.client().listener(throwingListener).listener(events).build()) {
             client.start();
-            pool.accept().handshake().work("1", "a").work("1", "b");
+            pool.accept().handshake().sendWork("1", "a").sendWork("1", "b");
             assertThat(events.skipTo(StratumJob.class).id()).isEqualTo("a");
             assertThat(events.skipTo(StratumJob.class).id()).isEqualTo("b");
         }
@@ -251,7 +251,7 @@ class ClientFaultIT {
     }
 
     @Test
-    void manyClientsShareAGroupThatOutlivesThem() {
+    void sharedEventLoopGroupOutlivesItsClients() {
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         try {
             List<StratumClient> clients = new ArrayList<>();

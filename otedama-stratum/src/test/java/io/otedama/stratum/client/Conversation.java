@@ -76,7 +76,7 @@ final class Conversation implements AutoCloseable {
     }
 
     /** Sends a difficulty and then the job of block 227836 under the given job ID. */
-    Conversation work(String difficulty, String jobId) {
+    Conversation sendWork(String difficulty, String jobId) {
         send("{\"id\":null,\"method\":\"mining.set_difficulty\",\"params\":[" + difficulty + "]}");
         send(Vectors.notify(jobId));
         return this;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class CpuMinerTest {
     /** About 430 hashes per share. */
-    private static final String TINY = "0.0000001";
+    private static final String TINY_DIFFICULTY = "0.0000001";
 
     private static final int MASK = 0x1fffe000;
 
@@ -37,7 +37,7 @@ class CpuMinerTest {
     }
 
     @Test
-    void everySubmittedShareVerifiesAndNoneComesTwice() {
+    void submitsOnlyValidAndUniqueShares() {
         try (StratumClient client =
                         pool.client().listener(events).versionRolling(MASK).build();
                 CpuMiner miner = CpuMiner.builder(client, sha256d)
@@ -46,21 +46,21 @@ class CpuMinerTest {
                         .build()) {
             client.start();
             miner.start();
-            Conversation talk = pool.accept();
-            talk.reply(
-                    talk.expect("mining.configure"),
+            Conversation server = pool.accept();
+            server.reply(
+                    server.expect("mining.configure"),
                     "{\"version-rolling\":true,\"version-rolling.mask\":\"1fffe000\"}");
-            talk.handshake().work(TINY, "j1");
+            server.handshake().sendWork(TINY_DIFFICULTY, "j1");
             StratumJob job = events.skipTo(StratumJob.class);
             Set<Hash256> hashes = new HashSet<>();
             Set<String> rolled = new HashSet<>();
             for (int i = 0; i < 300 || !rolled.contains("00000000"); i++) { // One of the threads may start late.
-                JsonNode submit = talk.expect("mining.submit");
+                JsonNode submit = server.expect("mining.submit");
                 Hash256 hash = headerOf(job, submit).hash();
                 assertThat(job.shareTarget().target().isMetBy(hash)).isTrue();
                 assertThat(hashes.add(hash)).isTrue();
                 rolled.add(submit.path("params").path(5).asText());
-                talk.reply(submit, "true");
+                server.reply(submit, "true");
             }
             assertThat(rolled).hasSizeGreaterThan(10).contains("00000000", "00002000");
             await().untilAsserted(() -> assertThat(miner.counts().accepted()).isGreaterThanOrEqualTo(300));
@@ -70,25 +70,25 @@ class CpuMinerTest {
     }
 
     @Test
-    void rollsExtranonce2WithoutVersionRollingAndGoesOnCountingInTheNextJob() {
+    void rollsExtranonce2WithoutRepeatingSharesOnResentJob() {
         try (StratumClient client = pool.client().listener(events).build();
                 CpuMiner miner =
                         CpuMiner.builder(client, sha256d).nonceSpan(3000).build()) {
             client.start();
             miner.start();
-            Conversation talk = pool.accept().handshake().work(TINY, "j1");
+            Conversation server = pool.accept().handshake().sendWork(TINY_DIFFICULTY, "j1");
             StratumJob job = events.skipTo(StratumJob.class);
             Set<Hash256> hashes = new HashSet<>();
             Set<String> extranonces = new HashSet<>();
             boolean repeated = false;
             for (int i = 0; i < 200 || extranonces.size() < 5; i++) {
-                JsonNode submit = talk.expect("mining.submit");
+                JsonNode submit = server.expect("mining.submit");
                 assertThat(hashes.add(headerOf(job, submit).hash())).isTrue();
                 extranonces.add(submit.path("params").path(2).asText());
-                talk.reply(submit, "true");
+                server.reply(submit, "true");
                 if (!repeated && i == 100) {
                     repeated = true;
-                    talk.send(Vectors.notify("j1")); // Resends the identical job, as pools do every minute.
+                    server.send(Vectors.notify("j1")); // Resends the identical job, as pools do every minute.
                 }
             }
         }
@@ -101,23 +101,24 @@ class CpuMinerTest {
                         CpuMiner.builder(client, sha256d).maxOutstanding(2).build()) {
             client.start();
             miner.start();
-            Conversation talk = pool.accept().handshake();
-            talk.send("{\"method\":\"mining.set_difficulty\",\"params\":[1e9]}");
+            Conversation server = pool.accept().handshake();
+            server.send("{\"method\":\"mining.set_difficulty\",\"params\":[1e9]}");
             // Only blocks are found, because the share target is far harder than the network target.
-            talk.send(Vectors.notifyEasyBlock("b1"));
+            server.send(Vectors.notifyEasyBlock("b1"));
             StratumJob job = events.skipTo(StratumJob.class);
-            JsonNode first = talk.expect("mining.submit");
-            JsonNode second = talk.expect("mining.submit");
+            JsonNode first = server.expect("mining.submit");
+            JsonNode second = server.expect("mining.submit");
             for (JsonNode submit : new JsonNode[] {first, second}) {
                 Hash256 hash = headerOf(job, submit).hash();
                 assertThat(job.networkTarget().isMetBy(hash)).isTrue();
                 assertThat(job.shareTarget().target().isMetBy(hash)).isFalse();
             }
             assertThat(client.outstanding()).isEqualTo(2);
-            talk.send("{\"id\":" + first.get("id") + ",\"result\":null,\"error\":[23,\"Low difficulty share\",null]}");
-            talk.expect("mining.submit");
-            talk.reply(second, "true");
-            talk.expect("mining.submit");
+            server.send(
+                    "{\"id\":" + first.get("id") + ",\"result\":null,\"error\":[23,\"Low difficulty share\",null]}");
+            server.expect("mining.submit");
+            server.reply(second, "true");
+            server.expect("mining.submit");
             assertThat(client.outstanding()).isEqualTo(2);
             MinerCounts counts = miner.counts();
             assertThat(counts.rejected()).containsExactlyEntriesOf(java.util.Map.of(23, 1L));
@@ -129,18 +130,18 @@ class CpuMinerTest {
     }
 
     @Test
-    void pausesWithoutConnectionAndGoesOnWithTheNext() {
+    void pausesWhileDisconnectedAndResumesAfterReconnect() {
         try (StratumClient client = pool.client().listener(events).build();
                 CpuMiner miner = CpuMiner.builder(client, sha256d).build()) {
             client.start();
             miner.start();
-            Conversation first = pool.accept().handshake().work(TINY, "j1");
+            Conversation first = pool.accept().handshake().sendWork(TINY_DIFFICULTY, "j1");
             first.expect("mining.submit");
             first.close();
             Conversation second = pool.accept();
             await().until(() -> miner.counts().outstanding() == 0);
             long submitted = miner.counts().submitted();
-            second.handshake().work(TINY, "j2");
+            second.handshake().sendWork(TINY_DIFFICULTY, "j2");
             JsonNode submit = second.expect("mining.submit");
             assertThat(submit.path("params").path(1).asText()).isEqualTo("j2");
             assertThat(miner.counts().lost()).isGreaterThanOrEqualTo(1);
@@ -149,23 +150,23 @@ class CpuMinerTest {
     }
 
     @Test
-    void anExhaustedJobWaitsForAnother() {
+    void waitsForNextJobWhenSearchSpaceIsExhausted() {
         try (StratumClient client = pool.client().listener(events).build();
                 CpuMiner miner = CpuMiner.builder(client, sha256d).nonceSpan(10).build()) {
             client.start();
             miner.start();
-            Conversation talk = pool.accept();
-            talk.reply(talk.expect("mining.subscribe"), "[[],\"58029a11\",1]");
-            talk.reply(talk.expect("mining.authorize"), "true");
-            talk.work("1000000", "j1");
+            Conversation server = pool.accept();
+            server.reply(server.expect("mining.subscribe"), "[[],\"58029a11\",1]");
+            server.reply(server.expect("mining.authorize"), "true");
+            server.sendWork("1000000", "j1");
             await().until(() -> miner.counts().hashes() == 2560);
-            talk.work("1000000", "j2");
+            server.sendWork("1000000", "j2");
             await().until(() -> miner.counts().hashes() == 5120);
         }
     }
 
     @Test
-    void closeLeavesNoThreadEvenWhenNothingIsAnswered() {
+    void closeLeavesNoThreadEvenWithPendingSubmits() {
         try (StratumClient client = pool.client().listener(events).build()) {
             CpuMiner idle = CpuMiner.builder(client, sha256d).build();
             idle.close();
@@ -177,8 +178,8 @@ class CpuMinerTest {
                     .build();
             miner.start();
             client.start();
-            Conversation talk = pool.accept().handshake().work(TINY, "j1");
-            talk.expect("mining.submit");
+            Conversation server = pool.accept().handshake().sendWork(TINY_DIFFICULTY, "j1");
+            server.expect("mining.submit");
             miner.close();
             miner.close();
             assertThat(Thread.getAllStackTraces().keySet())
@@ -187,7 +188,7 @@ class CpuMinerTest {
     }
 
     @Test
-    void mistakesAreListed() {
+    void errorListsEveryInvalidSetting() {
         try (StratumClient client = pool.client().build()) {
             assertThatThrownBy(() -> CpuMiner.builder(client, sha256d)
                             .threads(0)
@@ -215,7 +216,7 @@ class CpuMinerTest {
     }
 
     @Test
-    void anInterruptedCallerWaitsForTheThreadsToo() throws Exception {
+    void closeWaitsForThreadsEvenWhenInterrupted() throws Exception {
         Thread closer = Thread.currentThread();
         CompletableFuture<Thread> hashing = new CompletableFuture<>();
         AtomicBoolean closing = new AtomicBoolean();
@@ -228,23 +229,24 @@ class CpuMinerTest {
             }
         };
         try (StratumClient client = pool.client().build()) {
-            CpuMiner miner = CpuMiner.builder(client, new HashingWith(hasher)).build();
+            CpuMiner miner = CpuMiner.builder(client, new CustomHasherProofOfWork(hasher))
+                    .build();
             client.start();
             miner.start();
-            pool.accept().handshake().work(TINY, "j1");
+            pool.accept().handshake().sendWork(TINY_DIFFICULTY, "j1");
             Thread worker = hashing.get();
 
             closing.set(true);
             closer.interrupt();
             miner.close();
 
-            boolean left = worker.isAlive();
+            boolean stillAlive = worker.isAlive();
             assertThat(Thread.interrupted()).isTrue();
-            assertThat(left).isFalse();
+            assertThat(stillAlive).isFalse();
         }
     }
 
-    private record HashingWith(PowHasher newHasher) implements ProofOfWork {
+    private record CustomHasherProofOfWork(PowHasher newHasher) implements ProofOfWork {
         @Override
         public String name() {
             return "slow";

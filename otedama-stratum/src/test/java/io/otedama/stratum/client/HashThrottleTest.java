@@ -8,7 +8,7 @@ class HashThrottleTest {
     private long nowNs;
 
     @Test
-    void keepsTheRateExactlyOnAClockThatOnlyMovesByParking() {
+    void holdsExactRateOnVirtualClock() {
         HashThrottle throttle = new HashThrottle(1000, () -> nowNs, ns -> nowNs += Math.min(ns, 7_000_000));
         for (int done = 0; done < 10_000; done += throttle.batchSize()) {
             throttle.pace(throttle.batchSize());
@@ -17,7 +17,7 @@ class HashThrottleTest {
     }
 
     @Test
-    void doesNotCatchUpAfterALongStop() {
+    void doesNotCatchUpAfterLongPause() {
         HashThrottle throttle = new HashThrottle(10, () -> nowNs, ns -> nowNs += ns);
         throttle.pace(1);
         nowNs += 60_000_000_000L;
@@ -28,7 +28,7 @@ class HashThrottleTest {
     }
 
     @Test
-    void withoutLimitItNeverParks() {
+    void unlimitedThrottleNeverParks() {
         HashThrottle throttle = new HashThrottle(0, () -> nowNs, ns -> {
             throw new AssertionError("parked");
         });

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class NameLookupTest {
     @Test
-    void anEventLoopGoesOnWhileANameIsLookedUp() throws Exception {
-        CountDownLatch answer = new CountDownLatch(1);
+    void dnsLookupDoesNotBlockEventLoop() throws Exception {
+        CountDownLatch releaseLookup = new CountDownLatch(1);
         InetAddress[] found = {InetAddress.getByAddress("pool.example", new byte[] {(byte) 192, 0, 2, 1})};
         DefaultEventLoop loop = new DefaultEventLoop();
         ForkJoinPool threads = new ForkJoinPool(1);
         try (NameLookup lookup = new NameLookup(
                 host -> {
-                    answer.await();
+                    releaseLookup.await();
                     return found;
                 },
                 threads)) {
@@ -31,7 +31,7 @@ class NameLookupTest {
                     .get();
             assertThat(loop.submit(() -> "goes on").get()).isEqualTo("goes on");
             assertThat(address.isDone()).isFalse();
-            answer.countDown();
+            releaseLookup.countDown();
             assertThat(address.get()).isEqualTo(new InetSocketAddress(found[0], 3333));
         } finally {
             threads.shutdown();

@@ -7,13 +7,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PendingSubmitsTest {
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> received = new ArrayList<>();
     private final SubmitListener listener =
-            (token, outcome, code, message) -> heard.add(token + " " + outcome + " " + code);
+            (token, outcome, code, message) -> received.add(token + " " + outcome + " " + code);
     private final PendingSubmits pending = new PendingSubmits(4, 16);
 
     @Test
-    void answersComeInAnyOrderAndOnlyOnce() {
+    void submitsCompleteInAnyOrderAndOnlyOnce() {
         long first = pending.add(1, listener, 0);
         long second = pending.add(2, listener, 0);
         pending.complete(second, SubmitOutcome.REJECTED, 23, "low");
@@ -22,12 +22,12 @@ class PendingSubmitsTest {
         pending.complete(0, SubmitOutcome.ACCEPTED, 0, "");
         pending.complete(first + 4, SubmitOutcome.ACCEPTED, 0, "");
 
-        assertThat(heard).containsExactly("2 REJECTED 23", "1 ACCEPTED 0");
+        assertThat(received).containsExactly("2 REJECTED 23", "1 ACCEPTED 0");
         assertThat(pending.size()).isZero();
     }
 
     @Test
-    void takesExactlyItsCapacityAndReusesSlotsAroundASlowOne() {
+    void holdsExactlyItsCapacityAndReusesSlotsAroundSlowSubmit() {
         long slow = pending.add(0, listener, 0);
         for (int round = 1; round <= 20; round++) {
             long id = pending.add(round, listener, 0);
@@ -42,21 +42,21 @@ class PendingSubmitsTest {
     }
 
     @Test
-    void deadlinesAndTheEndAnswerWhatIsLeft() {
+    void expiryAndCloseCompleteRemainingSubmits() {
         pending.add(1, listener, 100);
         pending.add(2, listener, 200);
         pending.expire(99);
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
         pending.expire(100);
-        assertThat(heard).containsExactly("1 TIMED_OUT 0");
+        assertThat(received).containsExactly("1 TIMED_OUT 0");
         pending.close("gone");
-        assertThat(heard).containsExactly("1 TIMED_OUT 0", "2 CONNECTION_LOST 0");
+        assertThat(received).containsExactly("1 TIMED_OUT 0", "2 CONNECTION_LOST 0");
         assertThat(pending.add(3, listener, 300)).isEqualTo(-1);
         assertThat(pending.size()).isZero();
     }
 
     @Test
-    void oneAnswerCanSpeakForAllUpToAnId() {
+    void cumulativeAcknowledgementAcceptsAllUpToId() {
         long first = pending.add(1, listener, 0);
         pending.add(2, listener, 0);
         long third = pending.add(3, listener, 0);
@@ -65,7 +65,7 @@ class PendingSubmitsTest {
         pending.acceptThrough(first);
         pending.acceptThrough(third);
         pending.acceptThrough(first);
-        assertThat(heard).containsExactly("2 REJECTED 22", "1 ACCEPTED 0", "3 ACCEPTED 0");
+        assertThat(received).containsExactly("2 REJECTED 22", "1 ACCEPTED 0", "3 ACCEPTED 0");
         long later = pending.add(4, listener, 0);
         pending.acceptThrough(third);
         assertThat(pending.size()).isEqualTo(1);
@@ -74,7 +74,7 @@ class PendingSubmitsTest {
     }
 
     @Test
-    void aFailingListenerIsContained() {
+    void listenerExceptionIsNotPropagated() {
         long id = pending.add(
                 1,
                 (token, outcome, code, message) -> {

@@ -12,10 +12,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReconnectRulesTest {
-    private static final InetSocketAddress HERE = InetSocketAddress.createUnresolved("eu.pool.example.org", 3333);
+    private static final InetSocketAddress CURRENT_SERVER =
+            InetSocketAddress.createUnresolved("eu.pool.example.org", 3333);
 
     @Test
-    void delaysDoubleUpToTheLimitAndStartAgain() {
+    void delaysDoubleUpToLimitAndReset() {
         ReconnectPolicy policy = ReconnectPolicy.exponential(Duration.ofMillis(100), Duration.ofSeconds(1))
                 .withJitterPercent(0)
                 .withMaxAttempts(6);
@@ -53,22 +54,22 @@ class ReconnectRulesTest {
                 "[\"\",0,999999999] | eu.pool.example.org:3333 | 300000",
                 "[\"us.pool.example.org\",65536,-4] | us.pool.example.org:3333 | 0"
             })
-    void redirectsStayInTheDomain(String params, String address, long waitMs) {
-        Redirect redirect = Redirect.read(Vectors.json(params == null ? "null" : params), HERE);
+    void redirectsStayWithinSameDomain(String params, String address, long waitMs) {
+        Redirect redirect = Redirect.read(Vectors.json(params == null ? "null" : params), CURRENT_SERVER);
         assertThat(redirect.address().getHostString() + ":" + redirect.address().getPort())
                 .isEqualTo(address);
         assertThat(redirect.waitMs()).isEqualTo(waitMs);
     }
 
     @Test
-    void aTopLevelDomainIsNoOwner() {
+    void sharedTopLevelDomainDoesNotMeanSameOwner() {
         assertThat(Redirect.sameOwner("b.com", "a.com")).isFalse();
         assertThat(Redirect.sameOwner("localhost", "localhost")).isTrue();
         assertThat(Redirect.sameOwner("10.0.0.1", "10.0.0.2")).isFalse();
     }
 
     @Test
-    void everyMistakeIsListedAndNothingStarts() {
+    void buildFailsAndListsEveryInvalidSetting() {
         StratumClientBuilder builder = StratumClient.builder().maxLineBytes(1).maxOutstanding(100);
         assertThatThrownBy(builder::build)
                 .isInstanceOfSatisfying(

@@ -35,7 +35,7 @@ final class RecordingListener implements ClientListener {
         return kind.cast(event);
     }
 
-    DisconnectReason reason() {
+    DisconnectReason awaitDisconnectReason() {
         return skipTo(Disconnected.class).reason();
     }
 

@@ -70,7 +70,7 @@ class StratumJobTest {
     }
 
     @Test
-    void workUnitRollsToTheHeadersOfItsJob() {
+    void workUnitProducesSameHeadersAsItsJob() {
         Random random = new Random(7);
         StratumJob job = Vectors.job227836(0x1fffe000);
         WorkUnit unit = new WorkUnit(job);
@@ -97,7 +97,7 @@ class StratumJobTest {
 
     @ParameterizedTest
     @CsvSource({"0", "1", "7", "8", "9", "32"})
-    void extranonce2IsBigEndianWithZerosBefore(int size) {
+    void extranonce2IsBigEndianAndZeroPadded(int size) {
         StratumJob job = new StratumJob(
                 1, Vectors.notice227836(), new ExtranonceSpace("", size), ShareTarget.of(Difficulty.ONE, 1), 0);
         WorkUnit unit = new WorkUnit(job);
@@ -125,7 +125,7 @@ class StratumJobTest {
 
     @ParameterizedTest
     @MethodSource("parameters")
-    void aJobWithAnUnreadableFieldIsAProtocolError(int index) {
+    void jobWithMalformedFieldIsProtocolError(int index) {
         for (String bad : new String[] {"null", "\"\"", "\"xyz\"", "{}", "1.5", "1e999999999", "[1]"}) {
             boolean emptyIsFine = (index == 2 || index == 3) && bad.equals("\"\"");
             boolean anyTextIsFine = index == 0 && bad.equals("\"xyz\"");
@@ -139,7 +139,7 @@ class StratumJobTest {
     }
 
     @Test
-    void branchAndIdHaveLimits() {
+    void rejectsOverlongMerkleBranchAndJobId() {
         ArrayNode params = (ArrayNode) Vectors.json(Vectors.notify("1")).path("params");
         ArrayNode branch = (ArrayNode) params.get(4);
         while (branch.size() < JobNotice.MAX_BRANCH) {

@@ -47,7 +47,7 @@ class UpstreamConnectionTest {
     private static final String PASSWORD = "hunter2-3f9a1c77e05b42d8-b6e41d0c95a7f382-6c1e";
 
     private final FakePool pool = new FakePool();
-    private final UpstreamRecorder heard = new UpstreamRecorder();
+    private final UpstreamRecorder recorder = new UpstreamRecorder();
     private final UpstreamPool upstream = StratumUpstream.of(
                     "stratum+tcp://127.0.0.1:" + pool.address().getPort(), "farm")
             .withPassword(PASSWORD)
@@ -60,7 +60,7 @@ class UpstreamConnectionTest {
     }
 
     private Conversation connect() {
-        upstream.start(new UpstreamPool.Request(4, 0, 1), heard);
+        upstream.start(new UpstreamPool.Request(4, 0, 1), recorder);
         return subscribed(pool);
     }
 
@@ -74,7 +74,7 @@ class UpstreamConnectionTest {
     }
 
     @Test
-    void itAsksForOneShareInFiveSecondsAndTranslatesJobsAndVerdicts() throws InterruptedException {
+    void suggestsOneSharePerFiveSecondsAndTranslatesJobsAndVerdicts() throws InterruptedException {
         upstream.announceHashrate(BigInteger.TEN.pow(16));
         try (Conversation server = connect()) {
             assertThat(server.expect("mining.suggest_difficulty").path("params").toString())
@@ -82,8 +82,8 @@ class UpstreamConnectionTest {
             server.reply(server.expect("mining.authorize"), "true");
             // The suggestion is repeated for pools that ignore it before login.
             server.expect("mining.suggest_difficulty");
-            server.work("1024", "a");
-            UpstreamJob job = next(heard.jobs);
+            server.sendWork("1024", "a");
+            UpstreamJob job = next(recorder.jobs);
             assertThat(Hex.encode(job.coinbasePrefix())).startsWith("01000000").endsWith("58029a11");
             assertThat(job.target()).isEqualTo(Difficulty.of(1_024).toTarget(1));
 
@@ -97,26 +97,26 @@ class UpstreamConnectionTest {
 
             String refresh = Vectors.notify("b").replace("true", "false");
             server.send(refresh);
-            assertThat(next(heard.jobs).clean()).isFalse();
+            assertThat(next(recorder.jobs).clean()).isFalse();
             server.send("{\"id\":null,\"method\":\"mining.set_extranonce\",\"params\":[\"aabbccdd\",4]}");
             server.send(refresh);
-            assertThat(next(heard.jobs).clean())
+            assertThat(next(recorder.jobs).clean())
                     .as("a job with a new extranonce")
                     .isTrue();
 
             upstream.reconnect();
-            next(heard.disconnects);
+            next(recorder.disconnects);
             job.submitter().submit(new byte[4], 2, 0, 0, verdicts::add);
             assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.DROPPED);
         }
     }
 
     @Test
-    void aMinimumIsSuggestedInFullAndMadeBindingOnlyAfterTheUpstreamHasGoneBelowIt() throws InterruptedException {
+    void minimumDifficultyIsSuggestedFirstAndConfiguredOnlyIfUpstreamGoesBelowIt() throws InterruptedException {
         try (Conversation server = connect()) {
             server.reply(server.expect("mining.authorize"), "true");
-            server.work("1024", "a");
-            next(heard.jobs);
+            server.sendWork("1024", "a");
+            next(recorder.jobs);
 
             upstream.announceHashrate(BigInteger.ONE, Difficulty.of(1_000).toTarget(1));
             assertThat(server.expect("mining.suggest_difficulty").path("params"))
@@ -133,21 +133,21 @@ class UpstreamConnectionTest {
     }
 
     @Test
-    void aConnectionThatEndsBeforeTheLoginIsAFailedHandshake() throws InterruptedException {
+    void disconnectBeforeLoginIsHandshakeFailure() throws InterruptedException {
         connect().close();
-        assertThat(next(heard.failures)).isEqualTo(UpstreamPool.Failure.HANDSHAKE);
+        assertThat(next(recorder.failures)).isEqualTo(UpstreamPool.Failure.HANDSHAKE);
 
         try (Conversation server = subscribed(pool)) {
             server.reply(server.expect("mining.authorize"), "true");
-            server.work("1024", "a");
-            next(heard.jobs);
+            server.sendWork("1024", "a");
+            next(recorder.jobs);
         }
-        assertThat(next(heard.failures)).isEqualTo(UpstreamPool.Failure.CONNECTION);
+        assertThat(next(recorder.failures)).isEqualTo(UpstreamPool.Failure.CONNECTION);
     }
 
     /** The first five are the codes and messages of para 0.6.0. */
     @Test
-    void aRejectionWithAnUnusualCodeIsClassifiedByItsMessage() throws InterruptedException {
+    void rejectionWithUnusualCodeIsClassifiedByMessage() throws InterruptedException {
         Map<String, UpstreamVerdict> expected = Map.of(
                 "[1,\"Invalid JobID\",null]", UpstreamVerdict.STALE,
                 "[2,\"Stale\",null]", UpstreamVerdict.STALE,
@@ -158,8 +158,8 @@ class UpstreamConnectionTest {
                 "[22,\"Stale or duplicate\",null]", UpstreamVerdict.DUPLICATE);
         try (Conversation server = connect()) {
             server.reply(server.expect("mining.authorize"), "true");
-            server.work("1024", "a");
-            UpstreamJob job = next(heard.jobs);
+            server.sendWork("1024", "a");
+            UpstreamJob job = next(recorder.jobs);
             BlockingQueue<UpstreamVerdict> verdicts = new LinkedBlockingQueue<>();
             for (String error : expected.keySet()) {
                 job.submitter().submit(new byte[4], 2, 0, 0, verdicts::add);
@@ -171,11 +171,11 @@ class UpstreamConnectionTest {
     }
 
     @Test
-    void aFloodOfUnansweredSharesIsBoundedAndTheRestAreDropped() throws InterruptedException {
+    void pendingSharesAreBoundedAndExcessIsDropped() throws InterruptedException {
         try (Conversation server = connect()) {
             server.reply(server.expect("mining.authorize"), "true");
-            server.work("1024", "a");
-            UpstreamJob job = next(heard.jobs);
+            server.sendWork("1024", "a");
+            UpstreamJob job = next(recorder.jobs);
             Queue<UpstreamVerdict> verdicts = new ConcurrentLinkedQueue<>();
             for (int nonce = 0; nonce < 10_000; nonce++) {
                 job.submitter().submit(new byte[4], 2, 0, nonce, verdicts::add);
@@ -187,13 +187,13 @@ class UpstreamConnectionTest {
     }
 
     @Test
-    void aRefusalThatQuotesThePasswordIsMaskedAndBounded() throws InterruptedException {
+    void rejectionQuotingPasswordIsMaskedAndTruncated() throws InterruptedException {
         try (Conversation server = connect()) {
             JsonNode authorize = server.expect("mining.authorize");
             server.send("{\"id\":" + authorize.get("id") + ",\"result\":null,\"error\":[24,\"wrong " + PASSWORD + "\\n"
                     + "x".repeat(5_000) + "\",null]}");
 
-            assertThat(next(heard.disconnects))
+            assertThat(next(recorder.disconnects))
                     .contains("wrong ***")
                     .doesNotContain(PASSWORD, "\n")
                     .hasSizeLessThanOrEqualTo(200);
@@ -201,35 +201,35 @@ class UpstreamConnectionTest {
     }
 
     @Test
-    void aPasswordIsMaskedEvenWhereTheRefusalIsCutOff() throws InterruptedException {
+    void passwordIsMaskedEvenAtTruncationPoint() throws InterruptedException {
         try (Conversation server = connect()) {
             JsonNode authorize = server.expect("mining.authorize");
             server.send("{\"id\":" + authorize.get("id") + ",\"error\":\"" + "x".repeat(160) + PASSWORD + "\"}");
 
-            assertThat(next(heard.disconnects)).endsWith("x***");
+            assertThat(next(recorder.disconnects)).endsWith("x***");
         }
     }
 
     @Test
-    void aNumberWithAnImpossibleExponentIsAProtocolError() throws InterruptedException {
+    void numberWithHugeExponentIsProtocolError() throws InterruptedException {
         try (Conversation server = connect()) {
             server.send("{\"method\":\"mining.set_difficulty\",\"params\":[9e99100000001]}");
 
-            assertThat(next(heard.disconnects)).startsWith("cannot read a message");
+            assertThat(next(recorder.disconnects)).startsWith("cannot read a message");
         }
     }
 
     @Test
-    void anEndlessLineEndsTheConnection() throws InterruptedException {
+    void overlongLineClosesConnection() throws InterruptedException {
         try (Conversation server = connect()) {
             server.sendRaw("x".repeat(65_537));
 
-            assertThat(next(heard.disconnects)).contains("65536 bytes");
+            assertThat(next(recorder.disconnects)).contains("65536 bytes");
         }
     }
 
     @Test
-    void responsesDoNotPileUpForAnUpstreamThatAsksButDoesNotRead() throws InterruptedException {
+    void responsesDoNotPileUpForUpstreamThatNeverReads() throws InterruptedException {
         try (Conversation server = connect()) {
             server.reply(server.expect("mining.authorize"), "true");
             int requests = 400; // 24 MB, far more than socket buffers hold
@@ -237,8 +237,8 @@ class UpstreamConnectionTest {
             for (int i = 0; i < requests; i++) {
                 server.send(ping);
             }
-            server.work("1024", "a");
-            next(heard.jobs).submitter().submit(new byte[4], 2, 0, 0, verdict -> {});
+            server.sendWork("1024", "a");
+            next(recorder.jobs).submitter().submit(new byte[4], 2, 0, 0, verdict -> {});
 
             int responses = 0;
             while (!server.readLine().contains("mining.submit")) {
@@ -250,20 +250,20 @@ class UpstreamConnectionTest {
 
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
-    void anUpstreamThatHangsTimesItsSharesOutAndIsThenDropped() throws InterruptedException {
+    void hangingUpstreamTimesOutSharesAndIsDisconnected() throws InterruptedException {
         try (Conversation server = connect()) {
             server.reply(server.expect("mining.authorize"), "true");
-            server.work("1024", "a");
+            server.sendWork("1024", "a");
             BlockingQueue<UpstreamVerdict> verdicts = new LinkedBlockingQueue<>();
-            next(heard.jobs).submitter().submit(new byte[4], 2, 0, 0, verdicts::add);
+            next(recorder.jobs).submitter().submit(new byte[4], 2, 0, 0, verdicts::add);
 
             assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.TIMED_OUT);
-            assertThat(heard.disconnects.poll(4, TimeUnit.MINUTES)).contains("idle timeout");
+            assertThat(recorder.disconnects.poll(4, TimeUnit.MINUTES)).contains("idle timeout");
         }
     }
 
     @Test
-    void aServerThatKeepsSendingButNeverReadsIsDropped() throws InterruptedException {
+    void serverThatSendsButNeverReadsIsDisconnected() throws InterruptedException {
         BlockingQueue<String> reasons = new LinkedBlockingQueue<>();
         try (StratumClient client = pool.client()
                 .reconnect(ReconnectPolicy.OFF)
@@ -295,19 +295,19 @@ class UpstreamConnectionTest {
     }
 
     @Test
-    void aRedirectToAnotherHostNameStaysOnTheConfiguredHost() throws InterruptedException {
+    void redirectToAnotherHostNameStaysOnConfiguredHost() throws InterruptedException {
         try (Conversation server = connect();
                 FakePool other = new FakePool()) {
             int port = other.address().getPort();
             server.send("{\"method\":\"client.reconnect\",\"params\":[\"localhost\"," + port + ",0]}");
 
-            assertThat(next(heard.disconnects)).contains("127.0.0.1").doesNotContain("localhost");
+            assertThat(next(recorder.disconnects)).contains("127.0.0.1").doesNotContain("localhost");
             subscribed(other).close();
         }
     }
 
     @Test
-    void damagedMessagesGiveAJobOrEndTheConnectionAsAProtocolError() {
+    void mutatedMessagesYieldJobOrProtocolError() {
         SplittableRandom random = new SplittableRandom(SeededRandom.seedFor(UpstreamConnectionTest.class));
         List<String> messages = List.of(
                 "{\"id\":2,\"result\":[[],\"58029a11\",4],\"error\":null}",
@@ -335,7 +335,7 @@ class UpstreamConnectionTest {
                 new ClientConnection(config, 1, pool.address(), neverRuns, client).prepare(channel.pipeline());
                 int damaged = random.nextInt(messages.size());
                 for (int i = 0; i < messages.size() && channel.isOpen(); i++) {
-                    String line = i == damaged ? damage(messages.get(i), random) : messages.get(i);
+                    String line = i == damaged ? mutate(messages.get(i), random) : messages.get(i);
                     try {
                         channel.writeInbound(Unpooled.copiedBuffer(line + "\n", StandardCharsets.UTF_8));
                     } catch (RuntimeException e) {
@@ -349,7 +349,7 @@ class UpstreamConnectionTest {
         assertThat(jobs).hasValueGreaterThan(100);
     }
 
-    private static String damage(String line, SplittableRandom random) {
+    private static String mutate(String line, SplittableRandom random) {
         String[] pieces = {"", "0", "-", "9e99", "\"", "[", "]", "{", ",", "null", "ff", "99999999999999999999", "\\"};
         int at = random.nextInt(line.length());
         return line.substring(0, at)
@@ -359,9 +359,9 @@ class UpstreamConnectionTest {
 
     @ParameterizedTest
     @CsvSource({"other.pool.example, eu.pool.example:3333", "EU.pool.example, EU.pool.example:4444"})
-    void aRedirectIsFollowedOnlyWithinTheConfiguredHost(String host, String expected) throws InterruptedException {
+    void redirectIsFollowedOnlyWithinConfiguredHost(String host, String expected) throws InterruptedException {
         BlockingQueue<String> attempts = new LinkedBlockingQueue<>();
-        ClientLife<ClientLink> life = new ClientLife<>(
+        ClientLife<ClientLink> lifecycle = new ClientLife<>(
                 null,
                 ReconnectPolicy.exponential(Duration.ofMillis(1), Duration.ofMillis(1)),
                 InetSocketAddress.createUnresolved("eu.pool.example", 3333),
@@ -375,11 +375,12 @@ class UpstreamConnectionTest {
                     @Override
                     public void stopped() {}
                 });
-        life.restrictRedirectsToHost();
-        life.onLoop(() -> life.closedAnnounced(new Redirect(InetSocketAddress.createUnresolved(host, 4444), 0)));
+        lifecycle.restrictRedirectsToHost();
+        lifecycle.onLoop(
+                () -> lifecycle.closedAnnounced(new Redirect(InetSocketAddress.createUnresolved(host, 4444), 0)));
 
         assertThat(next(attempts)).isEqualTo(expected);
-        life.close();
+        lifecycle.close();
     }
 
     @ParameterizedTest
@@ -388,8 +389,8 @@ class UpstreamConnectionTest {
         "pool.example:3333, stratum+tcp://pool.example:3333",
         "Stratum+TLS://[::1]:443, stratum+ssl://[::1]:443"
     })
-    void commonSpellingsOfAUrlAreAccepted(String written, String meant) {
-        assertThat(StratumUpstream.of(written, "farm").url()).isEqualTo(meant);
+    void commonSpellingsOfAUrlAreAccepted(String url, String expectedUrl) {
+        assertThat(StratumUpstream.of(url, "farm").url()).isEqualTo(expectedUrl);
     }
 
     @ParameterizedTest
@@ -402,7 +403,7 @@ class UpstreamConnectionTest {
                 "pool.example:3336/noKey",
                 "stratum+tcp://farm:" + PASSWORD + "@pool.example:3333"
             })
-    void anInvalidUrlIsRejectedWithoutRepeatingIt(String url) {
+    void invalidUrlIsRejectedWithoutEchoingIt(String url) {
         assertThatThrownBy(() -> StratumUpstream.of(url, "farm"))
                 .isInstanceOfSatisfying(
                         ConfigurationException.class,

@@ -27,13 +27,13 @@ class WireFormatTest {
         "1e999999999, 1000000000000000000000000",
         "1e-999999999, 0.000000000000000001"
     })
-    void difficultiesAreExact(String json, String expected) {
+    void parsesDifficultyExactly(String json, String expected) {
         assertThat(Fields.difficulty(Vectors.json(json))).hasToString(expected);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "-1", "null", "\"\"", "\"abc\"", "[]", "true", "0.0"})
-    void whatIsNoDifficultyIsAProtocolError(String json) {
+    void invalidDifficultyIsProtocolError(String json) {
         assertThatThrownBy(() -> Fields.difficulty(Vectors.json(json))).isInstanceOf(ProtocolException.class);
     }
 
@@ -73,7 +73,7 @@ class WireFormatTest {
                 "{'result':null,'error':-1} | -1 | ''",
                 "{'result':null,'error':[1e999999999,'strange']} | 20 | strange"
             })
-    void everyShapeOfARefusalIsUnderstood(String json, int code, String message) {
+    void parsesEveryRejectionFormat(String json, int code, String message) {
         assertThat(ErrorResponse.read(Vectors.json(json.replace('\'', '"'))))
                 .isEqualTo(new ErrorResponse(code, message));
     }
@@ -88,7 +88,7 @@ class WireFormatTest {
                 "{'result':{'status':'OK'},'error':null}",
                 "{'result':[[['mining.notify','695482c0']],'4de05269',8],'id':2,'error':null}"
             })
-    void everyShapeOfAYesIsUnderstood(String json) {
+    void parsesEverySuccessFormat(String json) {
         assertThat(ErrorResponse.read(Vectors.json(json.replace('\'', '"')))).isNull();
     }
 
@@ -115,7 +115,7 @@ class WireFormatTest {
                 "{} | -1",
                 "[] | -1"
             })
-    void onlyThePlainestYesIsScanned(String line, long expected) {
+    void acceptScannerMatchesOnlyCanonicalSuccessResponse(String line, long expected) {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         ByteBuf buffer = Unpooled.wrappedBuffer(bytes);
         AcceptScanner scanner = new AcceptScanner();
@@ -125,7 +125,7 @@ class WireFormatTest {
     }
 
     @Test
-    void submitsAreValidJsonWhateverTheNames() {
+    void submitEscapesNamesAsValidJson() {
         JobNotice notice =
                 JobNotice.read(Vectors.json(Vectors.notify("a\\\"b\\\\")).path("params"));
         StratumJob job =

@@ -30,51 +30,51 @@ class FirmwareIT {
         pool.close();
     }
 
-    private String address() {
+    private String nextAddress() {
         return "127.0.0." + addresses.getAndIncrement();
     }
 
-    static List<Script<V1Machine>> v1() {
+    static List<Script<ScriptedV1Miner>> v1() {
         return FirmwareScripts.V1;
     }
 
-    static List<Script<V2Machine>> v2() {
+    static List<Script<ScriptedV2Miner>> v2() {
         return FirmwareScripts.V2;
     }
 
     @ParameterizedTest
     @MethodSource("v1")
-    void minesOverStratumV1(Script<V1Machine> script) throws IOException {
-        try (V1Machine machine = new V1Machine(pool, address())) {
-            script.habits().play(machine);
-            machine.isTreatedWell();
+    void minesOverStratumV1(Script<ScriptedV1Miner> script) throws IOException {
+        try (ScriptedV1Miner miner = new ScriptedV1Miner(pool, nextAddress())) {
+            script.behaviour().run(miner);
+            miner.assertNoUndeservedWarnings();
         }
     }
 
     @ParameterizedTest
     @MethodSource("v2")
-    void minesOverStratumV2(Script<V2Machine> script) throws IOException {
-        try (V2Machine machine = new V2Machine(pool, address())) {
-            script.habits().play(machine);
+    void minesOverStratumV2(Script<ScriptedV2Miner> script) throws IOException {
+        try (ScriptedV2Miner miner = new ScriptedV2Miner(pool, nextAddress())) {
+            script.behaviour().run(miner);
         }
     }
 
     /** stratum-mining/stratum sv2/channels-sv2/src/server/jobs/factory.rs:388. */
     @Test
-    void theReferenceJobDeclaratorMinesItsOwnWork() throws IOException {
-        String address = address();
-        try (V2Machine observer = new V2Machine(pool, address);
-                V2Machine machine = new V2Machine(pool, address)) {
-            observer.setsUp("test", "observer", 0).opensAStandardChannel(1);
-            machine.setsUp("SRI", "JDC", SetupFlags.REQUIRES_WORK_SELECTION)
-                    .opensAnExtendedChannel(1, 16)
+    void referenceJobDeclaratorMinesItsOwnWork() throws IOException {
+        String address = nextAddress();
+        try (ScriptedV2Miner observer = new ScriptedV2Miner(pool, address);
+                ScriptedV2Miner miner = new ScriptedV2Miner(pool, address)) {
+            observer.setsUp("test", "observer", 0).opensStandardChannel(1);
+            miner.setsUp("SRI", "JDC", SetupFlags.REQUIRES_WORK_SELECTION)
+                    .opensExtendedChannel(1, 16)
                     .selectsItsWork(observer)
                     .mines(3);
 
             Hash256 next = Hash256.ofInternal(Hex.decode("09".repeat(32)));
-            machine.selectsWorkOn(next, 3);
-            pool.hearsOf(next, 3);
-            machine.isGrantedWork();
+            miner.selectsWorkOn(next, 3);
+            pool.pushTip(next, 3);
+            miner.awaitsWorkAccepted();
         }
     }
 }

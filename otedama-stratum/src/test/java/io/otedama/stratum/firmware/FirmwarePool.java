@@ -34,14 +34,14 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class FirmwarePool implements AutoCloseable {
     /** Low enough that two shares of a thousand hashes each are found almost instantly. */
-    static final Difficulty START = Difficulty.of("0.000001");
+    static final Difficulty START_DIFFICULTY = Difficulty.of("0.000001");
 
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final Hash256 TIP = Hash256.ofInternal(Hex.decode("07".repeat(32)));
-    private static final int SIGNALLING = 0x30000000;
+    private static final int SIGNALLING_VERSION = 0x30000000;
     private static final int MAINNET_BITS = 0x1a02816e;
 
-    private final AtomicLong aheadNs = new AtomicLong();
+    private final AtomicLong clockOffsetNs = new AtomicLong();
     private final FakeNode node = new FakeNode(MAINNET_BITS);
     private final StratumServer server;
     private final Pool pool;
@@ -58,20 +58,20 @@ final class FirmwarePool implements AutoCloseable {
                 .payoutAddress(ADDRESS)
                 .frontEnd(server)
                 .firmware(Path.of("src/test/resources/io/otedama/stratum/firmware/no-floors.txt"))
-                .vardiff(new PoissonVardiff(VardiffConfig.defaults().withStartDifficulty(START)))
-                .coinbaseSplits(FirmwarePool::asManyAsFit)
+                .vardiff(new PoissonVardiff(VardiffConfig.defaults().withStartDifficulty(START_DIFFICULTY)))
+                .coinbaseSplits(FirmwarePool::maximumSplit)
                 .guard(GuardConfig.builder().exempt(List.of()).build())
                 .clock(new Clock())
                 .build();
         pool.start();
-        hearsOf(TIP, 2);
+        pushTip(TIP, 2);
     }
 
     /** Simulates a new chain tip at the pool's node, which publishes a template for it. */
-    void hearsOf(Hash256 block, int height) {
+    void pushTip(Hash256 block, int height) {
         node.push(
                 BlockTemplate.builder()
-                        .version(SIGNALLING)
+                        .version(SIGNALLING_VERSION)
                         .height(height)
                         .previousBlock(block)
                         .bits(MAINNET_BITS)
@@ -82,7 +82,7 @@ final class FirmwarePool implements AutoCloseable {
                 false);
     }
 
-    private static CoinbaseSplitSource.CoinbaseSplit asManyAsFit(long value, ClientClass kind, int budgetBytes) {
+    private static CoinbaseSplitSource.CoinbaseSplit maximumSplit(long value, ClientClass kind, int budgetBytes) {
         var output = new CoinbaseSplitSource.Output(Hex.decode("0014" + "fe".repeat(20)), 1);
         return new CoinbaseSplitSource.CoinbaseSplit(1, Collections.nCopies(500, output));
     }
@@ -92,12 +92,12 @@ final class FirmwarePool implements AutoCloseable {
     }
 
     /** Advances the clock and waits until the server has checked its timeouts. */
-    void let(Duration pass) throws IOException {
-        try (MinerSocket witness = new MinerSocket(address(), "127.0.0.9")) {
-            witness.ask("{\"id\":1,\"method\":\"mining.ping\"}");
-            aheadNs.addAndGet(pass.toNanos());
-            if (witness.read() != null) {
-                throw new IllegalStateException("a stranger who is silent for " + pass + " is ended");
+    void advanceClock(Duration duration) throws IOException {
+        try (MinerSocket idleProbe = new MinerSocket(address(), "127.0.0.9")) {
+            idleProbe.request("{\"id\":1,\"method\":\"mining.ping\"}");
+            clockOffsetNs.addAndGet(duration.toNanos());
+            if (idleProbe.read() != null) {
+                throw new IllegalStateException("a stranger who is silent for " + duration + " is ended");
             }
         }
     }
@@ -110,12 +110,12 @@ final class FirmwarePool implements AutoCloseable {
     private final class Clock implements PoolClock {
         @Override
         public long nanoTime() {
-            return System.nanoTime() + aheadNs.get();
+            return System.nanoTime() + clockOffsetNs.get();
         }
 
         @Override
         public long epochMillis() {
-            return System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(aheadNs.get());
+            return System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(clockOffsetNs.get());
         }
     }
 }

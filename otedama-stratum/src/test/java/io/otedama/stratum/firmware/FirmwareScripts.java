@@ -13,47 +13,47 @@ import java.util.List;
  */
 final class FirmwareScripts {
     /** The behaviour of a miner. */
-    interface Habits<M> {
-        void play(M machine) throws IOException;
+    interface Behaviour<M> {
+        void run(M miner) throws IOException;
     }
 
     /** @param source where this behaviour is documented */
-    record Script<M>(String name, String source, Habits<M> habits) {
+    record Script<M>(String name, String source, Behaviour<M> behaviour) {
         @Override
         public String toString() {
             return name;
         }
     }
 
-    static final List<Script<V1Machine>> V1 = List.of(
+    static final List<Script<ScriptedV1Miner>> V1 = List.of(
             new Script<>(
                     "NerdMiner: cuts coinbases to 255 bytes and lines to 4,096",
                     "BitMaker-hub/NerdMiner_v2 src/utils.cpp:231, src/stratum.h:15",
-                    machine -> machine.cutsCoinbasesTo(255)
+                    miner -> miner.truncatesCoinbasesTo(255)
                             .readsLinesUpTo(4_096)
                             .subscribes("NerdMinerV2/1.8.3")
                             .authorizes("x")
-                            .isToldADifficultyUpTo("0.00015")
+                            .hasDifficultyAtMost("0.00015")
                             .mines(1)),
             new Script<>(
                     "NerdMiner 1.7.0: leaves out leading zeros",
                     "BitMaker-hub/NerdMiner_v2 1.7.0, getNextExtranonce2 and tx_mining_submit",
-                    machine -> machine.cutsCoinbasesTo(255)
-                            .leavesZerosOut()
+                    miner -> miner.truncatesCoinbasesTo(255)
+                            .omitsLeadingZeros()
                             .subscribes("NerdMinerV2/1.7.0")
                             .authorizes("x")
                             .mines(1)),
             new Script<>(
                     "HAN solo miner: the same under another name",
                     "BitMaker-hub/NerdMiner_v2 src/stratum.cpp:61",
-                    machine -> machine.cutsCoinbasesTo(255)
+                    miner -> miner.truncatesCoinbasesTo(255)
                             .subscribes("HAN_SOLOminer/1.8.3")
                             .authorizes("x")
                             .mines(1)),
             new Script<>(
                     "LeafMiner: sends 4 bytes of extranonce2 whatever it is told, and cuts lines to 2,047",
                     "matteocrippa/leafminer src/model/job.cpp:91, src/network/network.cpp:16",
-                    machine -> machine.sendsExtranonce2Of(4)
+                    miner -> miner.sendsExtranonce2Of(4)
                             .readsLinesUpTo(2_047)
                             .subscribes("LeafMiner/0.0.17")
                             .authorizes("x")
@@ -61,14 +61,14 @@ final class FirmwareScripts {
             new Script<>(
                     "Bitaxe 2.0.5: says all at once and takes the next line for the answer",
                     "bitaxeorg/ESP-Miner#80, components/stratum/mining.c, main/tasks/asic_result_task.c:78",
-                    machine -> machine.crashesAbove(7_000)
+                    miner -> miner.crashesAbove(7_000)
                             .rolls(0x00002000)
-                            .introducesItselfInOneBreath("bitaxe/BM1366/v2.0.5")
+                            .pipelinesHandshake("bitaxe/BM1366/v2.0.5")
                             .mines(3)),
             new Script<>(
                     "Antminer S21 through MiningRigRentals: rolls versions and never asks",
                     "OCEAN-xyz/datum_gateway#214",
-                    machine -> machine.crashesAbove(2_250)
+                    miner -> miner.crashesAbove(2_250)
                             .rolls(0x00002000)
                             .subscribes("Antminer S21/Tue Mar 19 2024")
                             .authorizes("x")
@@ -76,7 +76,7 @@ final class FirmwareScripts {
             new Script<>(
                     "MiningRigRentals under a name of its own, which is assumed",
                     "OCEAN-xyz/datum_gateway#214, of a machine rented there",
-                    machine -> machine.crashesAbove(750)
+                    miner -> miner.crashesAbove(750)
                             .rolls(0x1fffe000)
                             .subscribes("MiningRigRentals.com/1.0")
                             .authorizes("x")
@@ -84,15 +84,15 @@ final class FirmwareScripts {
             new Script<>(
                     "NiceHash: refuses easy work, large coinbases and short extranonces",
                     "OCEAN-xyz/datum_gateway src/datum_stratum.c:1699, btccom/btcpool#112",
-                    machine -> machine.crashesAbove(500)
+                    miner -> miner.crashesAbove(500)
                             .subscribes("NiceHash/1.0.0")
-                            .hasExtranonce2Of(4)
+                            .hasExtranonce2OfAtLeast(4)
                             .authorizes("x")
-                            .isToldADifficultyFrom("500000")),
+                            .hasDifficultyAtLeast("500000")),
             new Script<>(
                     "cgminer: asks for version bits, rolls none and says so",
                     "ckolivas/cgminer util.c, configure_stratum_mining",
-                    machine -> machine.rolls(0)
+                    miner -> miner.rolls(0)
                             .configures("{\"version-rolling.mask\":\"ffffffff\"}")
                             .subscribes("cgminer/4.12.0")
                             .authorizes("x")
@@ -100,23 +100,23 @@ final class FirmwareScripts {
             new Script<>(
                     "bfgminer: begins each job that it is sent from the start",
                     "luke-jr/bfgminer util.c:2708",
-                    machine -> machine.subscribes("bfgminer/5.5.0")
+                    miner -> miner.subscribes("bfgminer/5.5.0")
                             .authorizes("x")
                             .mines(3)
-                            .sendsNonsense(22)
-                            .beginsTheJobThatComesFromTheStart()
+                            .sendsInvalidShares(22)
+                            .restartsNonceOnNextJob()
                             .mines(3)),
             new Script<>(
                     "cpuminer: finds nothing for a quarter of an hour, and says nothing",
                     "pooler/cpuminer: sends nothing but shares",
-                    machine -> machine.subscribes("cpuminer/2.5.1")
+                    miner -> miner.subscribes("cpuminer/2.5.1")
                             .authorizes("x")
                             .findsNothingFor(Duration.ofMinutes(15))
                             .mines(1)),
             new Script<>(
                     "Whatsminer: names no number of bits",
                     "OCEAN-xyz/datum_gateway src/datum_stratum.c:1683",
-                    machine -> machine.crashesAbove(6_500)
+                    miner -> miner.crashesAbove(6_500)
                             .rolls(0x00c00000)
                             .configures("{\"version-rolling.mask\":\"1fffe000\"}")
                             .subscribes("whatsminer/v1.1")
@@ -125,7 +125,7 @@ final class FirmwareScripts {
             new Script<>(
                     "Braiins OS: tells its tuner, not its size",
                     "OCEAN-xyz/datum_gateway src/datum_stratum.c:1693",
-                    machine -> machine.crashesAbove(2_250)
+                    miner -> miner.crashesAbove(2_250)
                             .rolls(0x1fffe000)
                             .configures(
                                     "{\"version-rolling.mask\":\"1fffe000\",\"version-rolling.min-bit-count\":\"16\"}")
@@ -135,7 +135,7 @@ final class FirmwareScripts {
             new Script<>(
                     "Antminer S19: 750 bytes of coinbase",
                     "OCEAN-xyz/datum_gateway src/datum_stratum.c:1738",
-                    machine -> machine.crashesAbove(750)
+                    miner -> miner.crashesAbove(750)
                             .rolls(0x00004000)
                             .configures("{\"version-rolling.mask\":\"1fffe000\",\"version-rolling.min-bit-count\":2}")
                             .subscribes("Antminer S19j Pro/Fri Dec 16 2022")
@@ -144,48 +144,47 @@ final class FirmwareScripts {
             new Script<>(
                     "a machine that nobody knows takes no more than an Antminer",
                     "OCEAN-xyz/datum_gateway src/datum_stratum.c:1738",
-                    machine -> machine.crashesAbove(750)
+                    miner -> miner.crashesAbove(750)
                             .subscribes("")
                             .authorizes("x")
                             .mines(3)));
 
-    static final List<Script<V2Machine>> V2 = List.of(
+    static final List<Script<ScriptedV2Miner>> V2 = List.of(
             new Script<>(
                     "Bitaxe: a standard channel, whose jobs it begins from the start each time",
                     "bitaxeorg/ESP-Miner main/tasks/create_jobs_task.c:159",
-                    machine -> machine.readsFramesUpTo(8_192)
+                    miner -> miner.readsFramesUpTo(8_192)
                             .setsUp("bitaxe", "BM1370", SetupFlags.REQUIRES_STANDARD_JOBS)
-                            .opensAStandardChannel(1e3f)
+                            .opensStandardChannel(1e3f)
                             .mines(3)
-                            .failsFor(22)
+                            .sendsInvalidShares(22)
                             .mines(3)),
             new Script<>(
                     "Bitaxe: frames of 8,192 bytes, one extended channel",
                     "bitaxeorg/ESP-Miner main/tasks/stratum_v2_task.c:28",
-                    machine -> machine.readsFramesUpTo(8_192)
+                    miner -> miner.readsFramesUpTo(8_192)
                             .setsUp("bitaxe", "BM1370", 0)
-                            .opensAnExtendedChannel(1e3f, 2)
+                            .opensExtendedChannel(1e3f, 2)
                             .mines(3)),
             new Script<>(
                     "reference translator: opens without machines, and waits for an answer on extensions",
                     "stratum-mining/sv2-apps miner-apps/translator",
-                    machine -> machine.setsUp("SRI", "Translator Proxy", 0)
-                            .needsToKnowOfExtension(2)
-                            .opensAnExtendedChannel(0, 6)
+                    miner -> miner.setsUp("SRI", "Translator Proxy", 0)
+                            .requestsExtension(2)
+                            .opensExtendedChannel(0, 6)
                             .mines(3)),
             new Script<>(
                     "reference translator: one channel for all machines, downstream_extranonce2_size = 8",
                     "stratum-mining/sv2-apps miner-apps/translator",
-                    machine -> machine.setsUp("SRI", "Translator Proxy", 0)
-                            .opensAnExtendedChannel(0, 10)
+                    miner -> miner.setsUp("SRI", "Translator Proxy", 0)
+                            .opensExtendedChannel(0, 10)
                             .mines(3)),
             new Script<>(
                     "reference translator: leaves when a target is easier than it takes",
                     "stratum-mining/sv2-apps miner-apps/translator, InitialTargetAboveMaxTarget",
-                    machine -> machine.takesTargetsUpTo(
-                                    Difficulty.of(10_000_000).toTarget(1))
+                    miner -> miner.acceptsTargetsUpTo(Difficulty.of(10_000_000).toTarget(1))
                             .setsUp("SRI", "Translator Proxy", 0)
-                            .opensAnExtendedChannel(1e12f, 6)));
+                            .opensExtendedChannel(1e12f, 6)));
 
     private FirmwareScripts() {}
 }

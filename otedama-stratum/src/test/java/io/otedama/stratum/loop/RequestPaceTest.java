@@ -18,7 +18,7 @@ class RequestPaceTest {
      * Cycles through the verdicts and returns the number of requests read. Null stands for a request that is not a
      * share.
      */
-    private static int read(@Nullable ShareVerdict... kinds) {
+    private static int requestsRead(@Nullable ShareVerdict... verdicts) {
         RequestRateLimiter pace = new RequestRateLimiter(
                 StratumLimits.builder()
                         .requestBurst(10)
@@ -29,7 +29,7 @@ class RequestPaceTest {
         for (long nowNs = 0; nowNs <= 10_000_000_000L; nowNs += 1_000_000) {
             while (pace.isReady(nowNs)) {
                 pace.onRequest(nowNs);
-                ShareVerdict verdict = kinds[count++ % kinds.length];
+                ShareVerdict verdict = verdicts[count++ % verdicts.length];
                 if (verdict != null) {
                     pace.onShare(verdict, false, nowNs);
                 }
@@ -40,23 +40,23 @@ class RequestPaceTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LOW_DIFFICULTY", "BAD_EXTRANONCE2", "UNAUTHORIZED", "TIME_TOO_NEW", "PENDING"})
-    void whatIsWrongOrCostsTheEngineStaysWithinTheLimit(ShareVerdict verdict) {
-        assertThat(read(verdict)).isBetween(LIMIT, LIMIT + 1);
+    void invalidOrExpensiveSharesStayWithinRequestLimit(ShareVerdict verdict) {
+        assertThat(requestsRead(verdict)).isBetween(LIMIT, LIMIT + 1);
     }
 
     @Test
-    void honestSharesInBetweenBuyNoOtherRequests() {
-        assertThat(read(new ShareVerdict[] {null})).isEqualTo(LIMIT);
-        assertThat(read(ShareVerdict.STALE, null) / 2).isLessThanOrEqualTo(LIMIT);
+    void interleavedHonestSharesDoNotRaiseLimitForOtherRequests() {
+        assertThat(requestsRead(new ShareVerdict[] {null})).isEqualTo(LIMIT);
+        assertThat(requestsRead(ShareVerdict.STALE, null) / 2).isLessThanOrEqualTo(LIMIT);
         ShareVerdict[] many = new ShareVerdict[10];
         Arrays.fill(many, 0, 9, ShareVerdict.OVERLOADED);
-        assertThat(read(many) / 10).isLessThanOrEqualTo(LIMIT);
+        assertThat(requestsRead(many) / 10).isLessThanOrEqualTo(LIMIT);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"OVERLOADED", "STALE", "JOB_NOT_FOUND"})
-    void honestSharesHaveALimitToo(ShareVerdict verdict) {
-        int most = LIMIT * (1 + RequestRateLimiter.SHARE_FACTOR) + 1;
-        assertThat(read(verdict)).isBetween(most - LIMIT, most);
+    void honestSharesHaveHigherButFiniteLimit(ShareVerdict verdict) {
+        int max = LIMIT * (1 + RequestRateLimiter.SHARE_FACTOR) + 1;
+        assertThat(requestsRead(verdict)).isBetween(max - LIMIT, max);
     }
 }

@@ -20,7 +20,7 @@ class ShareBatchTest {
             });
 
     @Test
-    void thoseOfOneTurnAreOneTurnOfTheLane() {
+    void sharesOfOneLoopIterationFormOneBatch() {
         ShareBatch shares = new ShareBatch(lane, tasks::add);
         shares.countShare();
         shares.countShare();
@@ -32,7 +32,7 @@ class ShareBatchTest {
     }
 
     @Test
-    void aLongTurnPassesSomeOnInBetween() {
+    void fullBatchIsFlushedEarly() {
         ShareBatch shares = new ShareBatch(lane, tasks::add);
         for (int i = 0; i < ShareBatch.MAX_SHARES; i++) {
             shares.countShare();
@@ -44,7 +44,7 @@ class ShareBatchTest {
     }
 
     @Test
-    void aLoopThatTakesNoMoreTasksHoldsNothing() {
+    void sharesAreFlushedAtOnceWhenLoopRejectsTasks() {
         ShareBatch shares = new ShareBatch(lane, task -> false);
         shares.countShare();
         shares.countShare();

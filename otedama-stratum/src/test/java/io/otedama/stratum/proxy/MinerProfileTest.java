@@ -24,16 +24,16 @@ class MinerProfileTest {
     private static final String ADDRESS = "1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2";
 
     @Test
-    void anAddressAloneGoesWithTheUserNameAndASecretDoesNot() {
+    void addressInPasswordIsAppendedToUserNameButSecretIsNot() {
         assertThat(MinerProfile.userIdentity("farm.one", ADDRESS + ",d=5,secretsecretsecretsecretsecret"))
                 .isEqualTo("farm.one." + ADDRESS);
     }
 
     @Test
-    void difficultiesAreAHashRateAndATarget() {
-        MinerProfile machine = MinerProfile.UNKNOWN.withOptions(PasswordOptions.parse("farm.one", "sd=5,000,md=64"));
-        assertThat(machine.maxTarget(1, HARD)).isEqualTo(Difficulty.of(64).toTarget(1));
-        assertThat(machine.hashrate(1))
+    void difficultyOptionsBecomeHashrateAndMaximumTarget() {
+        MinerProfile profile = MinerProfile.UNKNOWN.withOptions(PasswordOptions.parse("farm.one", "sd=5,000,md=64"));
+        assertThat(profile.maxTarget(1, HARD)).isEqualTo(Difficulty.of(64).toTarget(1));
+        assertThat(profile.hashrate(1))
                 .as("of a share of 8,192 each 5 s")
                 .isCloseTo(4_295_032_833f * 8_192 / 5, withinPercentage(1));
     }
@@ -43,27 +43,27 @@ class MinerProfileTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 65_536})
-    void aWishComesBackAsItWasWritten(long multiplier) {
-        for (String wish : List.of("0.15", "500", "4096", "50000", "123456.7")) {
-            for (MinerProfile machine : List.of(
-                    MinerProfile.UNKNOWN.withSuggestedDifficulty(wish),
-                    MinerProfile.UNKNOWN.withOptions(PasswordOptions.parse("farm.one", "sd=" + wish)),
+    void requestedDifficultyRoundTripsExactly(long multiplier) {
+        for (String requested : List.of("0.15", "500", "4096", "50000", "123456.7")) {
+            for (MinerProfile profile : List.of(
+                    MinerProfile.UNKNOWN.withSuggestedDifficulty(requested),
+                    MinerProfile.UNKNOWN.withOptions(PasswordOptions.parse("farm.one", "sd=" + requested)),
                     MinerProfile.UNKNOWN
-                            .withOptions(PasswordOptions.parse("farm.one", "d=" + wish))
+                            .withOptions(PasswordOptions.parse("farm.one", "d=" + requested))
                             .withSuggestedDifficulty("7"))) {
-                BigInteger hashes = new BigDecimal(Objects.requireNonNull(machine.hashrate(multiplier))).toBigInteger();
-                Difficulty pools = new PoissonVardiff(VardiffConfig.defaults())
+                BigInteger hashes = new BigDecimal(Objects.requireNonNull(profile.hashrate(multiplier))).toBigInteger();
+                Difficulty poolDifficulty = new PoissonVardiff(VardiffConfig.defaults())
                         .difficultyFor(hashes, multiplier)
-                        .max(Difficulty.notEasierThan(machine.maxTarget(multiplier, HARD), multiplier));
-                assertThat(machine.minerTargetFor(pools.toTarget(multiplier), multiplier)
+                        .max(Difficulty.notEasierThan(profile.maxTarget(multiplier, HARD), multiplier));
+                assertThat(profile.minerTargetFor(poolDifficulty.toTarget(multiplier), multiplier)
                                 .difficulty())
-                        .hasToString(wish);
+                        .hasToString(requested);
             }
         }
     }
 
     @Test
-    void whatNoPoolWillHearOfIsTold() {
+    void optionsThatCannotBeForwardedAreReported() {
         List<String> log = new ArrayList<>();
         String password = "c=BTC,d=fast,doge=" + ADDRESS;
         assertThat(MinerProfile.describeIgnoredOptions(PasswordOptions.parse("farm.one", password), password, log::add))

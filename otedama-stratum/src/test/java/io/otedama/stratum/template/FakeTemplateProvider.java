@@ -50,7 +50,7 @@ public final class FakeTemplateProvider implements AutoCloseable {
     private final @Nullable NoiseResponder noise;
     private final Thread thread;
     private final Map<Long, BlockTemplate> templates = new HashMap<>();
-    private final boolean speaking;
+    private final boolean responsive;
     private @Nullable V2Peer client;
     private @Nullable BlockTemplate tipTemplate;
     private long lastId;
@@ -78,9 +78,9 @@ public final class FakeTemplateProvider implements AutoCloseable {
     /** If set, the single output that is announced instead of the witness commitment. */
     public volatile byte @Nullable [] outputs;
 
-    private FakeTemplateProvider(@Nullable NoiseResponder noise, int port, boolean speaking) {
+    private FakeTemplateProvider(@Nullable NoiseResponder noise, int port, boolean responsive) {
         this.noise = noise;
-        this.speaking = speaking;
+        this.responsive = responsive;
         try {
             listener = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
@@ -146,9 +146,10 @@ public final class FakeTemplateProvider implements AutoCloseable {
     private void announceTemplate(long id, BlockTemplate template, boolean future) {
         List<Hash256> path = merklePath.apply(MerkleTree.coinbaseBranch(
                 template.transactions().stream().map(TemplateTransaction::txid).toList()));
-        byte[] given = outputs;
+        byte[] overrideOutputs = outputs;
         byte[] commitment = template.witnessCommitment();
-        byte[] demanded = given != null ? given : commitment == null ? new byte[0] : output(commitment);
+        byte[] requiredOutputs =
+                overrideOutputs != null ? overrideOutputs : commitment == null ? new byte[0] : output(commitment);
         send(new NewTemplate(
                 id,
                 future,
@@ -157,8 +158,8 @@ public final class FakeTemplateProvider implements AutoCloseable {
                 prefix(template),
                 0xfffffffeL,
                 template.coinbaseValue(),
-                demanded.length == 0 ? 0 : 1,
-                demanded,
+                requiredOutputs.length == 0 ? 0 : 1,
+                requiredOutputs,
                 template.height() - 1L,
                 path));
     }
@@ -244,38 +245,38 @@ public final class FakeTemplateProvider implements AutoCloseable {
             try (Socket socket = listener.accept();
                     V2Peer peer = new V2Peer(socket)) {
                 socket.setSoTimeout(0); // No read timeout: a client has nothing to send until it finds a block.
-                converse(peer);
+                serveClient(peer);
             } catch (IOException | HandshakeException | AssertionError e) {
                 // This client has disconnected; wait for the next one.
             } finally {
-                gone();
+                onClientClosed();
             }
         }
     }
 
-    private synchronized void gone() {
+    private synchronized void onClientClosed() {
         client = null;
         ready = false;
     }
 
-    private void converse(V2Peer peer) throws IOException, HandshakeException {
+    private void serveClient(V2Peer peer) throws IOException, HandshakeException {
         if (noise != null) {
-            NoiseResponder.Response answer = noise.respond(peer.readRaw(NoiseResponder.ACT1_BYTES));
-            peer.sendRaw(answer.act2());
-            peer.encrypted(answer.keys().sending(), answer.keys().receiving());
+            NoiseResponder.Response response = noise.respond(peer.readRaw(NoiseResponder.ACT1_BYTES));
+            peer.sendRaw(response.act2());
+            peer.encrypted(response.keys().sending(), response.keys().receiving());
         }
         synchronized (this) {
             client = peer;
             connections++;
         }
         for (Frame frame = peer.read(); frame != null; frame = peer.read()) {
-            if (speaking) {
-                take(frame);
+            if (responsive) {
+                handle(frame);
             }
         }
     }
 
-    private void take(Frame frame) {
+    private void handle(Frame frame) {
         switch (frame.type()) {
             case SETUP_CONNECTION -> {
                 int protocol = frame.as(SetupConnection.class).protocol();

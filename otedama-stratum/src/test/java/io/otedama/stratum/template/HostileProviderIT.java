@@ -13,25 +13,25 @@ import org.junit.jupiter.api.Test;
 /** Tests Template Providers that violate the protocol. */
 class HostileProviderIT extends ProviderRig {
     @Test
-    void aProviderWithoutTransactionsIsGivenUp() {
+    void timesOutWhenProviderSendsNoTransactions() {
         start(plain().withReplyTimeout(Duration.ofMillis(200)));
         await().until(provider::isServing);
         provider.silent = true;
-        provider.publish(SampleTemplates.on(100, 1), true);
+        provider.publish(SampleTemplates.atHeight(100, 1), true);
         awaitError("no transactions of a template within");
         provider.silent = false;
         awaitUpdate(1);
     }
 
     @Test
-    void aSilentServerIsGivenUp() {
+    void timesOutWhenProviderIsSilent() {
         provider.close();
         provider = FakeTemplateProvider.mute();
         start(plain().withReplyTimeout(Duration.ofMillis(50)));
         awaitError("timed out waiting for the handshake");
     }
 
-    private void againstAMuteServer() {
+    private void startAgainstMuteServer() {
         provider.close();
         provider = FakeTemplateProvider.mute();
         start(plain());
@@ -39,15 +39,15 @@ class HostileProviderIT extends ProviderRig {
     }
 
     @Test
-    void aRefusalIsToldWithItsCode() {
-        againstAMuteServer();
+    void rejectedSetupIsReportedWithErrorCode() {
+        startAgainstMuteServer();
         provider.send(new SetupConnectionError(0, "unsupported-protocol"));
         awaitError("rejected SetupConnection: unsupported-protocol");
     }
 
     @Test
-    void whatHasNoPlaceEndsTheConnection() {
-        againstAMuteServer();
+    void unexpectedMessageDuringSetupClosesConnection() {
+        startAgainstMuteServer();
         provider.send(new TransactionDataRequest(1));
         awaitError("during the setup");
         await().until(() -> provider.connections() > 1);
@@ -56,28 +56,28 @@ class HostileProviderIT extends ProviderRig {
     }
 
     @Test
-    void aTruncatedMessageEndsTheConnection() {
+    void truncatedMessageClosesConnection() {
         startServing();
         provider.sendRaw(new byte[] {0, 0, 0x71, 8, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0});
         awaitError("NewTemplate.future_template: expected 1 bytes");
     }
 
     @Test
-    void aMessageThatClaimsTooMuchEndsTheConnection() {
+    void oversizedMessageClosesConnection() {
         startServing();
         provider.sendRaw(new byte[] {0, 0, 0x74, (byte) 0xff, (byte) 0xff, (byte) 0xff});
         awaitError("claims 16777215 bytes");
     }
 
     @Test
-    void aBlockWithoutATemplateEndsTheConnection() {
+    void prevHashForUnknownTemplateClosesConnection() {
         startServing();
-        provider.announceTip(99, SampleTemplates.on(100, 1));
+        provider.announceTip(99, SampleTemplates.atHeight(100, 1));
         awaitError("names template 99, which was not announced");
     }
 
     @Test
-    void garbageHarmsNobody() {
+    void recoversAfterRandomGarbage() {
         long seed = SeededRandom.seedFor(HostileProviderIT.class);
         Random random = new Random(seed);
         start(plain());
@@ -94,7 +94,7 @@ class HostileProviderIT extends ProviderRig {
             provider.sendRaw(bytes);
         }
         provider.drop();
-        provider.publish(SampleTemplates.on(100, 1), true);
+        provider.publish(SampleTemplates.atHeight(100, 1), true);
         await("seed " + seed).until(() -> !updates.isEmpty());
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 
 /** Base of tests with a node and a fake Template Provider on loopback. */
 abstract class ProviderRig {
-    static final Duration LONG = Duration.ofMinutes(1);
+    static final Duration LONG_TIMEOUT = Duration.ofMinutes(1);
 
     protected final FakeNode inner = new FakeNode(FakeNode.EASY_BITS);
     protected final List<TemplateUpdate> updates = new CopyOnWriteArrayList<>();
@@ -36,11 +36,11 @@ abstract class ProviderRig {
     }
 
     protected TemplateProviderConfig plain() {
-        return quick(TemplateProviderConfig.plain("127.0.0.1", provider.port()));
+        return withFastReconnect(TemplateProviderConfig.plain("127.0.0.1", provider.port()));
     }
 
-    protected static TemplateProviderConfig quick(TemplateProviderConfig config) {
-        return config.withPatience(LONG)
+    protected static TemplateProviderConfig withFastReconnect(TemplateProviderConfig config) {
+        return config.withPatience(LONG_TIMEOUT)
                 .withReconnect(ReconnectPolicy.exponential(Duration.ofMillis(5), Duration.ofMillis(20)));
     }
 
@@ -63,8 +63,8 @@ abstract class ProviderRig {
         return updates.get(number - 1);
     }
 
-    protected void awaitError(String part) {
-        await().untilAsserted(() -> assertThat(errors).anyMatch(e -> e.contains(part)));
+    protected void awaitError(String expectedText) {
+        await().untilAsserted(() -> assertThat(errors).anyMatch(e -> e.contains(expectedText)));
     }
 
     protected BlockSubmitter submitter() {

@@ -24,7 +24,7 @@ class RawTransactionTest {
     }
 
     @Test
-    void hashesAndWeightAreThoseOfTheNode() {
+    void hashesAndWeightMatchNode() {
         for (TemplateTransaction sample : samples()) {
             TemplateTransaction read = RawTransaction.ofTemplate(sample.data(), sha);
             assertThat(read.txid()).isEqualTo(sample.txid());
@@ -34,11 +34,11 @@ class RawTransactionTest {
     }
 
     @Test
-    void everyTruncationIsRefused() {
+    void rejectsEveryTruncation() {
         for (TemplateTransaction sample : samples()) {
             for (int length = 0; length < sample.data().length; length++) {
-                byte[] cut = Arrays.copyOf(sample.data(), length);
-                assertThatThrownBy(() -> RawTransaction.ofTemplate(cut, sha))
+                byte[] truncated = Arrays.copyOf(sample.data(), length);
+                assertThatThrownBy(() -> RawTransaction.ofTemplate(truncated, sha))
                         .as("%d of %d bytes", length, sample.data().length)
                         .isInstanceOf(IllegalArgumentException.class);
             }
@@ -46,7 +46,7 @@ class RawTransactionTest {
     }
 
     @Test
-    void bytesBehindATransactionAreRefused() {
+    void rejectsTrailingBytes() {
         byte[] data = SampleTemplates.legacy(1).data();
         assertThatThrownBy(() -> RawTransaction.ofTemplate(Arrays.copyOf(data, data.length + 1), sha))
                 .hasMessageContaining("1 bytes follow");
@@ -54,7 +54,7 @@ class RawTransactionTest {
 
     /** The last transaction of a Litecoin block belongs to its extension block, for which the protocol has no field. */
     @Test
-    void anExtensionBlocksTransactionIsRefused() {
+    void rejectsExtensionBlockTransaction() {
         List<TemplateTransaction> node =
                 TemplateSample.of("litecoin_regtest_gbt.json").template().transactions();
         assertThatThrownBy(() ->
@@ -63,7 +63,7 @@ class RawTransactionTest {
     }
 
     @Test
-    void aCountThatIsALieCostsNothing() {
+    void hugeInputCountFailsAsTruncated() {
         byte[] data = new byte[20];
         data[4] = (byte) 0xff; // Claims 2^64 - 1 inputs.
         Arrays.fill(data, 5, 13, (byte) 0xff);
@@ -81,14 +81,14 @@ class RawTransactionTest {
         "000101,  00,     01,     00,     01fd010051, shortest form",
         "000101,  00,     01,     00,     00,         no input has a witness",
     })
-    void whatNoNodeReadsIsRefused(
-            String inputs, String script, String outputs, String payee, String witness, String why) {
+    void rejectsEncodingsThatBitcoinCoreRejects(
+            String inputs, String script, String outputs, String payee, String witness, String expectedMessage) {
         String input = "11".repeat(36) + script + "ffffffff";
         String output = "0100000000000000" + payee;
         byte[] data = Hex.decode("02000000" + inputs + input + outputs + output + witness + "00000000");
 
         assertThatThrownBy(() -> RawTransaction.ofTemplate(data, sha))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(why);
+                .hasMessageContaining(expectedMessage);
     }
 }

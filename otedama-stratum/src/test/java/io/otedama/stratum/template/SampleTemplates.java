@@ -25,20 +25,21 @@ public final class SampleTemplates {
         String body = "01" + OUTPOINT + "00" + "ffffffff" + OUTPUTS;
         String lockTime = Hex.encode(new byte[] {(byte) salt, 0, 0, 0});
         byte[] stripped = Hex.decode("02000000" + body + lockTime);
-        byte[] whole = Hex.decode("02000000" + "0001" + body + "02" + "03aabbcc" + "00" + lockTime);
+        byte[] serialized = Hex.decode("02000000" + "0001" + body + "02" + "03aabbcc" + "00" + lockTime);
         return new TemplateTransaction(
-                whole, Sha256d.of(stripped), Sha256d.of(whole), 0, 3L * stripped.length + whole.length);
+                serialized, Sha256d.of(stripped), Sha256d.of(serialized), 0, 3L * stripped.length + serialized.length);
     }
 
     /** Returns a transaction without a witness. */
     public static TemplateTransaction legacy(int salt) {
-        byte[] whole = Hex.decode("01000000" + "01" + OUTPOINT + "0151" + "feffffff" + OUTPUTS
+        byte[] serialized = Hex.decode("01000000" + "01" + OUTPOINT + "0151" + "feffffff" + OUTPUTS
                 + Hex.encode(new byte[] {(byte) salt, 0, 0, 0}));
-        return new TemplateTransaction(whole, Sha256d.of(whole), Sha256d.of(whole), 0, 4L * whole.length);
+        return new TemplateTransaction(
+                serialized, Sha256d.of(serialized), Sha256d.of(serialized), 0, 4L * serialized.length);
     }
 
     /** Returns a template at the given height; {@code salt} makes its previous block unique. */
-    public static BlockTemplate on(int height, int salt, TemplateTransaction... transactions) {
+    public static BlockTemplate atHeight(int height, int salt, TemplateTransaction... transactions) {
         byte[] previous = new byte[Hash256.BYTES];
         previous[0] = (byte) salt;
         previous[1] = (byte) height;

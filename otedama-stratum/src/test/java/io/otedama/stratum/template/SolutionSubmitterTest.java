@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 /** Tests the submission of found blocks to the Template Provider. */
 class SolutionSubmitterTest extends ProviderRig {
     @Test
-    void aSolutionOfAnEarlierTemplateGoesToThatTemplate() throws Exception {
+    void solutionForEarlierTemplateIsSubmittedForThatTemplate() throws Exception {
         startServing();
-        provider.publish(SampleTemplates.on(100, 1, SampleTemplates.segwit(1), SampleTemplates.legacy(2)), true);
+        provider.publish(SampleTemplates.atHeight(100, 1, SampleTemplates.segwit(1), SampleTemplates.legacy(2)), true);
         BlockTemplate first = awaitUpdate(1).template();
-        provider.publish(SampleTemplates.on(100, 1), false);
+        provider.publish(SampleTemplates.atHeight(100, 1), false);
         awaitUpdate(2);
-        provider.publish(SampleTemplates.on(101, 1), true);
+        provider.publish(SampleTemplates.atHeight(101, 1), true);
         awaitUpdate(3);
 
         byte[] block = SampleTemplates.block(first, 77);
@@ -34,14 +34,14 @@ class SolutionSubmitterTest extends ProviderRig {
     }
 
     @Test
-    void aBlockOfAnotherTemplateIsNotSent() {
+    void blockOfUnknownTemplateIsNotSent() {
         startServing();
-        provider.publish(SampleTemplates.on(100, 1), true);
+        provider.publish(SampleTemplates.atHeight(100, 1), true);
         awaitUpdate(1);
-        SubmitResult other = submit(SampleTemplates.block(SampleTemplates.on(100, 2), 1));
+        SubmitResult other = submit(SampleTemplates.block(SampleTemplates.atHeight(100, 2), 1));
         assertThat(other.outcome()).isEqualTo(Outcome.REJECTED);
         SubmitResult otherPath =
-                submit(SampleTemplates.block(SampleTemplates.on(100, 1, SampleTemplates.segwit(1)), 1));
+                submit(SampleTemplates.block(SampleTemplates.atHeight(100, 1, SampleTemplates.segwit(1)), 1));
         assertThat(otherPath.outcome()).isEqualTo(Outcome.REJECTED);
         for (int length : new int[] {0, 79, 80, 81, 100}) {
             assertThat(submit(new byte[length]).outcome()).isEqualTo(Outcome.REJECTED);
@@ -50,9 +50,9 @@ class SolutionSubmitterTest extends ProviderRig {
     }
 
     @Test
-    void withoutAConnectionASubmissionIsToBeTriedAgain() {
+    void submissionWhileDisconnectedThrowsRetryableError() {
         startServing();
-        provider.publish(SampleTemplates.on(100, 1), true);
+        provider.publish(SampleTemplates.atHeight(100, 1), true);
         BlockTemplate template = awaitUpdate(1).template();
         provider.close();
         await().until(() -> !errors.isEmpty());

@@ -28,7 +28,7 @@ class TemplateDialogFuzzTest {
     private static final int ROUNDS = 20_000;
     private static final EventLoop NEVER_RUNS = new DefaultEventLoop();
 
-    private static final class Nothing implements TemplateIntake.Sink {
+    private static final class CountingSink implements TemplateIntake.Sink {
 
         private int delivered;
 
@@ -41,9 +41,9 @@ class TemplateDialogFuzzTest {
         public void onRejected(String why, boolean noWork) {}
     }
 
-    private static byte[] conversation() {
+    private static byte[] validFrames() {
         FrameWriter out = new FrameWriter();
-        BlockTemplate template = SampleTemplates.on(100, 1, SampleTemplates.segwit(1));
+        BlockTemplate template = SampleTemplates.atHeight(100, 1, SampleTemplates.segwit(1));
         new SetupConnectionSuccess(2, 0).encode(out);
         for (long id = 1; id <= 2; id++) {
             new NewTemplate(
@@ -78,47 +78,47 @@ class TemplateDialogFuzzTest {
      * @return the number of templates delivered
      */
     private static int run(byte[] frames) {
-        Nothing nothing = new Nothing();
-        TemplateIntake intake = new TemplateIntake(new AnnouncedTable(), PoolClock.system(), nothing);
+        CountingSink sink = new CountingSink();
+        TemplateIntake intake = new TemplateIntake(new AnnouncedTable(), PoolClock.system(), sink);
         TemplateProviderConfig config = TemplateProviderConfig.plain("127.0.0.1", 8442);
-        InetSocketAddress nowhere = InetSocketAddress.createUnresolved(config.host(), config.port());
-        ProviderConnection dialog = new ProviderConnection(
-                config, 1, nowhere, NEVER_RUNS, (why, words) -> {}, intake); // The connection is never opened.
-        dialog.begin();
+        InetSocketAddress unresolved = InetSocketAddress.createUnresolved(config.host(), config.port());
+        ProviderConnection connection = new ProviderConnection(
+                config, 1, unresolved, NEVER_RUNS, (why, words) -> {}, intake); // The connection is never opened.
+        connection.begin();
         int at = 0;
-        while (dialog.isReady() && frames.length - at >= FrameHeader.BYTES) {
+        while (connection.isReady() && frames.length - at >= FrameHeader.BYTES) {
             int length = FrameHeader.payloadBytes(frames, at);
             int payload = at + FrameHeader.BYTES;
             if (length > frames.length - payload) {
-                return nothing.delivered;
+                return sink.delivered;
             }
             MessageType type =
                     MessageType.find(FrameHeader.extensionType(frames, at), FrameHeader.messageType(frames, at));
             try {
                 if (type != null) {
-                    dialog.onMessage(new MessageReader().wrap(type, frames, payload, length));
+                    connection.onMessage(new MessageReader().wrap(type, frames, payload, length));
                 }
             } catch (FrameException e) {
-                return nothing.delivered;
+                return sink.delivered;
             } catch (ProtocolException e) {
                 break;
             }
             at = payload + length;
         }
         intake.redeliver();
-        return nothing.delivered;
+        return sink.delivered;
     }
 
     @FuzzTest
-    void anyBytes(byte[] frames) {
+    void arbitraryBytesNeverThrow(byte[] frames) {
         run(frames);
     }
 
     @Test
-    void aConversationWithAFewOtherBytes() {
+    void mutatedConversationNeverThrows() {
         long seed = SeededRandom.seedFor(TemplateDialogFuzzTest.class);
         SplittableRandom random = new SplittableRandom(seed);
-        byte[] good = conversation();
+        byte[] good = validFrames();
         assertThat(run(good)).as("two templates and the last again").isEqualTo(3);
         for (int round = 0; round < ROUNDS; round++) {
             byte[] bytes = good.clone();

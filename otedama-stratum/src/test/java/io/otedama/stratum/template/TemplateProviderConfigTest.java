@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the parsing and validation of Template Provider settings. */
 class TemplateProviderConfigTest {
     @Test
-    void aPlainConnectionLeavesThisMachineNever() {
+    void plaintextIsAllowedOnlyOnLoopback() {
         for (String host : List.of("127.0.0.1", "::1", "localhost")) {
             assertThat(TemplateProviderConfig.plain(host, 8442).host()).isEqualTo(host);
         }
@@ -22,7 +22,7 @@ class TemplateProviderConfigTest {
     }
 
     @Test
-    void addressesAreReadStrictly() {
+    void addressesAreParsedStrictly() {
         assertThat(TemplateProviderConfig.parse("[::1]:8442").name()).isEqualTo("template-provider [::1]:8442");
         TemplateProviderConfig whole = TemplateProviderConfig.parse(
                 "stratum2+tcp://tp.example:8442/9bXiEd8boQVhq7WddEcERUL5tyyJVFYdU8th3HfbNXK3Yw6GRXh");

@@ -15,7 +15,7 @@ class TemplateProviderSourceTest extends TemplateSourceContract {
         TemplateProviderNode node =
                 new TemplateProviderNode(inner, TemplateProviderConfig.plain("127.0.0.1", provider.port()));
         return new Fixture() {
-            private BlockTemplate work = SampleTemplates.on(100, 1);
+            private BlockTemplate work = SampleTemplates.atHeight(100, 1);
 
             @Override
             public TemplateSource source() {
@@ -35,7 +35,7 @@ class TemplateProviderSourceTest extends TemplateSourceContract {
 
             @Override
             public void newTip() {
-                work = SampleTemplates.on(work.height() + 1, 1);
+                work = SampleTemplates.atHeight(work.height() + 1, 1);
                 provider.publish(work, true);
             }
 

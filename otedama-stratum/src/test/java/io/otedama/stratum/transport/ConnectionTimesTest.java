@@ -16,12 +16,12 @@ class ConnectionTimesTest {
                     .build(),
             0);
 
-    private Timeout late(long nowNs, boolean amidMessage) {
-        return times.check(nowNs, true, true, amidMessage);
+    private Timeout late(long nowNs, boolean midMessage) {
+        return times.check(nowNs, true, true, midMessage);
     }
 
     @Test
-    void whoeverDoesNotLogInIsLateHoweverMuchHeSays() {
+    void handshakeTimesOutDespiteIncomingBytes() {
         times.onBytes(5 * SECOND - 1);
         assertThat(times.check(5 * SECOND - 1, false, false, false)).isEqualTo(Timeout.NO);
         assertThat(times.check(5 * SECOND, false, false, false)).isEqualTo(Timeout.SILENT);
@@ -29,21 +29,21 @@ class ConnectionTimesTest {
     }
 
     @Test
-    void whoeverMayBeSilentIsNeverLate() {
+    void connectionAllowedToIdleNeverTimesOut() {
         times.onBytes(SECOND);
         assertThat(times.check(21 * SECOND, true, false, false)).isEqualTo(Timeout.SILENT);
         assertThat(times.check(21 * SECOND, true, true, false)).isEqualTo(Timeout.NO);
     }
 
     @Test
-    void aMessageThatDoesNotEndIsStuckAtTheLimitAndNotBefore() {
+    void incompleteMessageTimesOutExactlyAtLimit() {
         assertThat(late(0, false)).isEqualTo(Timeout.NO);
         assertThat(late(2 * SECOND - 1, true)).isEqualTo(Timeout.NO);
         assertThat(late(2 * SECOND, true)).isEqualTo(Timeout.SLOW_MESSAGE);
     }
 
     @Test
-    void eachMessageHasItsOwnTime() {
+    void messageTimeoutRestartsForEachMessage() {
         for (int second = 2; second < 20; second += 2) {
             times.onMessage();
             assertThat(late(second * SECOND, true)).isEqualTo(Timeout.NO);
@@ -52,7 +52,7 @@ class ConnectionTimesTest {
     }
 
     @Test
-    void silenceBetweenMessagesDoesNotCount() {
+    void idleTimeDoesNotCountTowardsMessageTimeout() {
         for (int second = 2; second < 20; second += 2) {
             assertThat(late(second * SECOND, false)).isEqualTo(Timeout.NO);
         }

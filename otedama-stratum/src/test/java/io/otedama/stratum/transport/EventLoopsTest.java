@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class EventLoopsTest {
     @Test
-    void anInterruptedCallerWaitsForTheThreadsToo() throws Exception {
+    void closeWaitsForThreadsEvenWhenInterrupted() throws Exception {
         for (int round = 0; round < 50; round++) { // Repeated, because a thread outlives its loop only briefly.
             EventLoops loops = new EventLoops("interrupted", 1, 2, false);
             List<Thread> threads = new ArrayList<>();
@@ -20,9 +20,9 @@ class EventLoopsTest {
             Thread.currentThread().interrupt();
             loops.close();
 
-            List<Thread> left = threads.stream().filter(Thread::isAlive).toList();
+            List<Thread> stillAlive = threads.stream().filter(Thread::isAlive).toList();
             assertThat(Thread.interrupted()).isTrue();
-            assertThat(left).isEmpty();
+            assertThat(stillAlive).isEmpty();
         }
     }
 }

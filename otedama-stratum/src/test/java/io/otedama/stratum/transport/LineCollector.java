@@ -9,14 +9,14 @@ import java.util.List;
 final class LineCollector implements LineSink {
     final List<String> lines = new ArrayList<>();
     final LineDecoder decoder;
-    private boolean open = true;
+    private boolean ready = true;
 
     LineCollector(int maxLineBytes, int maxPendingBytes) {
         decoder = new LineDecoder(maxLineBytes, maxPendingBytes, new byte[maxLineBytes]);
     }
 
-    void open(boolean value) {
-        open = value;
+    void setReady(boolean value) {
+        ready = value;
     }
 
     LineDecoder.Outcome feed(String text) {
@@ -38,7 +38,7 @@ final class LineCollector implements LineSink {
 
     @Override
     public boolean isReady() {
-        return open;
+        return ready;
     }
 
     @Override

@@ -14,14 +14,14 @@ class LineDecoderFuzzTest {
         if (input.length == 0) {
             return;
         }
-        int piece = (input[0] & 0xff) + 1;
+        int chunkSize = (input[0] & 0xff) + 1;
         LineCollector collector = new LineCollector(64, 1_024);
         LineDecoder.Outcome outcome = LineDecoder.Outcome.OK;
-        for (int at = 0; at < input.length && outcome == LineDecoder.Outcome.OK; at += piece) {
-            collector.open(at % 3 != 1);
-            outcome = collector.feed(input, at, Math.min(input.length, at + piece));
+        for (int at = 0; at < input.length && outcome == LineDecoder.Outcome.OK; at += chunkSize) {
+            collector.setReady(at % 3 != 1);
+            outcome = collector.feed(input, at, Math.min(input.length, at + chunkSize));
         }
-        collector.open(true);
+        collector.setReady(true);
         if (outcome == LineDecoder.Outcome.OK) {
             outcome = collector.resume();
         }

@@ -17,7 +17,7 @@ class LineDecoderTest {
     }
 
     @Test
-    void lineFeedAndCarriageReturnEndLinesAndEmptyOnesAreSkipped() {
+    void splitsAtLfOrCrLfAndSkipsEmptyLines() {
         assertThat(lines.feed("a\nb\r\n\n\r\nc")).isEqualTo(OK);
         assertThat(lines.lines).containsExactly("a", "b");
         assertThat(lines.decoder.pendingBytes()).isEqualTo(1);
@@ -27,7 +27,7 @@ class LineDecoderTest {
     }
 
     @Test
-    void lineLimit() {
+    void rejectsLineAboveLimit() {
         assertThat(lines.feed("1234567890\n")).isEqualTo(OK);
         assertThat(lines.feed("1234567890")).as("unfinished, at the limit").isEqualTo(OK);
         assertThat(lines.feed("\n")).isEqualTo(OK);
@@ -36,28 +36,28 @@ class LineDecoderTest {
     }
 
     @Test
-    void unfinishedLineLimit() {
+    void rejectsUnterminatedLineAboveLimit() {
         assertThat(lines.feed("12345678901")).isEqualTo(LINE_TOO_LONG);
         assertThat(lines.lines).isEmpty();
     }
 
     @Test
-    void pendingLimit() {
-        lines.open(false);
+    void limitsPendingBytesAcrossReads() {
+        lines.setReady(false);
         assertThat(lines.feed("a\n".repeat(5))).isEqualTo(OK);
         assertThat(lines.feed("a\n".repeat(5))).as("at the limit").isEqualTo(OK);
         assertThat(lines.feed("a")).as("one past").isEqualTo(TOO_MUCH_PENDING);
-        lines.open(true);
+        lines.setReady(true);
         assertThat(lines.resume()).isEqualTo(OK);
         assertThat(lines.lines).hasSize(10);
     }
 
     @Test
-    void pendingLimitOfOneRead() {
-        lines.open(false);
+    void limitsPendingBytesInSingleRead() {
+        lines.setReady(false);
         assertThat(lines.feed("a\n".repeat(10))).isEqualTo(OK);
         LineCollector other = new LineCollector(10, 20);
-        other.open(false);
+        other.setReady(false);
         assertThat(other.feed("a\n".repeat(10) + "b")).isEqualTo(TOO_MUCH_PENDING);
         other.release();
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** An event loop that is shut down while it runs a task must still close its sockets. */
 class LoopGroupTest {
     @Test
-    void ofAServer() throws Exception {
+    void serverLoopClosesSocketsOnShutdown() throws Exception {
         try (EventLoops loops = new EventLoops("test", 0, 1, false)) {
             EventLoop loop = loops.loops().get(0);
             assertClosed(loop, () -> {
@@ -27,12 +27,12 @@ class LoopGroupTest {
     }
 
     @Test
-    void ofAClient() throws Exception {
+    void clientLoopClosesSocketsOnShutdown() throws Exception {
         OwnLoop own = new OwnLoop("test");
         assertClosed(own.loop(), () -> own.close(0));
     }
 
-    private static void assertClosed(EventLoop loop, Runnable end) throws Exception {
+    private static void assertClosed(EventLoop loop, Runnable shutdown) throws Exception {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Channel channel = new Bootstrap()
                     .group(loop)
@@ -42,7 +42,7 @@ class LoopGroupTest {
                     .sync()
                     .channel();
             try (Socket accepted = other.accept()) {
-                loop.execute(end);
+                loop.execute(shutdown);
                 assertThat(loop.terminationFuture().await().isSuccess()).isTrue();
                 assertThat(channel.isOpen()).isFalse();
                 assertThat(accepted.getInputStream().read()).isEqualTo(-1);

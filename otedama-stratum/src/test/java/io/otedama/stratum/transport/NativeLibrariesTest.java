@@ -16,7 +16,7 @@ class NativeLibrariesTest {
                 "META-INF/native/libnetty_transport_native_epoll_aarch_64.so",
                 "fr/acinq/secp256k1/jni/native/mingw-x86_64/secp256k1-jni.dll"
             })
-    void isOnTheClassPath(String library) {
+    void nativeLibraryIsOnClassPath(String library) {
         assertThat(ClassLoader.getSystemResource(library)).isNotNull();
     }
 }

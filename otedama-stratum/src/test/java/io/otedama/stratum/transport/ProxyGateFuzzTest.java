@@ -15,20 +15,20 @@ class ProxyGateFuzzTest {
         if (input.length == 0) {
             return;
         }
-        int piece = (input[0] & 0xff) + 1;
+        int chunkSize = (input[0] & 0xff) + 1;
         byte[] bytes = Arrays.copyOfRange(input, 1, input.length);
         ProxyRig rig = new ProxyRig(1);
-        rig.feed(bytes, piece);
-        assertThat(rig.known.size() + rig.refused()).isLessThanOrEqualTo(1);
-        byte[] through = rig.through.toByteArray();
-        if (!rig.known.isEmpty()) {
-            assertThat(Arrays.copyOfRange(bytes, bytes.length - through.length, bytes.length))
-                    .isEqualTo(through);
+        rig.feed(bytes, chunkSize);
+        assertThat(rig.clientAddresses.size() + rig.rejectedCount()).isLessThanOrEqualTo(1);
+        byte[] forwarded = rig.forwarded.toByteArray();
+        if (!rig.clientAddresses.isEmpty()) {
+            assertThat(Arrays.copyOfRange(bytes, bytes.length - forwarded.length, bytes.length))
+                    .isEqualTo(forwarded);
         } else {
-            assertThat(through).isEmpty();
+            assertThat(forwarded).isEmpty();
         }
-        rig.pass(1_100);
-        assertThat(rig.known.size() + rig.refused()).isEqualTo(1);
+        rig.advanceMillis(1_100);
+        assertThat(rig.clientAddresses.size() + rig.rejectedCount()).isEqualTo(1);
         rig.close();
         assertThat(rig.gate.waiting()).isZero();
     }

@@ -20,8 +20,8 @@ final class ProxyRig {
 
     final InMemoryMetrics metrics = new InMemoryMetrics();
     final ProxyGate gate;
-    final List<InetAddress> known = new ArrayList<>();
-    final ByteArrayOutputStream through = new ByteArrayOutputStream();
+    final List<InetAddress> clientAddresses = new ArrayList<>();
+    final ByteArrayOutputStream forwarded = new ByteArrayOutputStream();
     final EmbeddedChannel channel;
 
     ProxyRig(int maxWaiting) {
@@ -33,14 +33,14 @@ final class ProxyRig {
         EmbeddedChannel opened = new EmbeddedChannel();
         opened.freezeTime();
         gate.await(opened, PROXY, (c, address) -> {
-            known.add(address);
+            clientAddresses.add(address);
             c.pipeline().addLast(new ChannelInboundHandlerAdapter() {
                 @Override
                 public void channelRead(ChannelHandlerContext ctx, Object message) {
                     ByteBuf bytes = (ByteBuf) message;
                     byte[] read = new byte[bytes.readableBytes()];
                     bytes.readBytes(read);
-                    through.writeBytes(read);
+                    forwarded.writeBytes(read);
                     bytes.release();
                 }
             });
@@ -54,9 +54,9 @@ final class ProxyRig {
     }
 
     /** Feeds the bytes in chunks of the given size while the connection is open. */
-    ProxyRig feed(byte[] bytes, int piece) {
-        for (int at = 0; at < bytes.length && channel.isOpen(); at += piece) {
-            byte[] part = Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + piece));
+    ProxyRig feed(byte[] bytes, int chunkSize) {
+        for (int at = 0; at < bytes.length && channel.isOpen(); at += chunkSize) {
+            byte[] part = Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + chunkSize));
             channel.writeInbound(
                     PooledByteBufAllocator.DEFAULT.buffer(part.length).writeBytes(part));
             channel.runPendingTasks();
@@ -64,13 +64,13 @@ final class ProxyRig {
         return this;
     }
 
-    void pass(long millis) {
+    void advanceMillis(long millis) {
         channel.advanceTimeBy(millis, TimeUnit.MILLISECONDS);
         channel.runScheduledPendingTasks();
         channel.runPendingTasks();
     }
 
-    long refused() {
+    long rejectedCount() {
         return metrics.snapshot().counters().getOrDefault("stratum.proxy.refused", 0L);
     }
 

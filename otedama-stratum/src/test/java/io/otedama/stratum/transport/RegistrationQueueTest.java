@@ -46,7 +46,7 @@ class RegistrationQueueTest {
     }
 
     @Test
-    void aTaskWaitsBehindOneAcceptedConnectionAtMost() throws Exception {
+    void taskWaitsBehindAtMostOneAcceptedConnection() throws Exception {
         loop.execute(busy::join);
         acceptAll();
         Future<Long> registeredBeforeTheTask = loop.submit(this::registered);
@@ -57,7 +57,7 @@ class RegistrationQueueTest {
     }
 
     @Test
-    void connectionsThatWaitAreClosedWhenTheLoopEnds() throws IOException {
+    void queuedConnectionsAreClosedOnLoopShutdown() throws IOException {
         loop.execute(busy::join);
         acceptAll();
         group.shutdownAndWait(0);
@@ -67,7 +67,7 @@ class RegistrationQueueTest {
     }
 
     @Test
-    void connectionsThatArriveAfterTheLoopHasEndedAreClosed() throws IOException {
+    void connectionsAcceptedAfterLoopShutdownAreClosed() throws IOException {
         group.shutdownAndWait(EventLoops.CLOSE_SECONDS);
         await().until(group::isTerminated);
         acceptAll();

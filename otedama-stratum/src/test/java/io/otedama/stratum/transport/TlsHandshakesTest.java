@@ -18,22 +18,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TlsHandshakesTest {
     @Test
-    void onlySoManyHandshakesAreUnderWay(@TempDir Path directory) throws IOException {
+    void limitsConcurrentHandshakes(@TempDir Path directory) throws IOException {
         InMemoryMetrics metrics = new InMemoryMetrics();
         TlsKeeper keeper = TlsKeeper.open(
                 TestCertificate.of("EC", "a", Duration.ofDays(1)).write(directory), PoolClock.system(), "tls");
-        try (TlsHandshakes desk = new TlsHandshakes("desk", keeper.keyManager(), 2, 1_000, metrics)) {
+        try (TlsHandshakes handshakes = new TlsHandshakes("desk", keeper.keyManager(), 2, 1_000, metrics)) {
             UnpooledByteBufAllocator heap = UnpooledByteBufAllocator.DEFAULT;
-            SslHandler first = Objects.requireNonNull(desk.handler(heap));
-            SslHandler second = Objects.requireNonNull(desk.handler(heap));
-            assertThat(desk.handler(heap)).as("one more than may be").isNull();
-            assertThat(desk.inProgress()).isEqualTo(2);
+            SslHandler first = Objects.requireNonNull(handshakes.handler(heap));
+            SslHandler second = Objects.requireNonNull(handshakes.handler(heap));
+            assertThat(handshakes.handler(heap)).as("one more than may be").isNull();
+            assertThat(handshakes.inProgress()).isEqualTo(2);
             new EmbeddedChannel(first).finishAndReleaseAll();
-            assertThat(desk.inProgress()).as("ended without success").isEqualTo(1);
+            assertThat(handshakes.inProgress()).as("ended without success").isEqualTo(1);
             assertThat(metrics.snapshot().counters()).containsEntry("stratum.tls.failed", 2L);
-            SslHandler third = Objects.requireNonNull(desk.handler(heap));
+            SslHandler third = Objects.requireNonNull(handshakes.handler(heap));
             new EmbeddedChannel(second, third).finishAndReleaseAll();
-            assertThat(desk.inProgress()).isZero();
+            assertThat(handshakes.inProgress()).isZero();
         }
     }
 }

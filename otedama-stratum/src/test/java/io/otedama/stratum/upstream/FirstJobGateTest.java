@@ -20,9 +20,10 @@ class FirstJobGateTest {
     private static final Target ASSUMED = Difficulty.ONE.toTarget(SCRYPT);
     private static final Target STATED = Difficulty.of(4_096).toTarget(SCRYPT);
 
-    private final UpstreamRecorder heard = new UpstreamRecorder();
-    private final List<Runnable> due = new ArrayList<>();
-    private final FirstJobGate gate = new FirstJobGate(new UpstreamPool.Request(7, MASK, SCRYPT), heard, due::add);
+    private final UpstreamRecorder recorder = new UpstreamRecorder();
+    private final List<Runnable> scheduledTasks = new ArrayList<>();
+    private final FirstJobGate gate =
+            new FirstJobGate(new UpstreamPool.Request(7, MASK, SCRYPT), recorder, scheduledTasks::add);
 
     private static UpstreamJob job(int mask, Target target) {
         BlockHeader header = new BlockHeader(0, Hash256.ZERO, Hash256.ZERO, 0, 0x1d00ffff, 0);
@@ -34,11 +35,11 @@ class FirstJobGateTest {
     void aJobWaitsForBothTheDifficultyAndTheMask() {
         gate.onJob(job(0, ASSUMED));
         gate.onTarget(STATED);
-        assertThat(heard.jobs).isEmpty();
+        assertThat(recorder.jobs).isEmpty();
 
         gate.onVersionMask(job(MASK, ASSUMED));
-        due.forEach(Runnable::run);
-        assertThat(heard.jobs).extracting(UpstreamJob::target).containsExactly(STATED);
+        scheduledTasks.forEach(Runnable::run);
+        assertThat(recorder.jobs).extracting(UpstreamJob::target).containsExactly(STATED);
     }
 
     @Test
@@ -46,21 +47,21 @@ class FirstJobGateTest {
         for (int i = 0; i < 3; i++) {
             gate.onJob(job(MASK, ASSUMED));
         }
-        assertThat(due).hasSize(1);
-        due.get(0).run();
+        assertThat(scheduledTasks).hasSize(1);
+        scheduledTasks.get(0).run();
         gate.onTarget(STATED);
         gate.onTarget(Difficulty.of(8).toTarget(SCRYPT));
 
-        assertThat(heard.jobs).extracting(UpstreamJob::target).containsExactly(ASSUMED, STATED);
+        assertThat(recorder.jobs).extracting(UpstreamJob::target).containsExactly(ASSUMED, STATED);
     }
 
     @Test
-    void aJobThatWasHeldEndsWithItsConnection() {
+    void heldJobIsDiscardedOnDisconnect() {
         gate.onJob(job(MASK, ASSUMED));
         gate.onDisconnected(UpstreamPool.Failure.CONNECTION, "closed");
         gate.onTarget(STATED);
-        due.forEach(Runnable::run);
+        scheduledTasks.forEach(Runnable::run);
 
-        assertThat(heard.jobs).isEmpty();
+        assertThat(recorder.jobs).isEmpty();
     }
 }

@@ -22,7 +22,7 @@ class EncodedJobTest {
     }
 
     @Test
-    void allWhoHaveAVariantShareOneLine() {
+    void connectionsWithTheSameVariantShareOneEncodedLine() {
         List<ByteBuf> sent = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             sent.add(encoded.line(job.variant(), true));
@@ -46,7 +46,7 @@ class EncodedJobTest {
     }
 
     @Test
-    void beyondTheLimitALineIsForItsConnectionOnly() {
+    void linesBeyondTheVariantLimitAreNotCached() {
         ByteBuf second = encoded.line(variant(1), true); // The job's default variant occupies the first cache slot.
         ByteBuf third = encoded.line(variant(2), true);
         ByteBuf thirdAgain = encoded.line(variant(2), true);

@@ -30,7 +30,7 @@ class IdTableTest {
     }
 
     @Test
-    void oddIdsComeBackByteByByteUntilTheTableIsFull() {
+    void nonIntegerAndOversizedIdsRoundTripUntilTheTableIsFull() {
         long a = token("\"a\"");
         long b = token("1.50");
         assertThat(table.isFull()).isFalse();

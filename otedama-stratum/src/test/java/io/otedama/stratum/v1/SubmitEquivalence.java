@@ -44,17 +44,17 @@ final class SubmitEquivalence {
                 new WorkerTable(1),
                 PoolClock.system(),
                 () -> {});
-        return Objects.requireNonNull(new MinerSession(new Nobody(), 1, terms).authorize(name, ""));
+        return Objects.requireNonNull(new MinerSession(new NoOpConnection(), 1, terms).authorize(name, ""));
     }
 
     /** Compares the scanner with the parser, and returns whether the scanner accepted the line. */
     boolean check(byte[] line) {
         RequestId scannedId = new RequestId();
         SubmitFields scanned = new SubmitFields();
-        boolean taken = scanner.scan(line, line.length, scannedId, scanned);
+        boolean accepted = scanner.scan(line, line.length, scannedId, scanned);
         RequestId parsedId = new RequestId();
         V1Request request = parser.parse(line, line.length, parsedId);
-        if (!taken) {
+        if (!accepted) {
             return false;
         }
         assertThat(request.problem()).isNull();
@@ -63,7 +63,7 @@ final class SubmitEquivalence {
         assertThat(id(line, parsedId)).isEqualTo(id(line, scannedId));
         SubmitFields parsed = new SubmitFields();
         assertThat(V1RequestParser.submitFields(request.params(), parsed)).isNull();
-        assertThat(read(parsed)).isEqualTo(read(scanned));
+        assertThat(describe(parsed)).isEqualTo(describe(scanned));
         return true;
     }
 
@@ -74,7 +74,7 @@ final class SubmitEquivalence {
         return token == IdTable.NO_ID ? "" : new String(out, 0, table.write(token, out, 0), StandardCharsets.UTF_8);
     }
 
-    private String read(SubmitFields fields) {
+    private String describe(SubmitFields fields) {
         ShareSubmission s = new ShareSubmission();
         String problem = Arrays.toString(fields.read(workers, s));
         return problem + " "
@@ -89,7 +89,7 @@ final class SubmitEquivalence {
                         s.hasVersionBits);
     }
 
-    private static final class Nobody implements io.otedama.session.MinerConnection {
+    private static final class NoOpConnection implements io.otedama.session.MinerConnection {
         @Override
         public void onVerdict(long token, @Nullable ShareVerdict verdict) {}
 

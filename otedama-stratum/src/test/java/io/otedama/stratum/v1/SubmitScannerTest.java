@@ -28,7 +28,7 @@ class SubmitScannerTest {
                 "{\"id\":null,\"method\":\"mining.submit\",\"params\":[\"\",\"\",\"\",\"\",\"\"]}",
                 "{\"method\":\"mining.submit\",\"params\":[\"\",\"\",\"\",\"\",\"\"]}  "
             })
-    void usualShapesAreTaken(String line) {
+    void acceptsCommonSubmitFormats(String line) {
         assertThat(equivalence.check(bytes(line))).isTrue();
     }
 
@@ -56,38 +56,38 @@ class SubmitScannerTest {
     }
 
     @Test
-    void generatedLinesMeanTheSameBothWays() {
+    void scannerAgreesWithParserOnGeneratedLines() {
         Random random = new Random(227_836);
-        int taken = 0;
+        int accepted = 0;
         for (int i = 0; i < 60_000; i++) {
             byte[] line = bytes(line(random));
             if (random.nextInt(3) == 0 && line.length > 0) {
                 line[random.nextInt(line.length)] = (byte) mutation(random);
             }
-            taken += equivalence.check(line) ? 1 : 0;
+            accepted += equivalence.check(line) ? 1 : 0;
         }
-        assertThat(taken).isGreaterThan(8_000);
+        assertThat(accepted).isGreaterThan(8_000);
     }
 
     private static int mutation(Random random) {
-        String often = "\"\\{}[],: 0-.enuab\t";
-        return random.nextBoolean() ? often.charAt(random.nextInt(often.length())) : random.nextInt(256);
+        String commonChars = "\"\\{}[],: 0-.enuab\t";
+        return random.nextBoolean() ? commonChars.charAt(random.nextInt(commonChars.length())) : random.nextInt(256);
     }
 
     private static String line(Random random) {
         List<String> members = new ArrayList<>();
-        members.add("\"method\"" + gap(random) + ":" + gap(random)
+        members.add("\"method\"" + whitespace(random) + ":" + whitespace(random)
                 + pick(random, "\"mining.submit\"", "\"mining.submit\"", "\"mining.submit\"", "\"mining.ping\""));
-        members.add("\"params\":" + gap(random) + params(random));
+        members.add("\"params\":" + whitespace(random) + params(random));
         if (random.nextInt(10) > 0) {
-            members.add("\"id\":" + gap(random) + id(random));
+            members.add("\"id\":" + whitespace(random) + id(random));
         }
         if (random.nextInt(8) == 0) {
             members.add(pick(random, "\"jsonrpc\":\"2.0\"", "\"x\":{}", "\"id\":1", "\"y\":[1,\"]\"]", "\"z\":true"));
         }
         Collections.shuffle(members, random);
-        return gap(random) + "{" + String.join(gap(random) + "," + gap(random), members) + gap(random) + "}"
-                + gap(random);
+        return whitespace(random) + "{" + String.join(whitespace(random) + "," + whitespace(random), members)
+                + whitespace(random) + "}" + whitespace(random);
     }
 
     private static String id(Random random) {
@@ -114,7 +114,7 @@ class SubmitScannerTest {
         while (random.nextInt(10) == 0) {
             values.add("\"more\"");
         }
-        return "[" + gap(random) + String.join("," + gap(random), values) + gap(random) + "]";
+        return "[" + whitespace(random) + String.join("," + whitespace(random), values) + whitespace(random) + "]";
     }
 
     private static String hex(Random random, int digits) {
@@ -125,7 +125,7 @@ class SubmitScannerTest {
         return random.nextInt(20) == 0 ? out.append('g').toString() : out.toString();
     }
 
-    private static String gap(Random random) {
+    private static String whitespace(Random random) {
         return random.nextInt(6) == 0 ? pick(random, " ", "  ", "\t") : "";
     }
 

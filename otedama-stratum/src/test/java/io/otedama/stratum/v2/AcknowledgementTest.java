@@ -26,7 +26,7 @@ class AcknowledgementTest {
     }
 
     @Test
-    void whatWaitedLongEnoughIsOverdue() {
+    void pendingAcknowledgementIsOverdueAfterTheMaxDelay() {
         assertThat(shares.isOverdue(5, 100)).isFalse();
         shares.add(1, null, 10);
         shares.add(2, null, 14);

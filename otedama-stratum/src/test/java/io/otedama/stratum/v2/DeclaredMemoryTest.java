@@ -19,37 +19,38 @@ class DeclaredMemoryTest {
     private static final byte[] PREFIX = Hex.decode("0200000001" + "00".repeat(32) + "ffffffff" + "15"
             + "04ffffff7f"); // The coinbase claims a height far in the future.
     private static final byte[] SUFFIX = Hex.decode("ffffffff" + "01" + "0100000000000000" + "0151" + "00000000");
-    private static final TemplateTransaction STRANGE = RawTransaction.ofTemplate(
+    private static final TemplateTransaction UNKNOWN_TRANSACTION = RawTransaction.ofTemplate(
             Hex.decode("0200000001" + "01".repeat(36) + "00ffffffff" + "01" + "0100000000000000" + "0151" + "00000000"),
             new Sha256d());
 
     private static DeclaredJob job() throws Exception {
-        return new DeclaredJob(2, DeclaredCoinbase.read(PREFIX, SUFFIX), List.of(STRANGE));
+        return new DeclaredJob(2, DeclaredCoinbase.read(PREFIX, SUFFIX), List.of(UNKNOWN_TRANSACTION));
     }
 
     private static Declaration declaration() throws Exception {
         byte[] none = {};
-        return new Declaration(new DeclareMiningJob(1, none, 2, PREFIX, SUFFIX, List.of(STRANGE.wtxid()), none), 0);
+        return new Declaration(
+                new DeclareMiningJob(1, none, 2, PREFIX, SUFFIX, List.of(UNKNOWN_TRANSACTION.wtxid()), none), 0);
     }
 
     @Test
-    void aTransactionOfTheLastJobCountsForTheNextOneToo() throws Exception {
-        Declaration again = declaration();
-        assertThat(again.resolveTransactions(null, job())).isNotNull();
-        assertThat(again.providedBytes).isEqualTo(STRANGE.data().length);
+    void transactionReusedFromThePreviousJobStillCountsAsProvidedBytes() throws Exception {
+        Declaration redeclared = declaration();
+        assertThat(redeclared.resolveTransactions(null, job())).isNotNull();
+        assertThat(redeclared.providedBytes).isEqualTo(UNKNOWN_TRANSACTION.data().length);
         BlockTemplate template = BlockTemplate.builder()
                 .height(9)
                 .previousBlock(Hash256.ZERO)
                 .bits(0x207fffff)
-                .transactions(List.of(STRANGE))
+                .transactions(List.of(UNKNOWN_TRANSACTION))
                 .build();
-        Declaration known = declaration();
-        assertThat(known.resolveTransactions(template, job())).isNotNull();
-        assertThat(known.providedBytes).isZero();
+        Declaration inTemplate = declaration();
+        assertThat(inTemplate.resolveTransactions(template, job())).isNotNull();
+        assertThat(inTemplate.providedBytes).isZero();
     }
 
     @Test
-    void whatAJobSaysOfItsHeightKeepsItNoLonger() throws Exception {
+    void claimedCoinbaseHeightDoesNotDelayJobEviction() throws Exception {
         DeclaredJobTable table = new DeclaredJobTable();
         DeclaredJob old = job();
         table.add(new byte[] {1}, old, 0, 10);

@@ -71,7 +71,7 @@ class Sv2ChangesTest {
         return client;
     }
 
-    private Sv2Recorder.Disconnected end() {
+    private Sv2Recorder.Disconnected awaitDisconnect() {
         return events.skipTo(Sv2Recorder.Disconnected.class);
     }
 
@@ -79,7 +79,7 @@ class Sv2ChangesTest {
 
     /** Between two jobs, the reference pool sends only an acknowledgement for every tenth share. */
     @Test
-    void aSilentServerIsProbedOnceBeforeEachIdleTimeout() {
+    void silentServerIsProbedOnceBeforeEachIdleTimeout() {
         ClientTimeouts timeouts = Sv2ClientBuilder.TIMEOUTS.withIdle(Duration.ofSeconds(1));
         UpdateChannel probe = new UpdateChannel(Sv2FakePool.CHANNEL, 5e12f, Target.MAX);
         Sv2Client client = start(pool.client().nominalHashRate(5e12f).timeouts(timeouts));
@@ -87,7 +87,7 @@ class Sv2ChangesTest {
             // On a busy host a response may come too late; the client then reconnects for another attempt.
             await().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> {
                 try (V2Peer server = pool.accept()) {
-                    assertThat(Sv2FakePool.standard(server).expect(UpdateChannel.class))
+                    assertThat(Sv2FakePool.grantStandardChannel(server).expect(UpdateChannel.class))
                             .isEqualTo(probe);
                     server.send(new SetTarget(Sv2FakePool.CHANNEL, Sv2FakePool.TARGET));
                     assertThat(server.expect(UpdateChannel.class)).isEqualTo(probe);
@@ -98,9 +98,9 @@ class Sv2ChangesTest {
     }
 
     @Test
-    void anUpdateIsSentAndHoldsForLaterConnections() throws IOException {
+    void channelUpdateIsSentAndAppliesAfterReconnect() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             events.next(Sv2Recorder.Opened.class);
             client.updateChannel(2e9f, TARGET);
             UpdateChannel update = peer.expect(UpdateChannel.class);
@@ -112,9 +112,9 @@ class Sv2ChangesTest {
                 new UpdateChannelError(CHANNEL, "invalid-nominal-hashrate").encode(out);
                 new ChannelEndpointChanged(CHANNEL).encode(out);
             });
-            assertThat(events.next(Sv2Recorder.UpdateRefused.class).code()).isEqualTo("invalid-nominal-hashrate");
+            assertThat(events.next(Sv2Recorder.UpdateRejected.class).code()).isEqualTo("invalid-nominal-hashrate");
             client.disconnect();
-            assertThat(end().reason()).isEqualTo(DisconnectReason.CLOSED_BY_CALLER);
+            assertThat(awaitDisconnect().reason()).isEqualTo(DisconnectReason.CLOSED_BY_CALLER);
             V2Peer next = pool.accept();
             Sv2FakePool.setUp(next, 0);
             assertThat(next.expect(OpenStandardMiningChannel.class).nominalHashRate())
@@ -124,7 +124,7 @@ class Sv2ChangesTest {
     }
 
     @Test
-    void anUpdateBeforeTheChannelIsOpenFollowsIt() throws IOException {
+    void updateBeforeChannelOpensIsSentAfterwards() throws IOException {
         try (Sv2Client client = start(pool.client())) {
             V2Peer peer = pool.accept();
             Sv2FakePool.setUp(peer, 0);
@@ -139,18 +139,18 @@ class Sv2ChangesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {CHANNEL, GROUP})
-    void aClosedChannelIsOpenedAnew(long id) throws IOException {
+    void reconnectsWhenServerClosesChannel(long id) throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             events.next(Sv2Recorder.Opened.class);
             peer.send(out -> {
                 new CloseChannel(99, "another").encode(out);
                 new CloseChannel(id, "bye").encode(out);
             });
-            Sv2Recorder.Disconnected end = end();
+            Sv2Recorder.Disconnected end = awaitDisconnect();
             assertThat(end.reason()).isEqualTo(DisconnectReason.CLOSED_BY_SERVER);
             assertThat(end.detail()).contains("bye");
-            Sv2FakePool.standard(pool.accept());
+            Sv2FakePool.grantStandardChannel(pool.accept());
             assertThat(events.next(Sv2Recorder.Opened.class).channel().connection())
                     .isEqualTo(2);
             assertThat(client.channel()).isNotNull();
@@ -158,9 +158,9 @@ class Sv2ChangesTest {
     }
 
     @Test
-    void theClientGivesItsChannelUp() throws IOException {
+    void closeChannelSendsReasonCode() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             events.next(Sv2Recorder.Opened.class);
             client.closeChannel("enough");
             CloseChannel message = peer.expect(CloseChannel.class);
@@ -173,12 +173,12 @@ class Sv2ChangesTest {
     // ---- reconnect
 
     @Test
-    void withoutHostAndPortTheClientComesBackToTheSameServer() throws IOException {
+    void reconnectWithoutHostAndPortUsesSameServer() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             peer.send(new Reconnect("", 0));
-            assertThat(end().reason()).isEqualTo(DisconnectReason.RECONNECT_REQUESTED);
-            Sv2FakePool.standard(pool.accept());
+            assertThat(awaitDisconnect().reason()).isEqualTo(DisconnectReason.RECONNECT_REQUESTED);
+            Sv2FakePool.grantStandardChannel(pool.accept());
             assertThat(events.next(Sv2Recorder.Opened.class).channel().connection())
                     .isEqualTo(2);
             assertThat(client.channel()).isNotNull();
@@ -186,14 +186,14 @@ class Sv2ChangesTest {
     }
 
     @Test
-    void anotherPortIsTriedOnceThenTheClientComesHome() throws IOException {
+    void redirectToAnotherPortIsTriedOnceBeforeReturning() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             peer.send(new Reconnect("", other.address().getPort()));
-            Sv2FakePool.standard(other.accept()).close();
-            Sv2FakePool.standard(pool.accept());
-            end();
-            end();
+            Sv2FakePool.grantStandardChannel(other.accept()).close();
+            Sv2FakePool.grantStandardChannel(pool.accept());
+            awaitDisconnect();
+            awaitDisconnect();
             assertThat(events.next(Sv2Recorder.Opened.class).channel().connection())
                     .isEqualTo(3);
             assertThat(client.channel()).isNotNull();
@@ -201,11 +201,11 @@ class Sv2ChangesTest {
     }
 
     @Test
-    void whoIsNotVerifiedCannotSendTheClientToAStranger() throws IOException {
+    void unauthenticatedServerCannotRedirectToAnotherHost() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             peer.send(new Reconnect("stranger.example", 0));
-            assertThat(end().detail()).contains(pool.address().getHostString());
+            assertThat(awaitDisconnect().detail()).contains(pool.address().getHostString());
             assertThat(pool.accept().expect(SetupConnection.class).endpointPort())
                     .isEqualTo(pool.address().getPort());
             assertThat(client.channel()).isNull();
@@ -213,37 +213,37 @@ class Sv2ChangesTest {
     }
 
     @Test
-    void whoIsVerifiedCanButTheSameAuthorityIsDemandedThere() throws Exception {
+    void redirectByAuthenticatedServerRequiresSameAuthority() throws Exception {
         AuthorityKeyPair authority = AuthorityKeyPair.generate(random);
         try (Sv2Client client = start(pool.client().authority(authority.publicKey()))) {
-            V2Peer peer = Sv2FakePool.standard(pool.acceptEncrypted(authority));
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.acceptEncrypted(authority));
             int port = other.address().getPort();
             peer.send(new Reconnect("127.0.0.1", port));
-            assertThat(end().reason()).isEqualTo(DisconnectReason.RECONNECT_REQUESTED);
+            assertThat(awaitDisconnect().reason()).isEqualTo(DisconnectReason.RECONNECT_REQUESTED);
             other.acceptEncrypted(AuthorityKeyPair.generate(random));
-            assertThat(end().reason()).isEqualTo(DisconnectReason.UNTRUSTED);
-            V2Peer again = Sv2FakePool.standard(pool.acceptEncrypted(authority));
-            again.send(new Reconnect("127.0.0.1", port));
-            V2Peer there = Sv2FakePool.standard(other.acceptEncrypted(authority));
+            assertThat(awaitDisconnect().reason()).isEqualTo(DisconnectReason.UNTRUSTED);
+            V2Peer reconnected = Sv2FakePool.grantStandardChannel(pool.acceptEncrypted(authority));
+            reconnected.send(new Reconnect("127.0.0.1", port));
+            V2Peer redirected = Sv2FakePool.grantStandardChannel(other.acceptEncrypted(authority));
             events.skipTo(Sv2Recorder.Opened.class);
-            end();
+            awaitDisconnect();
             assertThat(events.skipTo(Sv2Recorder.Opened.class).channel().connection())
                     .isEqualTo(4);
-            there.sendRaw(new byte[22]); // These bytes are not encrypted with any key.
-            assertThat(end().reason()).isEqualTo(DisconnectReason.PROTOCOL_ERROR);
+            redirected.sendRaw(new byte[22]); // These bytes are not encrypted with any key.
+            assertThat(awaitDisconnect().reason()).isEqualTo(DisconnectReason.PROTOCOL_ERROR);
             assertThat(client.currentJob()).isNull();
         }
     }
 
     @Test
-    void aServerThatAnswersTheHandshakeWithGarbageIsNotBelieved() throws Exception {
+    void garbageHandshakeResponseMarksServerUntrusted() throws Exception {
         try (Sv2Client client = start(pool.client().anyAuthority().reconnect(ReconnectPolicy.OFF))) {
             V2Peer peer = pool.accept();
             peer.readRaw(64);
             byte[] garbage = new byte[234];
             random.nextBytes(garbage);
             peer.sendRaw(garbage).sendRaw(garbage);
-            Sv2Recorder.Disconnected end = end();
+            Sv2Recorder.Disconnected end = awaitDisconnect();
             assertThat(end.reason()).isEqualTo(DisconnectReason.UNTRUSTED);
             assertThat(end.detail()).contains("cannot be decrypted");
             assertThat(client.channel()).isNull();
@@ -252,7 +252,7 @@ class Sv2ChangesTest {
 
     // ---- miner-selected work
 
-    private static CustomWork work(Hash256 previous) {
+    private static CustomWork customWork(Hash256 previous) {
         return new CustomWork(
                 0x20000000,
                 previous,
@@ -267,21 +267,21 @@ class Sv2ChangesTest {
     }
 
     @Test
-    void workOfTheMinersOwnIsCurrentUntilThereIsANewBlock() throws Exception {
+    void customJobStaysCurrentUntilNewBlock() throws Exception {
         try (Sv2Client client = start(pool.client().workSelection(4))) {
-            V2Peer peer = Sv2FakePool.extended(pool.accept());
+            V2Peer peer = Sv2FakePool.grantExtendedChannel(pool.accept());
             events.next(Sv2Recorder.Opened.class);
-            CompletableFuture<Sv2Job> asked = client.setCustomJob(TOKEN, work(PREVIOUS));
-            SetCustomMiningJob wish = peer.expect(SetCustomMiningJob.class);
-            assertThat(wish.channelId()).isEqualTo(CHANNEL);
-            assertThat(wish.miningJobToken()).containsExactly(TOKEN);
-            assertThat(wish.coinbasePrefix()).containsExactly(2, 1, 1);
+            CompletableFuture<Sv2Job> pending = client.setCustomJob(TOKEN, customWork(PREVIOUS));
+            SetCustomMiningJob request = peer.expect(SetCustomMiningJob.class);
+            assertThat(request.channelId()).isEqualTo(CHANNEL);
+            assertThat(request.miningJobToken()).containsExactly(TOKEN);
+            assertThat(request.coinbasePrefix()).containsExactly(2, 1, 1);
             peer.send(out -> {
                 new SetCustomMiningJobSuccess(CHANNEL, 9999, 1).encode(out);
-                new SetCustomMiningJobSuccess(99, wish.requestId(), 1).encode(out);
-                new SetCustomMiningJobSuccess(CHANNEL, wish.requestId(), 77).encode(out);
+                new SetCustomMiningJobSuccess(99, request.requestId(), 1).encode(out);
+                new SetCustomMiningJobSuccess(CHANNEL, request.requestId(), 77).encode(out);
             });
-            Sv2Job job = asked.get(60, TimeUnit.SECONDS);
+            Sv2Job job = pending.get(60, TimeUnit.SECONDS);
             assertThat(job.isCustom()).isTrue();
             assertThat(job.id()).isEqualTo(77);
             assertThat(Hex.encode(job.coinbaseFrame()))
@@ -303,35 +303,38 @@ class Sv2ChangesTest {
     }
 
     @Test
-    void workThatIsRefusedOrNotAnsweredFails() throws Exception {
+    void customJobFailsOnRejectionOrDisconnect() throws Exception {
         try (Sv2Client client = start(pool.client().workSelection(4))) {
-            V2Peer peer = Sv2FakePool.extended(pool.accept());
+            V2Peer peer = Sv2FakePool.grantExtendedChannel(pool.accept());
             events.next(Sv2Recorder.Opened.class);
-            List<CompletableFuture<Sv2Job>> asked = new ArrayList<>();
+            List<CompletableFuture<Sv2Job>> pending = new ArrayList<>();
             for (int i = 0; i <= ChannelDialog.MAX_PENDING_CUSTOM_JOBS; i++) {
-                asked.add(client.setCustomJob(TOKEN, work(PREVIOUS)));
+                pending.add(client.setCustomJob(TOKEN, customWork(PREVIOUS)));
             }
-            assertThat(codeOf(asked.get(ChannelDialog.MAX_PENDING_CUSTOM_JOBS))).isEmpty();
-            SetCustomMiningJob wish = peer.expect(SetCustomMiningJob.class);
-            peer.send(new SetCustomMiningJobError(CHANNEL, wish.requestId(), "stale-chain-tip"));
-            assertThat(codeOf(asked.get(0))).isEqualTo("stale-chain-tip");
+            assertThat(errorCodeOf(pending.get(ChannelDialog.MAX_PENDING_CUSTOM_JOBS)))
+                    .isEmpty();
+            SetCustomMiningJob request = peer.expect(SetCustomMiningJob.class);
+            peer.send(new SetCustomMiningJobError(CHANNEL, request.requestId(), "stale-chain-tip"));
+            assertThat(errorCodeOf(pending.get(0))).isEqualTo("stale-chain-tip");
             peer.close();
-            assertThat(codeOf(asked.get(1))).isEmpty();
+            assertThat(errorCodeOf(pending.get(1))).isEmpty();
         }
     }
 
     @Test
-    void workWithoutAChannelFails() {
+    void customJobFailsWithoutChannel() {
         Sv2Client client = pool.client().workSelection(4).build();
-        assertThat(codeOf(client.setCustomJob(TOKEN, work(PREVIOUS)))).isEmpty();
+        assertThat(errorCodeOf(client.setCustomJob(TOKEN, customWork(PREVIOUS))))
+                .isEmpty();
         client.close();
-        assertThat(codeOf(client.setCustomJob(TOKEN, work(PREVIOUS)))).isEmpty();
+        assertThat(errorCodeOf(client.setCustomJob(TOKEN, customWork(PREVIOUS))))
+                .isEmpty();
         client.updateChannel(1, Target.MAX);
     }
 
-    private static String codeOf(CompletableFuture<Sv2Job> asked) {
+    private static String errorCodeOf(CompletableFuture<Sv2Job> pending) {
         try {
-            throw new AssertionError("became " + asked.get(60, TimeUnit.SECONDS));
+            throw new AssertionError("became " + pending.get(60, TimeUnit.SECONDS));
         } catch (ExecutionException e) {
             assertThat(e.getCause()).isInstanceOf(CustomJobException.class);
             return ((CustomJobException) e.getCause()).errorCode();

@@ -39,37 +39,37 @@ import org.junit.jupiter.api.Test;
  */
 class Sv2DialogFuzzTest {
     private static final long CHANNEL = Sv2FakePool.CHANNEL;
-    private static final InetSocketAddress NOWHERE = InetSocketAddress.createUnresolved("localhost", 1);
+    private static final InetSocketAddress UNRESOLVED = InetSocketAddress.createUnresolved("localhost", 1);
     private static final EventLoop NEVER_RUNS = new DefaultEventLoop();
 
-    private final List<Sv2Job> heard = new ArrayList<>();
+    private final List<Sv2Job> receivedJobs = new ArrayList<>();
     private int jobs;
 
     @FuzzTest
-    void anyBytesAreTakenOrRefused(byte[] input) {
-        play(opened(), input);
+    void arbitraryBytesAreAcceptedOrRejected(byte[] input) {
+        feed(openedConnection(), input);
     }
 
     @FuzzTest
-    void anyBytesBeforeTheOpeningAreTakenOrRefused(byte[] input) {
-        play(connected(), input);
+    void arbitraryBytesBeforeChannelOpensAreAcceptedOrRejected(byte[] input) {
+        feed(newConnection(), input);
     }
 
     @Test
-    void damagedMessagesAreTakenOrRefused() {
+    void mutatedMessagesAreAcceptedOrRejected() {
         SeededRandom random = SeededRandom.forTest(Sv2DialogFuzzTest.class);
-        byte[] good = usual();
-        Sv2Connection dialog = opened();
+        byte[] good = typicalFrames();
+        Sv2Connection connection = openedConnection();
         for (int round = 0; round < SeededRandom.rounds(10_000, 1_000_000); round++) {
-            dialog = play(dialog, damaged(good, random)) ? dialog : opened();
+            connection = feed(connection, mutate(good, random)) ? connection : openedConnection();
         }
         assertThat(jobs).isGreaterThan(1_000);
     }
 
     @Test
-    void aDamagedOpeningOrFarewellIsTakenOrRefused() {
+    void mutatedOpeningAndClosingMessagesAreAcceptedOrRejected() {
         SeededRandom random = SeededRandom.forTest(Sv2DialogFuzzTest.class);
-        List<Message> farewells = List.of(
+        List<Message> closingMessages = List.of(
                 new SetupConnectionError(1, "unsupported-feature-flags"),
                 new OpenMiningChannelError(1, "unknown-user"),
                 new UpdateChannelError(CHANNEL, "max-target-out-of-range"),
@@ -77,11 +77,11 @@ class Sv2DialogFuzzTest {
                 new Reconnect("pool.example", 3336),
                 new NewMiningJob(CHANNEL, 3, 10, 2, Sv2FakePool.PREVIOUS));
         for (int round = 0; round < SeededRandom.rounds(1_000, 300_000); round++) {
-            FrameWriter farewell = new FrameWriter();
-            farewells.get(round % farewells.size()).encode(farewell);
-            Sv2Connection dialog = connected();
-            for (byte[] part : List.of(opening(), usual(), farewell.toBytes())) {
-                if (!play(dialog, random.nextBoolean() ? part : damaged(part, random))) {
+            FrameWriter closingMessage = new FrameWriter();
+            closingMessages.get(round % closingMessages.size()).encode(closingMessage);
+            Sv2Connection connection = newConnection();
+            for (byte[] part : List.of(openingFrames(), typicalFrames(), closingMessage.toBytes())) {
+                if (!feed(connection, random.nextBoolean() ? part : mutate(part, random))) {
                     break;
                 }
             }
@@ -89,15 +89,15 @@ class Sv2DialogFuzzTest {
         assertThat(jobs).isPositive();
     }
 
-    private static byte[] damaged(byte[] good, SeededRandom random) {
+    private static byte[] mutate(byte[] good, SeededRandom random) {
         byte[] input = good.clone();
-        for (int damages = random.nextInt(4); damages > 0; damages--) {
+        for (int mutations = random.nextInt(4); mutations > 0; mutations--) {
             input[random.nextInt(input.length)] = (byte) random.nextInt(256);
         }
         return input;
     }
 
-    private static byte[] opening() {
+    private static byte[] openingFrames() {
         FrameWriter out = new FrameWriter();
         new SetupConnectionSuccess(2, 0).encode(out);
         new OpenExtendedMiningChannelSuccess(1, CHANNEL, Sv2FakePool.TARGET, 4, Sv2FakePool.PREFIX, Sv2FakePool.GROUP)
@@ -106,7 +106,7 @@ class Sv2DialogFuzzTest {
     }
 
     /** Returns a typical exchange: a future job, its previous block, an active job, and related messages. */
-    private static byte[] usual() {
+    private static byte[] typicalFrames() {
         FrameWriter out = new FrameWriter();
         List<Hash256> path = List.of(Sv2FakePool.hash(1));
         new NewExtendedMiningJob(CHANNEL, 1, FrameWriter.ABSENT, 2, true, path, new byte[3], new byte[3]).encode(out);
@@ -121,7 +121,7 @@ class Sv2DialogFuzzTest {
     }
 
     /** Feeds the frames to the connection, and returns false if a message was rejected. */
-    private boolean play(Sv2Connection dialog, byte[] frames) {
+    private boolean feed(Sv2Connection connection, byte[] frames) {
         int at = 0;
         while (frames.length - at >= FrameHeader.BYTES) {
             int body = at + FrameHeader.BYTES;
@@ -130,30 +130,30 @@ class Sv2DialogFuzzTest {
                 MessageType type =
                         MessageType.find(FrameHeader.extensionType(frames, at), FrameHeader.messageType(frames, at));
                 if (type != null) {
-                    dialog.onMessage(new MessageReader().wrap(type, frames, body, length));
+                    connection.onMessage(new MessageReader().wrap(type, frames, body, length));
                 }
             } catch (FrameException | ProtocolException e) {
                 assertThat(e.getMessage()).isNotEmpty();
                 return false;
             }
             // Asserted here, because an exception in a listener is only logged.
-            heard.forEach(job -> assertThat(job.coinbaseFrame().length).isLessThan(1_000));
-            jobs += heard.size();
-            heard.clear();
+            receivedJobs.forEach(job -> assertThat(job.coinbaseFrame().length).isLessThan(1_000));
+            jobs += receivedJobs.size();
+            receivedJobs.clear();
             at = body + length;
         }
         return true;
     }
 
-    private Sv2Connection opened() {
-        Sv2Connection dialog = connected();
-        assertThat(play(dialog, opening())).isTrue();
-        return dialog;
+    private Sv2Connection openedConnection() {
+        Sv2Connection connection = newConnection();
+        assertThat(feed(connection, openingFrames())).isTrue();
+        return connection;
     }
 
-    private Sv2Connection connected() {
+    private Sv2Connection newConnection() {
         Sv2Client client = Sv2Client.builder()
-                .server(NOWHERE)
+                .server(UNRESOLVED)
                 .group(NEVER_RUNS)
                 .plaintext()
                 .user("u")
@@ -163,9 +163,9 @@ class Sv2DialogFuzzTest {
         client.addListener(new Sv2Listener() {
             @Override
             public void onJob(Sv2Job job) {
-                heard.add(job);
+                receivedJobs.add(job);
             }
         });
-        return client.connect(1, NOWHERE, NEVER_RUNS); // The connection is never opened.
+        return client.connect(1, UNRESOLVED, NEVER_RUNS); // The connection is never opened.
     }
 }

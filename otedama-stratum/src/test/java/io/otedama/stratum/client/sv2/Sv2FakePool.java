@@ -101,9 +101,9 @@ final class Sv2FakePool implements AutoCloseable {
         SecureRandom random = new SecureRandom();
         ServerIdentity identity = new ServerIdentity(authority, Duration.ofHours(1), CLOCK, random);
         byte[] act1 = peer.readRaw(NoiseResponder.ACT1_BYTES);
-        NoiseResponder.Response answer = new NoiseResponder(identity, random).respond(act1);
-        peer.sendRaw(answer.act2());
-        return peer.encrypted(answer.keys().sending(), answer.keys().receiving());
+        NoiseResponder.Response response = new NoiseResponder(identity, random).respond(act1);
+        peer.sendRaw(response.act2());
+        return peer.encrypted(response.keys().sending(), response.keys().receiving());
     }
 
     static SetupConnection setUp(V2Peer peer, long flags) throws IOException {
@@ -113,17 +113,17 @@ final class Sv2FakePool implements AutoCloseable {
     }
 
     /** Accepts the client's setup and grants a standard channel. */
-    static V2Peer standard(V2Peer peer) throws IOException {
+    static V2Peer grantStandardChannel(V2Peer peer) throws IOException {
         setUp(peer, 0);
-        OpenStandardMiningChannel wish = peer.expect(OpenStandardMiningChannel.class);
-        return peer.send(new OpenStandardMiningChannelSuccess(wish.requestId(), CHANNEL, TARGET, PREFIX, GROUP));
+        OpenStandardMiningChannel request = peer.expect(OpenStandardMiningChannel.class);
+        return peer.send(new OpenStandardMiningChannelSuccess(request.requestId(), CHANNEL, TARGET, PREFIX, GROUP));
     }
 
     /** Accepts the client's setup and grants an extended channel with 4 extranonce bytes for the miner. */
-    static V2Peer extended(V2Peer peer) throws IOException {
+    static V2Peer grantExtendedChannel(V2Peer peer) throws IOException {
         setUp(peer, 0);
-        OpenExtendedMiningChannel wish = peer.expect(OpenExtendedMiningChannel.class);
-        return peer.send(new OpenExtendedMiningChannelSuccess(wish.requestId(), CHANNEL, TARGET, 4, PREFIX, GROUP));
+        OpenExtendedMiningChannel request = peer.expect(OpenExtendedMiningChannel.class);
+        return peer.send(new OpenExtendedMiningChannelSuccess(request.requestId(), CHANNEL, TARGET, 4, PREFIX, GROUP));
     }
 
     static V2Peer futureStandardJob(V2Peer peer, long id) throws IOException {

@@ -51,26 +51,26 @@ class Sv2JobTest {
         "17cd48869956dc99e01cd892e478e39dd563a0a3803b8bbe9e3e000000000000, 1745611105, 1b00d7c0, 16647,"
                 + "000054cc966c174fc21b056b994c0aa265c40126222040984f571230b9adde1f, false"
     })
-    void headersHaveTheKnownHashes(String previous, int time, String bits, int nonce, String hash, boolean block) {
+    void headersMatchReferenceHashes(String previous, int time, String bits, int nonce, String hash, boolean block) {
         JobTracker book = new JobTracker(channel(ChannelKind.EXTENDED, 8), Sv2ClientBuilder.BIP323_MASK);
         assertThat(book.add(notice(1), FrameWriter.ABSENT)).isNull();
         Sv2Job job = book.onPrevHash(prevHash(1, previous, Long.parseLong(bits, 16)));
         assertThat(job.header(EXTRANONCE, time, nonce, 0).merkleRoot()).isEqualTo(Hash256.ofInternal(Hex.decode(ROOT)));
-        Hash256 known = Hash256.ofDisplay(hash);
-        assertThat(job.header(EXTRANONCE, time, nonce, 0).hash()).isEqualTo(known);
-        assertThat(job.networkTarget().isMetBy(known)).isEqualTo(block);
-        assertThat(job.target().isMetBy(known)).isEqualTo(!block);
+        Hash256 expectedHash = Hash256.ofDisplay(hash);
+        assertThat(job.header(EXTRANONCE, time, nonce, 0).hash()).isEqualTo(expectedHash);
+        assertThat(job.networkTarget().isMetBy(expectedHash)).isEqualTo(block);
+        assertThat(job.target().isMetBy(expectedHash)).isEqualTo(!block);
 
         WorkUnit unit = new WorkUnit(job);
         unit.extranonce2(0x0100000000000000L);
         unit.time(time);
         unit.nonce(nonce);
         assertThat(unit.extranonce2()).containsExactly(EXTRANONCE);
-        assertThat(Sha256d.of(unit.header())).isEqualTo(known);
+        assertThat(Sha256d.of(unit.header())).isEqualTo(expectedHash);
     }
 
     @Test
-    void aUnitOfAStandardJobHasItsRoot() {
+    void workUnitOfStandardJobUsesItsMerkleRoot() {
         JobTracker book = new JobTracker(channel(ChannelKind.STANDARD, 0), Sv2ClientBuilder.BIP323_MASK);
         book.add(
                 new JobNotice(1, 4, true, Hash256.ofInternal(Hex.decode(ROOT)), List.of(), PREFIX, SUFFIX, false),
@@ -90,7 +90,7 @@ class Sv2JobTest {
     }
 
     @Test
-    void atMostSoManyFutureJobsAreKeptAndTheOldestMakesRoom() {
+    void oldestFutureJobIsEvictedAtLimit() {
         JobTracker book = new JobTracker(channel(ChannelKind.EXTENDED, 8), 0);
         for (int i = 0; i < JobTracker.MAX_FUTURE_JOBS; i++) {
             book.add(notice(i), FrameWriter.ABSENT);

@@ -57,16 +57,16 @@ class Sv2JobsTest {
         return events.skipTo(Sv2Job.class);
     }
 
-    private void protocolError(String words) {
-        Sv2Recorder.Disconnected end = events.skipTo(Sv2Recorder.Disconnected.class);
-        assertThat(end.reason()).isEqualTo(DisconnectReason.PROTOCOL_ERROR);
-        assertThat(end.detail()).contains(words);
+    private void assertProtocolError(String expectedDetail) {
+        Sv2Recorder.Disconnected disconnected = events.skipTo(Sv2Recorder.Disconnected.class);
+        assertThat(disconnected.reason()).isEqualTo(DisconnectReason.PROTOCOL_ERROR);
+        assertThat(disconnected.detail()).contains(expectedDetail);
     }
 
     @Test
-    void theNamedFutureJobBecomesActiveAndTheOthersAreDropped() throws IOException {
+    void prevHashActivatesNamedFutureJobAndDropsOthers() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             futureStandardJob(peer, 1);
             futureStandardJob(peer, 2);
             futureStandardJob(peer, 3);
@@ -83,15 +83,15 @@ class Sv2JobsTest {
             assertThat(job.target()).isEqualTo(TARGET);
             assertThat(client.currentJob()).isSameAs(job);
             prevHash(peer, CHANNEL, 3);
-            protocolError("refers to job 3");
+            assertProtocolError("refers to job 3");
             assertThat(client.currentJob()).isNull();
         }
     }
 
     @Test
-    void aJobWithATimeIsActiveAtOnceOnTheLastBlock() throws IOException {
+    void jobWithMinNtimeIsActiveAtOnceOnCurrentTip() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             futureStandardJob(peer, 1);
             prevHash(peer, CHANNEL, 1);
             nextJob();
@@ -105,30 +105,30 @@ class Sv2JobsTest {
     }
 
     @Test
-    void aJobWithATimeNeedsABlockToBuildOn() throws IOException {
+    void activeJobBeforeAnyPrevHashIsProtocolError() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             peer.send(new NewMiningJob(CHANNEL, 5, NTIME, VERSION, hash(5)));
-            protocolError("before any SetNewPrevHash");
+            assertProtocolError("before any SetNewPrevHash");
             assertThat(client.channel()).isNull();
         }
     }
 
     @Test
-    void bitsThatAreNoTargetAreAnError() throws IOException {
+    void invalidCompactBitsAreProtocolError() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             futureStandardJob(peer, 1);
             prevHash(peer, CHANNEL, 1, PREVIOUS, 0);
-            protocolError("compact bits");
+            assertProtocolError("compact bits");
             assertThat(client.channel()).isNull();
         }
     }
 
     @Test
-    void aTargetHoldsForLaterAndStoredJobsNotForActiveOnes() throws IOException {
+    void newTargetAppliesToLaterAndFutureJobsButNotActiveOnes() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             futureStandardJob(peer, 1);
             prevHash(peer, CHANNEL, 1);
             Sv2Job active = nextJob();
@@ -149,9 +149,9 @@ class Sv2JobsTest {
     }
 
     @Test
-    void anExtranoncePrefixHoldsForLaterJobsOnly() throws IOException {
+    void newExtranoncePrefixAppliesOnlyToLaterJobs() throws IOException {
         try (Sv2Client client = start(pool.client().extended(4))) {
-            V2Peer peer = Sv2FakePool.extended(pool.accept());
+            V2Peer peer = Sv2FakePool.grantExtendedChannel(pool.accept());
             futureExtendedJob(peer, CHANNEL, 1);
             peer.send(new SetExtranoncePrefix(CHANNEL, new byte[] {9, 8}));
             futureExtendedJob(peer, CHANNEL, 2);
@@ -167,14 +167,14 @@ class Sv2JobsTest {
             assertThat(job.header(new byte[] {1, 2, 3, 4}, 0, 0, 0).merkleRoot())
                     .isEqualTo(MerkleTree.fold(Sha256d.of(coinbase), List.of(hash(50))));
             peer.send(new SetExtranoncePrefix(CHANNEL, new byte[29]));
-            protocolError("32 bytes");
+            assertProtocolError("32 bytes");
         }
     }
 
     @Test
-    void messagesForTheGroupConcernTheChannelToo() throws IOException {
+    void groupMessagesApplyToMemberChannel() throws IOException {
         try (Sv2Client client = start(pool.client().extended(4))) {
-            V2Peer peer = Sv2FakePool.extended(pool.accept());
+            V2Peer peer = Sv2FakePool.grantExtendedChannel(pool.accept());
             futureExtendedJob(peer, GROUP, 1);
             prevHash(peer, GROUP, 1);
             assertThat(nextJob().id()).isEqualTo(1);
@@ -189,9 +189,9 @@ class Sv2JobsTest {
     }
 
     @Test
-    void aStandardChannelMakesItsRootOfAGroupsJob() throws IOException {
+    void standardChannelComputesMerkleRootOfGroupJob() throws IOException {
         try (Sv2Client client = start(pool.client().setupFlags(0))) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             futureExtendedJob(peer, GROUP, 1);
             prevHash(peer, GROUP, 1);
             Sv2Job job = nextJob();
@@ -203,9 +203,9 @@ class Sv2JobsTest {
     }
 
     @Test
-    void whatIsForOtherChannelsIsPassedOver() throws IOException {
+    void ignoresMessagesForOtherChannels() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             events.next(Sv2Recorder.Opened.class);
             peer.send(new NewMiningJob(8, 5, NTIME, VERSION, hash(5)));
             prevHash(peer, 8, 77);
@@ -222,19 +222,19 @@ class Sv2JobsTest {
     }
 
     @Test
-    void aStandardJobIsNoJobForAnExtendedChannel() throws IOException {
+    void standardJobOnExtendedChannelIsProtocolError() throws IOException {
         try (Sv2Client client = start(pool.client().extended(4))) {
-            V2Peer peer = Sv2FakePool.extended(pool.accept());
+            V2Peer peer = Sv2FakePool.grantExtendedChannel(pool.accept());
             futureStandardJob(peer, 1);
-            protocolError("extended channel");
+            assertProtocolError("extended channel");
             assertThat(client.channel()).isNull();
         }
     }
 
     @Test
-    void theVersionIsRolledOnlyWhereItMay() throws IOException {
+    void rollsVersionOnlyWhereServerAllowsIt() throws IOException {
         try (Sv2Client client = start(pool.client().extended(4).versionMask(Sv2ClientBuilder.BIP323_MASK))) {
-            V2Peer peer = Sv2FakePool.extended(pool.accept());
+            V2Peer peer = Sv2FakePool.grantExtendedChannel(pool.accept());
             futureExtendedJob(peer, CHANNEL, 1);
             prevHash(peer, CHANNEL, 1);
             Sv2Job job = nextJob();

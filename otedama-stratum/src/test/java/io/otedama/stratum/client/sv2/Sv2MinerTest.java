@@ -47,7 +47,7 @@ class Sv2MinerTest {
     }
 
     @Test
-    void everyShareOfAStandardChannelVerifiesAndNoneComesTwice() throws Exception {
+    void standardChannelSharesAreValidAndUnique() throws Exception {
         try (Sv2Client client = pool.client().listener(events).build();
                 CpuMiner miner = CpuMiner.builder(client, sha256d)
                         .threads(2)
@@ -83,7 +83,7 @@ class Sv2MinerTest {
     }
 
     @Test
-    void everyShareOfAnExtendedChannelVerifiesAndTheMinerPausesWithoutConnection() throws Exception {
+    void extendedChannelSharesAreValidAndMinerPausesWhileDisconnected() throws Exception {
         try (Sv2Client client = pool.client()
                         .listener(events)
                         .extended(4)

@@ -16,7 +16,7 @@ public final class Sv2Recorder implements Sv2Listener {
 
     public record Changed(Sv2Channel channel) {}
 
-    public record UpdateRefused(String code) {}
+    public record UpdateRejected(String code) {}
 
     public record Disconnected(DisconnectReason reason, String detail) {}
 
@@ -71,7 +71,7 @@ public final class Sv2Recorder implements Sv2Listener {
 
     @Override
     public void onUpdateRefused(String errorCode) {
-        events.add(new UpdateRefused(errorCode));
+        events.add(new UpdateRejected(errorCode));
     }
 
     @Override

@@ -50,15 +50,15 @@ class Sv2SetupTest {
         return client;
     }
 
-    private void endsWith(DisconnectReason reason, String words) {
-        Sv2Recorder.Disconnected end = events.skipTo(Sv2Recorder.Disconnected.class);
-        assertThat(end.reason()).isEqualTo(reason);
-        assertThat(end.detail()).contains(words);
+    private void assertStopsWith(DisconnectReason reason, String expectedDetail) {
+        Sv2Recorder.Disconnected disconnected = events.skipTo(Sv2Recorder.Disconnected.class);
+        assertThat(disconnected.reason()).isEqualTo(reason);
+        assertThat(disconnected.detail()).contains(expectedDetail);
         events.next(Sv2Recorder.Stopped.class);
     }
 
     @Test
-    void whatIsConfiguredIsSaid() throws Exception {
+    void sendsConfiguredValuesInSetupAndOpenChannel() throws Exception {
         Target easiest = Difficulty.of(2).toTarget(1);
         Sv2ClientBuilder builder = pool.client()
                 .device(new Device("Maker", "h9", "f8", "id7"))
@@ -68,16 +68,16 @@ class Sv2SetupTest {
                 .maxTarget(easiest);
         try (Sv2Client client = start(builder)) {
             V2Peer peer = pool.accept();
-            assertSaid(Sv2FakePool.setUp(peer, 0));
-            OpenExtendedMiningChannel wish = peer.expect(OpenExtendedMiningChannel.class);
-            assertThat(wish.userIdentity()).isEqualTo("addr.rig");
-            assertThat(wish.nominalHashRate()).isEqualTo(5e12f);
-            assertThat(wish.maxTarget()).isEqualTo(easiest);
-            assertThat(wish.minExtranonceSize()).isEqualTo(6);
+            assertSetupFields(Sv2FakePool.setUp(peer, 0));
+            OpenExtendedMiningChannel request = peer.expect(OpenExtendedMiningChannel.class);
+            assertThat(request.userIdentity()).isEqualTo("addr.rig");
+            assertThat(request.nominalHashRate()).isEqualTo(5e12f);
+            assertThat(request.maxTarget()).isEqualTo(easiest);
+            assertThat(request.minExtranonceSize()).isEqualTo(6);
             assertThat(client.state()).isEqualTo(ClientState.HANDSHAKE);
             assertThat(client.channel()).isNull();
             peer.send(new OpenExtendedMiningChannelSuccess(
-                    wish.requestId(), 9, Sv2FakePool.TARGET, 8, new byte[] {1}, 2));
+                    request.requestId(), 9, Sv2FakePool.TARGET, 8, new byte[] {1}, 2));
             Sv2Channel channel = client.start().get(60, TimeUnit.SECONDS);
             assertThat(channel)
                     .isEqualTo(new Sv2Channel(
@@ -90,7 +90,7 @@ class Sv2SetupTest {
         events.next(Sv2Recorder.Stopped.class);
     }
 
-    private void assertSaid(SetupConnection setup) {
+    private void assertSetupFields(SetupConnection setup) {
         assertThat(setup.protocol()).isZero();
         assertThat(setup.minVersion()).isEqualTo(2);
         assertThat(setup.maxVersion()).isEqualTo(2);
@@ -104,7 +104,7 @@ class Sv2SetupTest {
     }
 
     @Test
-    void flagsFollowFromTheKindOfChannel() throws IOException {
+    void setupFlagsDependOnChannelKind() throws IOException {
         assertThat(flagsOf(pool.client().standard())).isEqualTo(1);
         assertThat(flagsOf(pool.client().extended(4))).isZero();
         assertThat(flagsOf(pool.client().workSelection(4))).isEqualTo(2);
@@ -118,12 +118,12 @@ class Sv2SetupTest {
     }
 
     @Test
-    void aRefusedSetupEndsTheConnection() throws IOException {
+    void rejectedSetupClosesConnection() throws IOException {
         try (Sv2Client client = start(pool.client())) {
             V2Peer peer = pool.accept();
             peer.expect(SetupConnection.class);
             peer.send(new SetupConnectionError(1, "unsupported-feature-flags"));
-            endsWith(DisconnectReason.REFUSED, "setup: unsupported-feature-flags, flags 1");
+            assertStopsWith(DisconnectReason.REFUSED, "setup: unsupported-feature-flags, flags 1");
             assertThat(peer.read()).isNull();
             assertThatThrownBy(() -> client.start().get(60, TimeUnit.SECONDS))
                     .isInstanceOf(ExecutionException.class)
@@ -132,57 +132,57 @@ class Sv2SetupTest {
     }
 
     @Test
-    void aRefusedChannelEndsTheConnection() throws IOException {
+    void rejectedChannelClosesConnection() throws IOException {
         try (Sv2Client client = start(pool.client())) {
             V2Peer peer = pool.accept();
             Sv2FakePool.setUp(peer, 0);
-            OpenStandardMiningChannel wish = peer.expect(OpenStandardMiningChannel.class);
-            peer.send(new OpenMiningChannelError(wish.requestId(), "unknown-user"));
-            endsWith(DisconnectReason.REFUSED, "channel: unknown-user");
+            OpenStandardMiningChannel request = peer.expect(OpenStandardMiningChannel.class);
+            peer.send(new OpenMiningChannelError(request.requestId(), "unknown-user"));
+            assertStopsWith(DisconnectReason.REFUSED, "channel: unknown-user");
             assertThat(client.state()).isEqualTo(ClientState.STOPPED);
         }
     }
 
     @Test
-    void aServerWithoutStandardChannelsIsLeft() throws IOException {
+    void disconnectsFromServerWithoutStandardChannels() throws IOException {
         try (Sv2Client client = start(pool.client())) {
             Sv2FakePool.setUp(pool.accept(), 2);
-            endsWith(DisconnectReason.REFUSED, "only supports extended channels");
+            assertStopsWith(DisconnectReason.REFUSED, "only supports extended channels");
             assertThat(client.channel()).isNull();
         }
     }
 
     @Test
-    void anotherVersionIsNoAnswer() throws IOException {
+    void unsupportedVersionIsProtocolError() throws IOException {
         try (Sv2Client client = start(pool.client())) {
             V2Peer peer = pool.accept();
             peer.expect(SetupConnection.class);
             peer.send(new SetupConnectionSuccess(3, 0));
             events.next(ProtocolException.class);
-            endsWith(DisconnectReason.PROTOCOL_ERROR, "version 3");
+            assertStopsWith(DisconnectReason.PROTOCOL_ERROR, "version 3");
             assertThat(client.currentJob()).isNull();
         }
     }
 
     @Test
-    void aSecondSetupOrChannelIsAnError() throws IOException {
+    void duplicateSetupOrChannelSuccessIsProtocolError() throws IOException {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             peer.send(new SetupConnectionSuccess(2, 0));
-            endsWith(DisconnectReason.PROTOCOL_ERROR, "once more");
+            assertStopsWith(DisconnectReason.PROTOCOL_ERROR, "once more");
             assertThat(client.channel()).isNull();
         }
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
             peer.send(new OpenStandardMiningChannelSuccess(1, 8, Target.MAX, new byte[4], 1));
-            endsWith(DisconnectReason.PROTOCOL_ERROR, "was not requested");
+            assertStopsWith(DisconnectReason.PROTOCOL_ERROR, "was not requested");
             assertThat(client.channel()).isNull();
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"kind", "request", "size", "length"})
-    void aGrantOfSomethingElseIsAnError(String what) throws IOException {
+    void channelThatDiffersFromRequestIsProtocolError(String what) throws IOException {
         try (Sv2Client client = start(pool.client().extended(4))) {
             V2Peer peer = pool.accept();
             Sv2FakePool.setUp(peer, 0);
@@ -198,7 +198,7 @@ class Sv2SetupTest {
                     default -> new OpenExtendedMiningChannelSuccess(1, 7, Target.MAX, 29, new byte[4], 1).encode(out);
                 }
             });
-            endsWith(DisconnectReason.PROTOCOL_ERROR, "");
+            assertStopsWith(DisconnectReason.PROTOCOL_ERROR, "");
             assertThat(client.channel()).isNull();
         }
     }
@@ -210,13 +210,13 @@ class Sv2SetupTest {
                 "0000010100" + "0002", // A SetupConnection.Success of only one byte.
                 "7b226964223a"
             }) // JSON, which reads as the header of a long frame.
-    void whatCannotBeReadEndsTheConnection(String hex) throws IOException {
+    void malformedFrameClosesConnection(String hex) throws IOException {
         try (Sv2Client client = start(pool.client().maxFrameBytes(1_024))) {
             V2Peer peer = pool.accept();
             peer.expect(SetupConnection.class);
             peer.sendRaw(Hex.decode(hex));
             events.next(ProtocolException.class);
-            endsWith(DisconnectReason.PROTOCOL_ERROR, "");
+            assertStopsWith(DisconnectReason.PROTOCOL_ERROR, "");
             assertThat(peer.read()).isNull();
             assertThat(client.outstanding()).isZero();
         }
@@ -224,7 +224,7 @@ class Sv2SetupTest {
 
     @ParameterizedTest
     @CsvSource({"1024, true", "1025, false"})
-    void aFrameIsAsLongAsAllowedAndNotLonger(int bytes, boolean taken) throws IOException {
+    void acceptsFrameAtLimitAndRejectsLongerOne(int bytes, boolean accepted) throws IOException {
         try (Sv2Client client = start(pool.client().maxFrameBytes(1_024))) {
             V2Peer peer = pool.accept();
             peer.expect(SetupConnection.class);
@@ -233,10 +233,10 @@ class Sv2SetupTest {
                 out.end();
                 new SetupConnectionSuccess(2, 0).encode(out);
             });
-            if (taken) {
+            if (accepted) {
                 peer.expect(OpenStandardMiningChannel.class);
             } else {
-                endsWith(DisconnectReason.PROTOCOL_ERROR, "claims 1025 bytes; at most 1024");
+                assertStopsWith(DisconnectReason.PROTOCOL_ERROR, "claims 1025 bytes; at most 1024");
             }
             assertThat(client.channel()).isNull();
         }
@@ -264,44 +264,45 @@ class Sv2SetupTest {
     }
 
     @Test
-    void silenceIsNotWaitedForForEver() throws IOException {
-        Duration soon = Duration.ofMillis(50);
+    void silentServerCausesHandshakeOrIdleTimeout() throws IOException {
+        Duration handshakeTimeout = Duration.ofMillis(50);
         // A busy host needs part of this time for the exchange before the silence.
-        Duration afterTalk = Duration.ofSeconds(2);
-        try (Sv2Client client = start(pool.client().timeouts(Sv2ClientBuilder.TIMEOUTS.withHandshake(soon)))) {
-            pool.accept();
-            endsWith(DisconnectReason.HANDSHAKE_TIMEOUT, "SetupConnection");
-            assertThat(client.state()).isEqualTo(ClientState.STOPPED);
-        }
-        try (Sv2Client client = start(pool.client().timeouts(Sv2ClientBuilder.TIMEOUTS.withHandshake(afterTalk)))) {
-            Sv2FakePool.setUp(pool.accept(), 0);
-            endsWith(DisconnectReason.HANDSHAKE_TIMEOUT, "channel");
-            assertThat(client.state()).isEqualTo(ClientState.STOPPED);
-        }
+        Duration idleTimeout = Duration.ofSeconds(2);
         try (Sv2Client client =
-                start(pool.client().anyAuthority().timeouts(Sv2ClientBuilder.TIMEOUTS.withHandshake(soon)))) {
+                start(pool.client().timeouts(Sv2ClientBuilder.TIMEOUTS.withHandshake(handshakeTimeout)))) {
             pool.accept();
-            endsWith(DisconnectReason.HANDSHAKE_TIMEOUT, "Noise");
+            assertStopsWith(DisconnectReason.HANDSHAKE_TIMEOUT, "SetupConnection");
             assertThat(client.state()).isEqualTo(ClientState.STOPPED);
         }
-        try (Sv2Client client = start(pool.client().timeouts(Sv2ClientBuilder.TIMEOUTS.withIdle(afterTalk)))) {
-            Sv2FakePool.standard(pool.accept());
-            endsWith(DisconnectReason.IDLE_TIMEOUT, "idle timeout");
+        try (Sv2Client client = start(pool.client().timeouts(Sv2ClientBuilder.TIMEOUTS.withHandshake(idleTimeout)))) {
+            Sv2FakePool.setUp(pool.accept(), 0);
+            assertStopsWith(DisconnectReason.HANDSHAKE_TIMEOUT, "channel");
+            assertThat(client.state()).isEqualTo(ClientState.STOPPED);
+        }
+        try (Sv2Client client = start(
+                pool.client().anyAuthority().timeouts(Sv2ClientBuilder.TIMEOUTS.withHandshake(handshakeTimeout)))) {
+            pool.accept();
+            assertStopsWith(DisconnectReason.HANDSHAKE_TIMEOUT, "Noise");
+            assertThat(client.state()).isEqualTo(ClientState.STOPPED);
+        }
+        try (Sv2Client client = start(pool.client().timeouts(Sv2ClientBuilder.TIMEOUTS.withIdle(idleTimeout)))) {
+            Sv2FakePool.grantStandardChannel(pool.accept());
+            assertStopsWith(DisconnectReason.IDLE_TIMEOUT, "idle timeout");
             assertThat(client.state()).isEqualTo(ClientState.STOPPED);
         }
     }
 
     @Test
-    void nobodyThereIsSaid() {
+    void reportsConnectFailure() {
         pool.close();
         try (Sv2Client client = start(pool.client())) {
-            endsWith(DisconnectReason.CONNECT_FAILED, "");
+            assertStopsWith(DisconnectReason.CONNECT_FAILED, "");
             assertThat(client.state()).isEqualTo(ClientState.STOPPED);
         }
     }
 
     @Test
-    void mistakesAreListed() {
+    void errorListsEveryInvalidSetting() {
         assertThatThrownBy(() -> Sv2Client.builder()
                         .extended(33)
                         .nominalHashRate(Float.NaN)
@@ -329,7 +330,7 @@ class Sv2SetupTest {
     /** Otherwise it would fail on the event loop at every connection, and look like the server's fault. */
     @ParameterizedTest
     @ValueSource(strings = {"a\u0085b", "a\u2028b", "a\u2029b"})
-    void aTextThatCannotBeSentIsRefusedAtOnce(String text) {
+    void unencodableTextIsRejectedImmediately(String text) {
         assertThatThrownBy(() -> pool.client().user(text).build().close())
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("user");

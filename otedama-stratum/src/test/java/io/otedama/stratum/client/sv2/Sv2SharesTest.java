@@ -49,7 +49,7 @@ class Sv2SharesTest {
         return client;
     }
 
-    private Sv2Job work(V2Peer peer, long id) throws IOException {
+    private Sv2Job activateJob(V2Peer peer, long id) throws IOException {
         futureStandardJob(peer, id);
         prevHash(peer, CHANNEL, id);
         return events.skipTo(Sv2Job.class);
@@ -59,15 +59,15 @@ class Sv2SharesTest {
         return client.submit(job, new byte[0], job.time(), nonce, 0);
     }
 
-    private static SubmitReply reply(CompletableFuture<SubmitReply> future) throws Exception {
+    private static SubmitReply awaitReply(CompletableFuture<SubmitReply> future) throws Exception {
         return future.get(60, TimeUnit.SECONDS);
     }
 
     @Test
-    void aStandardShareIsSentWithItsWholeVersion() throws Exception {
+    void standardShareCarriesFullVersion() throws Exception {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
-            Sv2Job job = work(peer, 9);
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
+            Sv2Job job = activateJob(peer, 9);
             var unused = client.submit(job, new byte[0], (int) NTIME + 1, 0xdeadbeef, 0xffffffff);
             SubmitSharesStandard share = peer.expect(SubmitSharesStandard.class);
             assertThat(share.channelId()).isEqualTo(CHANNEL);
@@ -80,9 +80,9 @@ class Sv2SharesTest {
     }
 
     @Test
-    void anExtendedShareCarriesItsExtranonce() throws Exception {
+    void extendedShareCarriesItsExtranonce() throws Exception {
         try (Sv2Client client = start(pool.client().extended(4))) {
-            V2Peer peer = Sv2FakePool.extended(pool.accept());
+            V2Peer peer = Sv2FakePool.grantExtendedChannel(pool.accept());
             futureExtendedJob(peer, CHANNEL, 9);
             prevHash(peer, CHANNEL, 9);
             Sv2Job job = events.skipTo(Sv2Job.class);
@@ -97,10 +97,10 @@ class Sv2SharesTest {
     }
 
     @Test
-    void oneAnswerAcceptsAllThatCameBeforeItAndWereNotRefused() throws Exception {
+    void successAcceptsAllEarlierSharesThatWereNotRejected() throws Exception {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
-            Sv2Job job = work(peer, 9);
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
+            Sv2Job job = activateJob(peer, 9);
             List<CompletableFuture<SubmitReply>> replies = new ArrayList<>();
             for (int i = 1; i <= 6; i++) {
                 replies.add(submit(client, job, i));
@@ -116,14 +116,14 @@ class Sv2SharesTest {
                 new SubmitSharesError(CHANNEL, 77, "stale-share").encode(out); // This sequence number was never sent.
                 new SubmitSharesSuccess(CHANNEL, 4, 0, 0).encode(out);
             });
-            assertThat(reply(replies.get(0)).accepted()).isTrue();
-            assertThat(reply(replies.get(1)).message()).isEqualTo("stale-share");
-            assertThat(reply(replies.get(2)).accepted()).isTrue();
-            assertThat(reply(replies.get(3)).accepted()).isTrue();
+            assertThat(awaitReply(replies.get(0)).accepted()).isTrue();
+            assertThat(awaitReply(replies.get(1)).message()).isEqualTo("stale-share");
+            assertThat(awaitReply(replies.get(2)).accepted()).isTrue();
+            assertThat(awaitReply(replies.get(3)).accepted()).isTrue();
             assertThat(replies.get(4)).isNotDone();
             assertThat(client.outstanding()).isEqualTo(2);
             peer.send(new SubmitSharesSuccess(CHANNEL, 6, 2, 32));
-            assertThat(reply(replies.get(5)).accepted()).isTrue();
+            assertThat(awaitReply(replies.get(5)).accepted()).isTrue();
             assertThat(client.outstanding()).isZero();
         }
     }
@@ -136,57 +136,57 @@ class Sv2SharesTest {
         "difficulty-too-low, 23",
         "something-new, 20"
     })
-    void refusalsAreCountedAsInTheOtherProtocol(String code, int number) throws Exception {
+    void rejectionCodesMapToV1ErrorNumbers(String code, int number) throws Exception {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
-            var reply = submit(client, work(peer, 9), 1);
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
+            var reply = submit(client, activateJob(peer, 9), 1);
             peer.expect(SubmitSharesStandard.class);
             peer.send(new SubmitSharesError(CHANNEL, 1, code));
-            assertThat(reply(reply)).isEqualTo(new SubmitReply(SubmitOutcome.REJECTED, number, code));
+            assertThat(awaitReply(reply)).isEqualTo(new SubmitReply(SubmitOutcome.REJECTED, number, code));
         }
     }
 
     @Test
-    void whatIsUnansweredAtTheEndIsLostAndOldJobsAreNotSent() throws Exception {
+    void disconnectFailsPendingSharesAndOldJobsAreNotSent() throws Exception {
         try (Sv2Client client = start(pool.client())) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
-            Sv2Job job = work(peer, 9);
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
+            Sv2Job job = activateJob(peer, 9);
             var lost = submit(client, job, 1);
             peer.expect(SubmitSharesStandard.class);
             peer.close();
-            assertThat(reply(lost).outcome()).isEqualTo(SubmitOutcome.CONNECTION_LOST);
+            assertThat(awaitReply(lost).outcome()).isEqualTo(SubmitOutcome.CONNECTION_LOST);
 
-            Sv2Job next = work(Sv2FakePool.standard(pool.accept()), 9);
+            Sv2Job next = activateJob(Sv2FakePool.grantStandardChannel(pool.accept()), 9);
             assertThat(next.connection()).isEqualTo(2);
-            assertThat(reply(submit(client, job, 1)).outcome()).isEqualTo(SubmitOutcome.NOT_SENT);
+            assertThat(awaitReply(submit(client, job, 1)).outcome()).isEqualTo(SubmitOutcome.NOT_SENT);
         }
     }
 
     @Test
-    void atMostTheAllowedNumberIsOutstanding() throws Exception {
+    void enforcesMaxOutstandingShares() throws Exception {
         try (Sv2Client client = start(pool.client().maxOutstanding(2))) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
-            Sv2Job job = work(peer, 9);
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
+            Sv2Job job = activateJob(peer, 9);
             var first = submit(client, job, 1);
             var second = submit(client, job, 2);
-            assertThat(reply(submit(client, job, 3)).outcome()).isEqualTo(SubmitOutcome.NOT_SENT);
+            assertThat(awaitReply(submit(client, job, 3)).outcome()).isEqualTo(SubmitOutcome.NOT_SENT);
             peer.send(new SubmitSharesSuccess(CHANNEL, 2, 2, 32));
-            assertThat(reply(first).accepted()).isTrue();
-            assertThat(reply(second).accepted()).isTrue();
+            assertThat(awaitReply(first).accepted()).isTrue();
+            assertThat(awaitReply(second).accepted()).isTrue();
             var third = submit(client, job, 3);
             peer.send(new SubmitSharesSuccess(CHANNEL, 3, 1, 16));
-            assertThat(reply(third).accepted()).isTrue();
+            assertThat(awaitReply(third).accepted()).isTrue();
         }
     }
 
     @Test
-    void anUnansweredShareTimesOut() throws Exception {
+    void shareWithoutResponseTimesOut() throws Exception {
         try (Sv2Client client =
                 start(pool.client().timeouts(Sv2ClientBuilder.TIMEOUTS.withReply(Duration.ofMillis(20))))) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
-            Sv2Job job = work(peer, 9);
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
+            Sv2Job job = activateJob(peer, 9);
             var slow = submit(client, job, 1);
-            assertThat(reply(slow).outcome()).isEqualTo(SubmitOutcome.TIMED_OUT);
+            assertThat(awaitReply(slow).outcome()).isEqualTo(SubmitOutcome.TIMED_OUT);
             peer.send(new SubmitSharesSuccess(CHANNEL, 1, 1, 16)); // A late response has no effect.
             futureStandardJob(peer, 10);
             prevHash(peer, CHANNEL, 10);
@@ -195,10 +195,10 @@ class Sv2SharesTest {
     }
 
     @Test
-    void manyThreadsSendInTheOrderOfTheNumbers() throws Exception {
+    void concurrentSubmitsAreSentInSequenceOrder() throws Exception {
         try (Sv2Client client = start(pool.client().maxOutstanding(1024))) {
-            V2Peer peer = Sv2FakePool.standard(pool.accept());
-            Sv2Job job = work(peer, 9);
+            V2Peer peer = Sv2FakePool.grantStandardChannel(pool.accept());
+            Sv2Job job = activateJob(peer, 9);
             List<Thread> threads = new ArrayList<>();
             List<CompletableFuture<SubmitReply>> replies = java.util.Collections.synchronizedList(new ArrayList<>());
             for (int t = 0; t < 4; t++) {
@@ -224,7 +224,7 @@ class Sv2SharesTest {
     }
 
     @Test
-    void aJobOfAnotherProtocolIsRefused() {
+    void rejectsJobOfAnotherProtocol() {
         Sv2ClientBuilder builder = pool.client();
         try (Sv2Client client = builder.build();
                 StratumClient other =

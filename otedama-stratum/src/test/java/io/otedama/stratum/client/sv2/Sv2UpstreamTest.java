@@ -45,7 +45,7 @@ class Sv2UpstreamTest {
 
     private final AuthorityKeyPair authority = AuthorityKeyPair.generate(new SecureRandom());
     private final Sv2FakePool pool = new Sv2FakePool();
-    private final UpstreamRecorder heard = new UpstreamRecorder();
+    private final UpstreamRecorder recorder = new UpstreamRecorder();
     private final UpstreamPool upstream = StratumUpstream.of(
                     "127.0.0.1:" + pool.address().getPort() + "/" + authority.publicKey(), "farm")
             .open();
@@ -57,22 +57,22 @@ class Sv2UpstreamTest {
     }
 
     private V2Peer connect() throws Exception {
-        upstream.start(new UpstreamPool.Request(4, 0x1fffe000, 1), heard);
+        upstream.start(new UpstreamPool.Request(4, 0x1fffe000, 1), recorder);
         return pool.acceptEncrypted(authority);
     }
 
     private UpstreamJob activate(V2Peer server, long job) throws IOException, InterruptedException {
         Sv2FakePool.prevHash(Sv2FakePool.futureExtendedJob(server, CHANNEL, job), CHANNEL, job);
-        return next(heard.jobs);
+        return next(recorder.jobs);
     }
 
     private UpstreamJob refresh(V2Peer server, long job) throws IOException, InterruptedException {
         Sv2FakePool.extendedJob(server, CHANNEL, job, Sv2FakePool.NTIME, true);
-        return next(heard.jobs);
+        return next(recorder.jobs);
     }
 
     @Test
-    void itAnnouncesItsCoinbaseSizeAndHashrateAndBoundsWhatARefusalSays() throws Exception {
+    void announcesCoinbaseSizeAndHashrateAndTruncatesRejectionText() throws Exception {
         upstream.announceHashrate(BigInteger.TEN.pow(16));
         V2Peer server = connect();
 
@@ -82,13 +82,13 @@ class Sv2UpstreamTest {
 
         assertThat(setup.vendor() + "/" + setup.hardwareVersion()).isEqualTo("otedama-upstream/750");
         assertThat(open.nominalHashRate()).isEqualTo(1e16f);
-        assertThat(next(heard.disconnects)).contains("n?x").hasSize(200);
+        assertThat(next(recorder.disconnects)).contains("n?x").hasSize(200);
     }
 
     @Test
-    void theMinersMinimumIsTheChannelsMaximumTargetUnlessTheUpstreamRejectsIt() throws Exception {
+    void minimumDifficultyBecomesMaximumTargetUnlessUpstreamRejectsIt() throws Exception {
         Target easiest = Difficulty.of(524_288).toTarget(1);
-        V2Peer server = Sv2FakePool.extended(connect());
+        V2Peer server = Sv2FakePool.grantExtendedChannel(connect());
         activate(server, 1);
 
         upstream.announceHashrate(BigInteger.TEN.pow(16), easiest);
@@ -100,18 +100,18 @@ class Sv2UpstreamTest {
 
     @ParameterizedTest
     @CsvSource({"unknown-user, LOGIN", "min-extranonce-size-too-large, EXTRANONCE"})
-    void aRejectedChannelIsClassifiedByItsErrorCode(String code, UpstreamPool.Failure failure) throws Exception {
+    void rejectedChannelIsClassifiedByErrorCode(String code, UpstreamPool.Failure failure) throws Exception {
         V2Peer server = connect();
         Sv2FakePool.setUp(server, 0);
         server.send(new OpenMiningChannelError(
                 server.expect(OpenExtendedMiningChannel.class).requestId(), code));
 
-        assertThat(next(heard.failures)).isEqualTo(failure);
+        assertThat(next(recorder.failures)).isEqualTo(failure);
     }
 
     @Test
-    void setNewPrevHashOrANewExtranonceEndsTheEarlierJobsEvenOnTheSameBlock() throws Exception {
-        V2Peer server = Sv2FakePool.extended(connect());
+    void newPrevHashOrExtranonceInvalidatesEarlierJobsEvenOnSameTip() throws Exception {
+        V2Peer server = Sv2FakePool.grantExtendedChannel(connect());
         activate(server, 1);
         assertThat(refresh(server, 2).clean()).isFalse();
 
@@ -123,8 +123,8 @@ class Sv2UpstreamTest {
     }
 
     @Test
-    void oneAcknowledgementCoversABatchAndALostConnectionResendsNothing() throws Exception {
-        V2Peer server = Sv2FakePool.extended(connect());
+    void acknowledgementCoversBatchAndNothingIsResentAfterDisconnect() throws Exception {
+        V2Peer server = Sv2FakePool.grantExtendedChannel(connect());
         UpstreamJob job = activate(server, 1);
         BlockingQueue<UpstreamVerdict> verdicts = new LinkedBlockingQueue<>();
         for (int nonce = 1; nonce <= 5; nonce++) {
@@ -134,27 +134,27 @@ class Sv2UpstreamTest {
 
         server.send(new SubmitSharesError(CHANNEL, 2, "stale-share")).send(new SubmitSharesSuccess(CHANNEL, 4, 3, 48));
         assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.STALE);
-        assertThat(next(heard.rejections)).contains("stale-share");
+        assertThat(next(recorder.rejections)).contains("stale-share");
         for (int i = 0; i < 3; i++) {
             assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.ACCEPTED);
         }
         server.close();
         assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.UNCONFIRMED);
 
-        V2Peer again = Sv2FakePool.extended(pool.acceptEncrypted(authority));
-        UpstreamJob fresh = activate(again, 1);
+        V2Peer reconnected = Sv2FakePool.grantExtendedChannel(pool.acceptEncrypted(authority));
+        UpstreamJob fresh = activate(reconnected, 1);
         job.submitter().submit(new byte[4], 0x20000000, 0, 6, verdicts::add);
         fresh.submitter().submit(new byte[4], 0x20000000, 0, 7, verdicts::add);
         assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.DROPPED);
-        assertThat(again.expect(SubmitSharesExtended.class).nonce()).isEqualTo(7);
+        assertThat(reconnected.expect(SubmitSharesExtended.class).nonce()).isEqualTo(7);
     }
 
     @Test
-    void aRedirectIsFollowedToAnotherPortButNotToAnotherHostName() throws Exception {
+    void followsRedirectToAnotherPortButNotAnotherHostName() throws Exception {
         try (Sv2FakePool other = new Sv2FakePool()) {
             int port = other.address().getPort();
-            Sv2FakePool.extended(connect()).send(new Reconnect("localhost", port));
-            Sv2FakePool.extended(pool.acceptEncrypted(authority)).send(new Reconnect("127.0.0.1", port));
+            Sv2FakePool.grantExtendedChannel(connect()).send(new Reconnect("localhost", port));
+            Sv2FakePool.grantExtendedChannel(pool.acceptEncrypted(authority)).send(new Reconnect("127.0.0.1", port));
 
             assertThat(Sv2FakePool.setUp(other.acceptEncrypted(authority), 0).endpointHost())
                     .isEqualTo("127.0.0.1");
@@ -162,9 +162,9 @@ class Sv2UpstreamTest {
     }
 
     @Test
-    void anyValuesInWellFormedMessagesAreTranslatedExactly() throws Exception {
+    void randomWellFormedJobsAreTranslatedExactly() throws Exception {
         SeededRandom random = SeededRandom.forTest(Sv2UpstreamTest.class);
-        V2Peer server = Sv2FakePool.extended(connect());
+        V2Peer server = Sv2FakePool.grantExtendedChannel(connect());
         for (int round = 0; round < SeededRandom.rounds(100, 10_000); round++) {
             byte[] extranonce1 = random.bytes(random.nextInt(29));
             byte[] prefix = random.bytes(random.nextInt(1 << random.nextInt(17)));
@@ -185,7 +185,7 @@ class Sv2UpstreamTest {
                             suffix));
             Sv2FakePool.prevHash(server, CHANNEL, id);
 
-            UpstreamJob job = next(heard.jobs);
+            UpstreamJob job = next(recorder.jobs);
             assertThat(job.coinbasePrefix()).isEqualTo(ByteArrays.concat(prefix, extranonce1));
             assertThat(job.coinbaseSuffix()).isEqualTo(suffix);
             assertThat(job.target()).isEqualTo(target);

@@ -22,7 +22,7 @@ class FrameCodingTest {
     }
 
     @Test
-    void aHeaderIsRead() {
+    void parsesHeaderFields() {
         byte[] header = {1, 2, 3, 4, 5, 6};
         assertThat(FrameHeader.extensionType(header, 0)).isEqualTo(0x0201);
         assertThat(FrameHeader.messageType(header, 0)).isEqualTo(3);
@@ -44,7 +44,7 @@ class FrameCodingTest {
         FrameCollector whole = new FrameCollector(new TagCipher(), FrameHeader.MAX_PAYLOAD_BYTES);
         whole.feed(wire);
         FrameCollector pieces = new FrameCollector(new TagCipher(), FrameHeader.MAX_PAYLOAD_BYTES);
-        pieces.inPieces(wire, 997);
+        pieces.feedInChunks(wire, 997);
 
         assertThat(whole.frames).containsExactly(new FrameCollector.Frame(0, 0x71, payload));
         assertThat(pieces.frames).isEqualTo(whole.frames);
@@ -53,12 +53,12 @@ class FrameCodingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, FrameHeader.MAX_PAYLOAD_BYTES})
-    void theEndsOfTheLengthField(int length) {
+    void roundTripsBoundaryPayloadLengths(int length) {
         byte[] payload = payload(length);
         byte[] wire = FrameCollector.seal(new TagCipher(), FrameCollector.frame(0, 1, payload));
         FrameCollector collector = new FrameCollector(new TagCipher(), FrameHeader.MAX_PAYLOAD_BYTES);
 
-        collector.inPieces(wire, 100_000);
+        collector.feedInChunks(wire, 100_000);
 
         assertThat(collector.errors).isEmpty();
         assertThat(collector.frames).hasSize(1);
@@ -67,7 +67,7 @@ class FrameCodingTest {
     }
 
     @Test
-    void directAndHeapBuffersGetTheSame() {
+    void directAndHeapBuffersReceiveIdenticalBytes() {
         byte[] frames = FrameCollector.frame(5, 0x31, payload(70_000));
         ByteBuf heap = Unpooled.buffer(1).writeByte(9).skipBytes(1);
         new FrameEncoder(new TagCipher(), new FrameBuffers()).encode(frames, 0, frames.length, heap);
@@ -77,16 +77,16 @@ class FrameCodingTest {
     }
 
     @Test
-    void inTheClearTheBytesAreTheFrames() {
+    void plainCipherLeavesFramesUnchanged() {
         byte[] frame = FrameCollector.frame(0, 0x31, payload(70_000));
         assertThat(FrameCollector.seal(new PlainCipher(), frame)).isEqualTo(frame);
         FrameCollector collector = new FrameCollector(new PlainCipher(), FrameHeader.MAX_PAYLOAD_BYTES);
-        collector.inPieces(frame, 333);
+        collector.feedInChunks(frame, 333);
         assertThat(collector.frames).containsExactly(new FrameCollector.Frame(0, 0x31, payload(70_000)));
     }
 
     @Test
-    void halfAFrameIsNotSealed() {
+    void encoderRejectsTruncatedFrame() {
         byte[] frame = FrameCollector.frame(0, 1, payload(10));
         ByteBuf out = Unpooled.buffer();
         FrameEncoder encoder = new FrameEncoder(new PlainCipher(), new FrameBuffers());

@@ -35,7 +35,7 @@ final class FrameCollector implements FrameSink {
     final List<String> errors = new ArrayList<>();
     final FrameDecoder decoder;
     final EmbeddedChannel channel;
-    int room = Integer.MAX_VALUE;
+    int remainingCapacity = Integer.MAX_VALUE;
 
     @Nullable
     Runnable onFrame;
@@ -73,24 +73,24 @@ final class FrameCollector implements FrameSink {
         channel.writeInbound(Unpooled.wrappedBuffer(bytes));
     }
 
-    void inPieces(byte[] bytes, int piece) {
-        for (int at = 0; at < bytes.length; at += piece) {
-            feed(bytes, at, Math.min(bytes.length, at + piece));
+    void feedInChunks(byte[] bytes, int chunkSize) {
+        for (int at = 0; at < bytes.length; at += chunkSize) {
+            feed(bytes, at, Math.min(bytes.length, at + chunkSize));
         }
     }
 
     @Override
     public boolean isReady() {
-        return room > 0;
+        return remainingCapacity > 0;
     }
 
     @Override
     public void onFrame(int extensionType, int messageType, byte[] payload, int offset, int length) {
-        room--;
+        remainingCapacity--;
         frames.add(new Frame(extensionType, messageType, Arrays.copyOfRange(payload, offset, offset + length)));
-        Runnable then = onFrame;
-        if (then != null) {
-            then.run();
+        Runnable callback = onFrame;
+        if (callback != null) {
+            callback.run();
         }
     }
 

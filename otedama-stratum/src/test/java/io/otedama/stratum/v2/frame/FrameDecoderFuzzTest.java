@@ -15,18 +15,18 @@ class FrameDecoderFuzzTest {
     private static final int LIMIT = 200;
 
     @FuzzTest
-    void piecesGiveTheSameFrames(byte[] input) {
+    void decodesTheSameFramesForAnyChunkSize(byte[] input) {
         if (input.length == 0) {
             return;
         }
-        int piece = (input[0] & 0xff) + 1;
+        int chunkSize = (input[0] & 0xff) + 1;
         FrameCollector collector = new FrameCollector(new PlainCipher(), LIMIT);
-        for (int at = 0; at < input.length; at += piece) {
-            collector.room = at % 3;
+        for (int at = 0; at < input.length; at += chunkSize) {
+            collector.remainingCapacity = at % 3;
             collector.decoder.resume();
-            collector.feed(input, at, Math.min(input.length, at + piece));
+            collector.feed(input, at, Math.min(input.length, at + chunkSize));
         }
-        collector.room = Integer.MAX_VALUE;
+        collector.remainingCapacity = Integer.MAX_VALUE;
         collector.decoder.resume();
 
         List<FrameCollector.Frame> expected = new ArrayList<>();
@@ -39,7 +39,7 @@ class FrameDecoderFuzzTest {
 
     /** Garbage in place of ciphertext causes one error, or none while the input is incomplete. */
     @FuzzTest
-    void garbageDoesNotOpen(byte[] input) {
+    void garbageCiphertextCausesAtMostOneError(byte[] input) {
         FrameCollector collector = new FrameCollector(new TagCipher(), LIMIT);
         collector.feed(input);
         assertThat(collector.errors).hasSizeLessThanOrEqualTo(1);

@@ -12,22 +12,22 @@ class FrameDecoderTest {
     private static final int LIMIT = 1_000;
     private static final int MAX = FrameHeader.MAX_PAYLOAD_BYTES;
 
-    private final TagCipher seal = new TagCipher();
+    private final TagCipher senderCipher = new TagCipher();
     private final FrameCollector collector = new FrameCollector(new TagCipher(), LIMIT);
-    private final FrameCollector wide = new FrameCollector(new TagCipher(), MAX);
+    private final FrameCollector unlimitedCollector = new FrameCollector(new TagCipher(), MAX);
 
     @AfterEach
     void close() {
         collector.channel.close();
-        wide.channel.close();
+        unlimitedCollector.channel.close();
     }
 
     private byte[] sealed(int type, int length) {
-        return FrameCollector.seal(seal, FrameCollector.frame(0, type, new byte[length]));
+        return FrameCollector.seal(senderCipher, FrameCollector.frame(0, type, new byte[length]));
     }
 
     /** Returns a header that declares a payload length, without the payload. */
-    private static byte[] claim(FrameCipher cipher, int length) {
+    private static byte[] headerOnly(FrameCipher cipher, int length) {
         byte[] header = {0, 0, 0x71, (byte) length, (byte) (length >>> 8), (byte) (length >>> 16)};
         byte[] wire = new byte[FrameHeader.BYTES + cipher.overheadBytes()];
         cipher.seal(header, 0, header.length, wire, 0);
@@ -35,8 +35,8 @@ class FrameDecoderTest {
     }
 
     @Test
-    void aClaimAboveTheLimitIsRefusedAtTheHeader() {
-        collector.feed(claim(seal, LIMIT + 1));
+    void rejectsHeaderThatDeclaresPayloadAboveTheLimit() {
+        collector.feed(headerOnly(senderCipher, LIMIT + 1));
         collector.feed(sealed(1, 3));
         assertThat(collector.errors).hasSize(1);
         assertThat(collector.errors.get(0)).contains("type 0x71", "1001 bytes", "at most 1000");
@@ -45,7 +45,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void theLimitItselfIsTaken() {
+    void acceptsPayloadExactlyAtTheLimit() {
         collector.feed(sealed(1, LIMIT));
         assertThat(collector.errors).isEmpty();
         assertThat(collector.frames).hasSize(1);
@@ -60,30 +60,32 @@ class FrameDecoderTest {
     }
 
     @Test
-    void aClaimHoldsNoMemory() {
-        wide.feed(claim(seal, MAX));
-        assertThat(wide.decoder.heldBytes()).isZero();
-        wide.feed(new byte[100]);
-        assertThat(wide.decoder.heldBytes()).isLessThan(1_000);
-        assertThat(wide.errors).isEmpty();
+    void declaredLengthAloneAllocatesNoMemory() {
+        unlimitedCollector.feed(headerOnly(senderCipher, MAX));
+        assertThat(unlimitedCollector.decoder.heldBytes()).isZero();
+        unlimitedCollector.feed(new byte[100]);
+        assertThat(unlimitedCollector.decoder.heldBytes()).isLessThan(1_000);
+        assertThat(unlimitedCollector.errors).isEmpty();
     }
 
     @Test
-    void whatIsHeldGrowsWithWhatHasArrived() {
+    void bufferGrowsInProportionToReceivedBytes() {
         byte[] wire = sealed(1, 2_000_000);
         int at = 0;
         while (at + 10_000 < wire.length) {
-            wide.feed(wire, at, at + 10_000);
+            unlimitedCollector.feed(wire, at, at + 10_000);
             at += 10_000;
-            assertThat(wide.decoder.heldBytes()).as("after %d bytes", at).isLessThanOrEqualTo(2 * at + 200_000);
+            assertThat(unlimitedCollector.decoder.heldBytes())
+                    .as("after %d bytes", at)
+                    .isLessThanOrEqualTo(2 * at + 200_000);
         }
-        wide.feed(wire, at, wire.length);
-        assertThat(wide.frames).hasSize(1);
-        assertThat(wide.decoder.heldBytes()).isZero();
+        unlimitedCollector.feed(wire, at, wire.length);
+        assertThat(unlimitedCollector.frames).hasSize(1);
+        assertThat(unlimitedCollector.decoder.heldBytes()).isZero();
     }
 
     @Test
-    void whatDoesNotOpenEndsTheStream() {
+    void decryptionFailureEndsTheStream() {
         byte[] first = sealed(1, 5);
         byte[] second = sealed(2, 5);
         collector.feed(second);
@@ -93,18 +95,18 @@ class FrameDecoderTest {
     }
 
     @Test
-    void framesWaitForASinkWithoutRoom() {
-        collector.room = 2;
+    void buffersFramesUntilTheSinkIsReady() {
+        collector.remainingCapacity = 2;
         for (int type = 1; type <= 5; type++) {
             collector.feed(sealed(type, type));
         }
         assertThat(collector.frames).hasSize(2);
 
-        collector.room = 1;
+        collector.remainingCapacity = 1;
         collector.decoder.resume();
         assertThat(collector.frames).hasSize(3);
 
-        collector.room = 10;
+        collector.remainingCapacity = 10;
         collector.decoder.resume();
         assertThat(collector.frames)
                 .extracting(FrameCollector.Frame::messageType)
@@ -113,7 +115,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void resumingAndReadingWithinAFrameKeepTheOrder() {
+    void reentrantResumeAndReadPreserveFrameOrder() {
         byte[] one = sealed(1, 5);
         byte[] two = sealed(2, 6);
         byte[] three = sealed(3, 7);
@@ -134,9 +136,9 @@ class FrameDecoderTest {
     }
 
     @Test
-    void aSinkThatClosesGetsNoMore() {
+    void deliversNoMoreFramesAfterTheSinkClosesTheChannel() {
         collector.onFrame = () -> {
-            collector.room = 0;
+            collector.remainingCapacity = 0;
             collector.channel.close();
         };
         byte[] one = sealed(1, 5);
@@ -147,7 +149,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void aClosedChannelGivesBackWhatWaited() {
+    void closingTheChannelReleasesBufferedBytes() {
         collector.feed(sealed(1, 900), 0, 300);
         assertThat(collector.decoder.heldBytes()).isPositive();
         collector.channel.close();
@@ -155,10 +157,10 @@ class FrameDecoderTest {
     }
 
     @Test
-    void framesOfUnknownExtensionsAreHandedOn() {
+    void deliversFramesOfUnknownExtensions() {
         FrameWriter writer = new FrameWriter();
         writer.begin(0x4abc, 0x77, true).putU32(9).putU8(1).end();
-        collector.feed(FrameCollector.seal(seal, writer.toBytes()));
+        collector.feed(FrameCollector.seal(senderCipher, writer.toBytes()));
         assertThat(collector.frames)
                 .containsExactly(new FrameCollector.Frame(0xcabc, 0x77, new byte[] {9, 0, 0, 0, 1}));
     }

@@ -31,7 +31,7 @@ class FrameWriterTest {
     }
 
     @Test
-    void lengthsEndWhereTheTypeEnds() {
+    void writesEmptyAndMaximumLengthFields() {
         writer.begin(0, 1, false)
                 .putBytes(new byte[32], 32)
                 .putBytes(new byte[255], 255)
@@ -48,7 +48,7 @@ class FrameWriterTest {
     }
 
     @Test
-    void oneMoreIsRefused() {
+    void rejectsValuesJustOutsideTheirRange() {
         writer.begin(0, 1, false);
         assertThatIllegalArgumentException().isThrownBy(() -> writer.putBytes(new byte[33], 32));
         assertThatIllegalArgumentException().isThrownBy(() -> writer.putBytes(new byte[256], 255));
@@ -72,7 +72,7 @@ class FrameWriterTest {
     }
 
     @Test
-    void textsOfStrangersAreFitForALog() {
+    void decodingSanitizesUntrustedTextForLogging() {
         byte[] text = {'a', '\n', 'b', 0x7f, (byte) 0xff, 'c'};
         assertThat(Text.decode(text, 0, text.length)).isEqualTo("a\uFFFDb\uFFFD\uFFFDc");
     }
@@ -93,12 +93,12 @@ class FrameWriterTest {
     }
 
     @Test
-    void aPayloadEndsWhereItsLengthEnds() {
-        byte[] most = new byte[FrameHeader.MAX_PAYLOAD_BYTES];
-        writer.begin(0, 1, false).putRaw(most, 0, most.length).end();
-        assertThat(writer.length()).isEqualTo(FrameHeader.BYTES + most.length);
+    void payloadIsLimitedByTheLengthField() {
+        byte[] maxPayload = new byte[FrameHeader.MAX_PAYLOAD_BYTES];
+        writer.begin(0, 1, false).putRaw(maxPayload, 0, maxPayload.length).end();
+        assertThat(writer.length()).isEqualTo(FrameHeader.BYTES + maxPayload.length);
         writer.reset();
-        writer.begin(0, 1, false).putRaw(most, 0, most.length).putU8(1);
+        writer.begin(0, 1, false).putRaw(maxPayload, 0, maxPayload.length).putU8(1);
         assertThatIllegalArgumentException().isThrownBy(writer::end);
     }
 }

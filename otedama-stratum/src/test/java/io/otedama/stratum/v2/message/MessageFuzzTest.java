@@ -22,7 +22,7 @@ class MessageFuzzTest {
     }
 
     @FuzzTest
-    void malformedOrReadable(byte[] input) {
+    void arbitraryPayloadDecodesOrIsRejectedAsMalformed(byte[] input) {
         if (input.length > 0) {
             read(TYPES[(input[0] & 0xff) % TYPES.length], Arrays.copyOfRange(input, 1, input.length));
         }

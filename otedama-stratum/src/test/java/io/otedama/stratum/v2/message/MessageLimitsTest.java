@@ -42,10 +42,10 @@ class MessageLimitsTest {
         return read;
     }
 
-    private static void malformed(MessageType type, String payload, String... words) {
+    private static void assertMalformed(MessageType type, String payload, String... words) {
         byte[] bytes = Hex.decode(payload);
         assertThatExceptionOfType(FrameException.class)
-                .isThrownBy(() -> MessageRoundTripTest.again(type, bytes, 0, bytes.length))
+                .isThrownBy(() -> MessageRoundTripTest.reencode(type, bytes, 0, bytes.length))
                 .satisfies(error -> assertThat(error.getMessage()).contains(words));
     }
 
@@ -56,7 +56,7 @@ class MessageLimitsTest {
         new SetExtranoncePrefix(1, NONE).encode(out);
         assertThat(read(SetExtranoncePrefix.class).extranoncePrefix()).isEmpty();
         assertThatIllegalArgumentException().isThrownBy(() -> new SetExtranoncePrefix(1, new byte[33]).encode(out));
-        malformed(
+        assertMalformed(
                 MessageType.SET_EXTRANONCE_PREFIX,
                 "01000000" + "21" + "00".repeat(33),
                 "SetExtranoncePrefix.extranonce_prefix",
@@ -91,12 +91,13 @@ class MessageLimitsTest {
     }
 
     @Test
-    void manyTransactionsThatAreClaimedAndNotThereAreMalformed() throws FrameException {
+    void transactionCountOrLengthBeyondThePayloadIsMalformed() throws FrameException {
         new ProvideMissingTransactionsSuccess(1, Collections.nCopies(65_535, NONE)).encode(out);
         assertThat(read(ProvideMissingTransactionsSuccess.class).transactionList())
                 .hasSize(65_535);
-        malformed(MessageType.PROVIDE_MISSING_TRANSACTIONS_SUCCESS, "01000000" + "ffff" + "000000", "transaction_list");
-        malformed(
+        assertMalformed(
+                MessageType.PROVIDE_MISSING_TRANSACTIONS_SUCCESS, "01000000" + "ffff" + "000000", "transaction_list");
+        assertMalformed(
                 MessageType.PROVIDE_MISSING_TRANSACTIONS_SUCCESS,
                 "01000000" + "0100" + "ffffff" + "00",
                 "transaction_list",
@@ -109,7 +110,7 @@ class MessageLimitsTest {
         assertThat(read(NewTemplate.class).coinbasePrefix()).hasSize(8);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new NewTemplate(1, true, 2, 3, new byte[9], 4, 5, 6, NONE, 7, hashes(0)).encode(out));
-        malformed(
+        assertMalformed(
                 MessageType.NEW_TEMPLATE,
                 "00".repeat(17) + "09" + "00".repeat(60),
                 "NewTemplate.coinbase_prefix",
@@ -117,12 +118,12 @@ class MessageLimitsTest {
     }
 
     @Test
-    void anOptionIsZeroOrOne() throws FrameException {
+    void optionLengthMustBeZeroOrOne() throws FrameException {
         new NewMiningJob(1, 2, 0, 4, Hash256.ZERO).encode(out);
         assertThat(read(NewMiningJob.class).minNtime()).isZero();
         new NewMiningJob(1, 2, FrameWriter.ABSENT, 4, Hash256.ZERO).encode(out);
         assertThat(read(NewMiningJob.class).minNtime()).isEqualTo(FrameWriter.ABSENT);
-        malformed(
+        assertMalformed(
                 MessageType.NEW_MINING_JOB,
                 "00".repeat(8) + "02" + "00".repeat(60),
                 "NewMiningJob.min_ntime",
@@ -130,14 +131,14 @@ class MessageLimitsTest {
     }
 
     @Test
-    void aTextIsReadFitForALog() throws FrameException {
+    void decodedTextIsSanitizedForLogging() throws FrameException {
         byte[] payload = Hex.decode("00000000" + "03" + "610a62");
         MessageReader reader = new MessageReader().wrap(MessageType.SETUP_CONNECTION_ERROR, payload, 0, payload.length);
         assertThat(reader.read(SetupConnectionError.class).errorCode()).isEqualTo("a\uFFFDb");
     }
 
     @Test
-    void unknownTypesAreRefusedAndEveryChannelBitIsTaken() throws FrameException {
+    void rejectsUnknownTypesAndIgnoresTheChannelBit() throws FrameException {
         assertThat(MessageType.require(0x8000, 0x1a)).isEqualTo(MessageType.SUBMIT_SHARES_STANDARD);
         assertThat(MessageType.find(0x0000, 0x1a)).isEqualTo(MessageType.SUBMIT_SHARES_STANDARD);
         assertThat(MessageType.find(0x0001, 0x02)).isEqualTo(MessageType.REQUEST_EXTENSIONS_ERROR);

@@ -20,7 +20,7 @@ class MessageRoundTripTest {
     private static final int SEEDS = SeededRandom.rounds(18, 60);
 
     /** Decodes a payload and encodes the message again as a frame. */
-    static byte[] again(MessageType type, byte[] bytes, int offset, int length) throws FrameException {
+    static byte[] reencode(MessageType type, byte[] bytes, int offset, int length) throws FrameException {
         FrameWriter out = new FrameWriter();
         new MessageReader()
                 .wrap(type, bytes, offset, length)
@@ -30,8 +30,8 @@ class MessageRoundTripTest {
     }
 
     @Test
-    void fieldsAreThoseOfTheSpecification() {
-        List<String> known = Arrays.stream(MessageType.values())
+    void fieldsMatchTheSpecification() {
+        List<String> actualFields = Arrays.stream(MessageType.values())
                 .map(type -> {
                     byte[] header = type.begin(new FrameWriter()).array();
                     int extension = FrameHeader.extensionType(header, 0);
@@ -44,18 +44,18 @@ class MessageRoundTripTest {
                             Layout.of(type.message()).toString().replace("U256_TARGET", "U256"));
                 })
                 .toList();
-        assertThat(known).isEqualTo(Vectors.fields());
+        assertThat(actualFields).isEqualTo(Vectors.fields());
     }
 
     @ParameterizedTest
     @EnumSource
-    void whatIsReadIsWhatWasWritten(MessageType type) throws Exception {
+    void everyMessageRoundTrips(MessageType type) throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             byte[] frame = new RandomFields(seed).frame(type);
             byte[] shifted = new byte[frame.length + 3];
             System.arraycopy(frame, 0, shifted, 3, frame.length);
 
-            byte[] again = again(type, shifted, 3 + FrameHeader.BYTES, frame.length - FrameHeader.BYTES);
+            byte[] again = reencode(type, shifted, 3 + FrameHeader.BYTES, frame.length - FrameHeader.BYTES);
 
             assertThat(again).as("seed %d", seed).isEqualTo(frame);
             assertThat(MessageType.require(FrameHeader.extensionType(frame, 0), FrameHeader.messageType(frame, 0)))
@@ -67,7 +67,7 @@ class MessageRoundTripTest {
     /** Some messages have a hand-written encoder in addition to the layout-based one. */
     @ParameterizedTest
     @EnumSource
-    void everyWayToWriteAMessageGivesTheSameBytes(MessageType type) throws Exception {
+    void handWrittenAndLayoutEncodersProduceTheSameBytes(MessageType type) throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             FrameWriter byLayout = new FrameWriter();
             Layout.of(type.message()).write(new RandomFields(seed).message(type), byLayout);
@@ -77,7 +77,7 @@ class MessageRoundTripTest {
 
     @ParameterizedTest
     @EnumSource
-    void aCutAtAnyByteIsMalformed(MessageType type) throws Exception {
+    void payloadTruncatedAtAnyByteIsMalformed(MessageType type) throws Exception {
         for (int seed = 0; seed < SEEDS / 6; seed++) {
             byte[] payload = new RandomFields(seed).payload(type);
             for (int cut = 0; cut < payload.length; cut++) {
@@ -85,7 +85,7 @@ class MessageRoundTripTest {
                 byte[] exact = Arrays.copyOf(payload, cut);
                 assertThatExceptionOfType(FrameException.class)
                         .as("seed %d cut at %d", seed, cut)
-                        .isThrownBy(() -> again(type, exact, 0, exact.length))
+                        .isThrownBy(() -> reencode(type, exact, 0, exact.length))
                         .withMessageStartingWith(type.title() + ".");
             }
         }
@@ -93,18 +93,18 @@ class MessageRoundTripTest {
 
     @ParameterizedTest
     @EnumSource
-    void bytesBehindTheLastFieldAreLeftAlone(MessageType type) throws Exception {
+    void trailingBytesAreIgnored(MessageType type) throws Exception {
         byte[] frame = new RandomFields(7).frame(type);
         byte[] longer = Arrays.copyOf(frame, frame.length + 5);
 
-        assertThat(again(type, longer, FrameHeader.BYTES, longer.length - FrameHeader.BYTES))
+        assertThat(reencode(type, longer, FrameHeader.BYTES, longer.length - FrameHeader.BYTES))
                 .isEqualTo(frame);
     }
 
     /** Corrupted payloads either decode or are rejected as malformed. */
     @ParameterizedTest
     @EnumSource
-    void anyBytesAreMalformedOrReadable(MessageType type) throws Exception {
+    void corruptedPayloadDecodesOrIsRejectedAsMalformed(MessageType type) throws Exception {
         Random random = new Random(type.ordinal());
         for (int i = 0; i < SeededRandom.rounds(400, 2_000); i++) {
             byte[] payload = new RandomFields(i % 50).payload(type);
@@ -116,7 +116,7 @@ class MessageRoundTripTest {
     }
 
     @Test
-    void aShareIsWrittenAndReadInPlaceAsItIsWhole() throws Exception {
+    void inPlaceShareCodecMatchesTheRecordCodec() throws Exception {
         SubmittedShare share = new SubmittedShare();
         for (int seed = 0; seed < SEEDS; seed++) {
             for (MessageType type : List.of(MessageType.SUBMIT_SHARES_STANDARD, MessageType.SUBMIT_SHARES_EXTENDED)) {
@@ -135,7 +135,7 @@ class MessageRoundTripTest {
     }
 
     @Test
-    void acceptedSharesAreAcknowledgedInPlaceAsTheyAreWhole() {
+    void inPlaceAcknowledgementEncoderMatchesTheRecordEncoder() {
         FrameWriter whole = new FrameWriter();
         FrameWriter inPlace = new FrameWriter();
         new SubmitSharesSuccess(7, 0xfffffffeL, 3, -2).encode(whole);

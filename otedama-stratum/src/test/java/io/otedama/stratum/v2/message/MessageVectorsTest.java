@@ -23,21 +23,21 @@ class MessageVectorsTest {
 
     @ParameterizedTest
     @MethodSource("frames")
-    void framesAreReadAndWrittenAlike(Vectors.Frame vector) throws FrameException {
+    void frameVectorsRoundTrip(Vectors.Frame vector) throws FrameException {
         byte[] frame = vector.bytes();
         assertThat(FrameHeader.payloadBytes(frame, 0))
                 .isEqualTo(vector.payloadBytes())
                 .isEqualTo(frame.length - FrameHeader.BYTES);
         MessageType type = MessageType.require(FrameHeader.extensionType(frame, 0), FrameHeader.messageType(frame, 0));
 
-        assertThat(MessageRoundTripTest.again(type, frame, FrameHeader.BYTES, vector.payloadBytes()))
+        assertThat(MessageRoundTripTest.reencode(type, frame, FrameHeader.BYTES, vector.payloadBytes()))
                 .isEqualTo(frame);
         assertThat(vector.name()).startsWith(type.title().replaceFirst("\\..*", ""));
     }
 
     @ParameterizedTest
     @MethodSource("frames")
-    void theNamedValuesGiveTheBytes(Vectors.Frame vector) {
+    void fieldValuesEncodeToTheFrameVectors(Vectors.Frame vector) {
         Message message = VectorValues.BY_NAME.get(vector.key());
         assertThat(message).as("values of \"%s\"", vector.key()).isNotNull();
         FrameWriter out = new FrameWriter();
@@ -53,18 +53,18 @@ class MessageVectorsTest {
 
     @ParameterizedTest
     @MethodSource("payloads")
-    void payloadsAreReadAndWrittenAlike(Vectors.Payload vector) throws FrameException {
+    void payloadVectorsRoundTrip(Vectors.Payload vector) throws FrameException {
         MessageType type = MessageType.require(FrameHeader.CORE, vector.messageType());
         assertThat(type.title()).isEqualTo(vector.name());
 
-        byte[] again = MessageRoundTripTest.again(type, vector.bytes(), 0, vector.bytes().length);
+        byte[] again = MessageRoundTripTest.reencode(type, vector.bytes(), 0, vector.bytes().length);
 
         assertThat(Arrays.copyOfRange(again, FrameHeader.BYTES, again.length)).isEqualTo(vector.bytes());
     }
 
     @ParameterizedTest
     @MethodSource("payloads")
-    void theNamedValuesGiveThePayload(Vectors.Payload vector) {
+    void fieldValuesEncodeToThePayloadVectors(Vectors.Payload vector) {
         FrameWriter out = new FrameWriter();
         VectorValues.payload(vector.name()).encode(out);
         assertThat(Hex.encode(Arrays.copyOfRange(out.array(), FrameHeader.BYTES, out.length())))

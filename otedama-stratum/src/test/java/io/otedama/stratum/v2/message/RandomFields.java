@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /** Generates field values from a seed. Lengths are often zero or the maximum. */
 final class RandomFields {
     /** Long enough to need a two-byte length, and short enough to test truncation at every byte. */
-    private static final int LONG = 300;
+    private static final int LONG_FIELD_LENGTH = 300;
 
     private final Random random;
 
@@ -53,19 +53,20 @@ final class RandomFields {
             case OPTION_U32 -> random.nextBoolean() ? u32() : FrameWriter.ABSENT;
             case F32 -> random.nextFloat() * 1e15f;
             case U256 -> hash();
-            case U256_TARGET -> Target.ofLittleEndian(exactly(32), 0);
+            case U256_TARGET -> Target.ofLittleEndian(randomBytes(32), 0);
             case STR0_255 -> text();
-            case B0_8 -> exactly(length(8));
-            case B0_32 -> exactly(length(32));
-            case B0_255 -> exactly(length(255));
-            case B0_64K -> exactly(length(LONG));
+            case B0_8 -> randomBytes(length(8));
+            case B0_32 -> randomBytes(length(32));
+            case B0_255 -> randomBytes(length(255));
+            case B0_64K -> randomBytes(length(LONG_FIELD_LENGTH));
             case SEQ0_255_U256, SEQ0_64K_U256 ->
                 IntStream.range(0, length(14)).mapToObj(i -> hash()).toList();
-            case SEQ0_64K_U16 -> random.ints(length(LONG), 0, 65_536).toArray();
+            case SEQ0_64K_U16 ->
+                random.ints(length(LONG_FIELD_LENGTH), 0, 65_536).toArray();
             case SEQ0_64K_U32 -> random.longs(length(40), 0, 1L << 32).toArray();
             case SEQ0_64K_B0_16M ->
                 IntStream.range(0, length(20))
-                        .mapToObj(i -> exactly(length(70)))
+                        .mapToObj(i -> randomBytes(length(70)))
                         .toList();
         };
     }
@@ -75,7 +76,7 @@ final class RandomFields {
     }
 
     private Hash256 hash() {
-        return Hash256.ofInternal(exactly(32));
+        return Hash256.ofInternal(randomBytes(32));
     }
 
     private String text() {
@@ -87,7 +88,7 @@ final class RandomFields {
         return text.toString();
     }
 
-    private byte[] exactly(int length) {
+    private byte[] randomBytes(int length) {
         byte[] bytes = new byte[length];
         random.nextBytes(bytes);
         return bytes;

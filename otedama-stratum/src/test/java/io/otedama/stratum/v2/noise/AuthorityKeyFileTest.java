@@ -35,7 +35,7 @@ class AuthorityKeyFileTest {
     private AuthorityKeyFile file;
 
     @BeforeEach
-    void name() {
+    void setUp() {
         path = directory.resolve("authority.key");
         file = new AuthorityKeyFile(path);
     }
@@ -44,20 +44,20 @@ class AuthorityKeyFileTest {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }
 
-    private List<String> names() throws IOException {
+    private List<String> fileNames() throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(found -> found.getFileName().toString()).sorted().toList();
         }
     }
 
     @Test
-    void aNewKeyIsMadeForItsOwnerOnlyAndReadBack() throws IOException {
-        AuthorityKeyPair made = file.loadOrCreate(RANDOM);
+    void createsKeyWithOwnerOnlyPermissionsAndReloadsIt() throws IOException {
+        AuthorityKeyPair created = file.loadOrCreate(RANDOM);
         assertThat(permissions(path)).isEqualTo("rw-------");
-        assertThat(names()).containsExactly("authority.key");
-        assertThat(Files.readString(path)).isEqualTo(made.secretText() + "\n");
-        assertThat(file.loadOrCreate(RANDOM).publicKey()).isEqualTo(made.publicKey());
-        assertThat(file.load().publicKey()).isEqualTo(made.publicKey());
+        assertThat(fileNames()).containsExactly("authority.key");
+        assertThat(Files.readString(path)).isEqualTo(created.secretText() + "\n");
+        assertThat(file.loadOrCreate(RANDOM).publicKey()).isEqualTo(created.publicKey());
+        assertThat(file.load().publicKey()).isEqualTo(created.publicKey());
     }
 
     @Test
@@ -70,7 +70,7 @@ class AuthorityKeyFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r-----", "rw----r--", "rw--w----", "rwx-----x"})
-    void aFileThatIsOpenToOthersIsRefused(String open) throws IOException {
+    void rejectsKeyFileAccessibleToOtherUsers(String open) throws IOException {
         file.loadOrCreate(RANDOM);
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(open));
         assertThatThrownBy(() -> file.loadOrCreate(RANDOM))
@@ -79,7 +79,7 @@ class AuthorityKeyFileTest {
     }
 
     @Test
-    void nonsenseIsRefusedWithoutBeingRepeated() throws IOException {
+    void rejectsInvalidKeyWithoutEchoingIt() throws IOException {
         file.loadOrCreate(RANDOM);
         for (String text : new String[] {"", "not a key", "mkDLTBBRxdBv998612qipDYoTK3YUrqLe8uWw7gu3iXbSrn2m"}) {
             Files.writeString(path, text);
@@ -93,7 +93,7 @@ class AuthorityKeyFileTest {
     }
 
     @Test
-    void aMissingFileOrDirectoryIsNamed() {
+    void errorIdentifiesMissingFileOrDirectory() {
         assertThatThrownBy(file::load)
                 .isInstanceOf(PoolException.class)
                 .hasMessageContaining("there is no authority key");
@@ -104,32 +104,32 @@ class AuthorityKeyFileTest {
     }
 
     @Test
-    void replacedKeysAreKept() throws IOException {
+    void rotationKeepsPreviousKeysAsBackups() throws IOException {
         AuthorityKeyPair first = file.loadOrCreate(RANDOM);
         AuthorityKeyPair second = file.rotate(RANDOM);
         AuthorityKeyPair third = file.rotate(RANDOM);
-        assertThat(names()).containsExactly("authority.key", "authority.key.1", "authority.key.2");
+        assertThat(fileNames()).containsExactly("authority.key", "authority.key.1", "authority.key.2");
         assertThat(file.load().publicKey()).isEqualTo(third.publicKey());
-        assertThat(kept(1)).isEqualTo(first.publicKey());
-        assertThat(kept(2)).isEqualTo(second.publicKey());
+        assertThat(backupKey(1)).isEqualTo(first.publicKey());
+        assertThat(backupKey(2)).isEqualTo(second.publicKey());
         assertThat(permissions(path)).isEqualTo("rw-------");
         assertThat(permissions(directory.resolve("authority.key.1"))).isEqualTo("rw-------");
     }
 
-    private AuthorityKey kept(int number) {
+    private AuthorityKey backupKey(int number) {
         return new AuthorityKeyFile(directory.resolve("authority.key." + number))
                 .load()
                 .publicKey();
     }
 
     @Test
-    void nothingIsReplacedWhereNothingIs() throws IOException {
+    void rotationFailsWithoutAnExistingKey() throws IOException {
         assertThatThrownBy(() -> file.rotate(RANDOM)).hasMessageContaining("there is no authority key");
-        assertThat(names()).isEmpty();
+        assertThat(fileNames()).isEmpty();
     }
 
     @Test
-    void whoeverComesFirstMakesTheKeyForAll() {
+    void concurrentCreationYieldsOneKey() {
         List<CompletableFuture<AuthorityKey>> all = IntStream.range(0, 8)
                 .mapToObj(i -> CompletableFuture.supplyAsync(
                         () -> new AuthorityKeyFile(path).loadOrCreate(RANDOM).publicKey()))

@@ -32,7 +32,7 @@ class AuthorityKeyTest {
     }
 
     @Test
-    void textAndBytesAreThoseOfTheSpecification() {
+    void textAndBinaryFormsMatchTheSpecification() {
         AuthorityKey key = AuthorityKey.parse(SPEC_TEXT);
         assertThat(Hex.encode(key.toBytes())).isEqualTo(SPEC_X);
         assertThat(AuthorityKey.of(Hex.decode(SPEC_X)))
@@ -42,20 +42,20 @@ class AuthorityKeyTest {
     }
 
     @Test
-    void theReferencePairFitsTogether() {
+    void referenceSecretDerivesTheReferencePublicKey() {
         AuthorityKeyPair pair = AuthorityKeyPair.parseSecret(SRI_SECRET);
         assertThat(pair.publicKey()).hasToString(SRI_PUBLIC).isEqualTo(AuthorityKey.parse(SRI_PUBLIC));
         assertThat(pair.secretText()).isEqualTo(SRI_SECRET);
     }
 
     @Test
-    void theSecretIsInNoText() {
+    void toStringOmitsTheSecret() {
         AuthorityKeyPair pair = AuthorityKeyPair.parseSecret(SRI_SECRET);
         assertThat(pair.toString()).contains(SRI_PUBLIC).doesNotContain(SRI_SECRET);
     }
 
     @Test
-    void aMistypedSecretIsNotRepeated() {
+    void errorDoesNotEchoMistypedSecret() {
         for (String text : new String[] {SRI_SECRET.replace('B', 'C'), SRI_SECRET + "0", SRI_SECRET + SRI_SECRET, ""}) {
             assertThatThrownBy(() -> AuthorityKeyPair.parseSecret(text))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -66,13 +66,13 @@ class AuthorityKeyTest {
     }
 
     @Test
-    void aPublicKeyIsNoSecret() {
+    void rejectsPublicKeyGivenAsSecret() {
         assertThatThrownBy(() -> AuthorityKeyPair.parseSecret(SRI_PUBLIC))
                 .hasMessageContaining("34 bytes instead of 32");
     }
 
     @Test
-    void aSecretIsNoPublicKeyAndIsNotRepeated() {
+    void rejectsSecretGivenAsPublicKeyWithoutEchoingIt() {
         assertThatThrownBy(() -> AuthorityKey.parse(SRI_SECRET))
                 .hasMessageContaining("secret")
                 .satisfies(e -> assertThat(e.getMessage()).doesNotContain(SRI_SECRET));
@@ -87,14 +87,14 @@ class AuthorityKeyTest {
                 "9bXiEd8boQVhq7WddEcERUL5tyyJVFYdU8th3HfbNXK3Yw6GRX0",
                 "9bXiEd8boQVhq7WddEcERUL5tyyJVFYdU8th3HfbNXK3Yw6GRX"
             })
-    void brokenTextIsRefused(String text) {
+    void rejectsMalformedKeyText(String text) {
         assertThatThrownBy(() -> AuthorityKey.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("authority key '" + text + "'");
     }
 
     @Test
-    void otherVersionsAndLengthsAreRefused() {
+    void rejectsWrongVersionOrLength() {
         byte[] x = Hex.decode(SPEC_X);
         assertThatThrownBy(() -> AuthorityKey.parse(Base58.encodeChecked(versioned(0, 1, x))))
                 .hasMessageContaining("version");
@@ -105,7 +105,7 @@ class AuthorityKeyTest {
     }
 
     @Test
-    void anXWithoutAPointIsRefused() {
+    void rejectsXCoordinateThatIsNotOnTheCurve() {
         byte[] noX = Hex.decode("eefdea4cdb677750a420fee807eacf21eb9898ae79b9768766e4faa04a2d4a34"); // BIP 340, row 5
         assertThatThrownBy(() -> AuthorityKey.parse(Base58.encodeChecked(versioned(1, 0, noX))))
                 .hasMessageContaining("no public key");
@@ -114,7 +114,7 @@ class AuthorityKeyTest {
     }
 
     @Test
-    void generatedKeysDifferAndReadBack() {
+    void generatedKeysAreDistinctAndRoundTrip() {
         AuthorityKeyPair one = AuthorityKeyPair.generate(random);
         assertThat(one.publicKey())
                 .isNotEqualTo(AuthorityKeyPair.generate(random).publicKey());
@@ -123,7 +123,7 @@ class AuthorityKeyTest {
     }
 
     @Test
-    void aDestroyedPairSignsNothing() {
+    void destroyedKeyPairCannotSign() {
         AuthorityKeyPair pair = AuthorityKeyPair.generate(random);
         pair.destroy();
         assertThatThrownBy(() -> pair.sign(new byte[32], random)).isInstanceOf(RuntimeException.class);

@@ -17,14 +17,14 @@ class CertificateTest {
     private final byte[] serverX = EllSwiftKeyPair.generate(RANDOM).publicX();
     private final Certificate certificate = Certificate.sign(authority, serverX, FROM, UNTIL, RANDOM);
 
-    private String refusal(byte[] encoded, long now) throws HandshakeException {
+    private String verificationError(byte[] encoded, long now) throws HandshakeException {
         Certificate changed = Certificate.decode(encoded);
         return catchThrowableOfType(HandshakeException.class, () -> changed.verify(authority.publicKey(), serverX, now))
                 .getMessage();
     }
 
     @Test
-    void itReadsBack() throws HandshakeException {
+    void certificateRoundTrips() throws HandshakeException {
         Certificate read = Certificate.decode(certificate.encode());
         assertThat(read.encode()).hasSize(Certificate.ENCODED_BYTES).isEqualTo(certificate.encode());
         assertThat(read.version()).isZero();
@@ -40,24 +40,24 @@ class CertificateTest {
                     .as("at %d", now)
                     .doesNotThrowAnyException();
         }
-        assertThat(refusal(certificate.encode(), FROM - 11)).contains("is valid from");
-        assertThat(refusal(certificate.encode(), UNTIL + 11)).contains("was valid until");
+        assertThat(verificationError(certificate.encode(), FROM - 11)).contains("is valid from");
+        assertThat(verificationError(certificate.encode(), UNTIL + 11)).contains("was valid until");
     }
 
     @Test
-    void noBitCanBeChanged() throws HandshakeException {
+    void flippingAnyBitFailsVerification() throws HandshakeException {
         byte[] encoded = certificate.encode();
         for (int bit = 0; bit < 8 * encoded.length; bit++) {
             byte[] changed = encoded.clone();
             changed[bit / 8] ^= (byte) (1 << bit % 8);
-            assertThat(refusal(changed, FROM))
+            assertThat(verificationError(changed, FROM))
                     .as("bit %d", bit)
                     .contains(bit < 16 ? "has version" : "not signed by the authority");
         }
     }
 
     @Test
-    void itIsForOneKeyOnly() {
+    void verificationFailsForAnotherServerKey() {
         byte[] other = EllSwiftKeyPair.generate(RANDOM).publicX();
         assertThatThrownBy(() -> certificate.verify(authority.publicKey(), other, FROM))
                 .isInstanceOf(HandshakeException.class)
@@ -65,7 +65,7 @@ class CertificateTest {
     }
 
     @Test
-    void timesThatDoNotFitAreRefused() {
+    void rejectsInvalidValidityPeriod() {
         long[][] times = {{-1, 5}, {5, 4}, {0, Certificate.MAX_EPOCH_SECONDS + 1}};
         for (long[] time : times) {
             assertThatThrownBy(() -> Certificate.sign(authority, serverX, time[0], time[1], RANDOM))
@@ -75,13 +75,13 @@ class CertificateTest {
     }
 
     @Test
-    void theLastSecondOfAnU32Fits() throws HandshakeException {
+    void acceptsMaximumU32ExpiryTime() throws HandshakeException {
         Certificate last = Certificate.sign(authority, serverX, 0, Certificate.MAX_EPOCH_SECONDS, RANDOM);
         Certificate.decode(last.encode()).verify(authority.publicKey(), serverX, Certificate.MAX_EPOCH_SECONDS);
     }
 
     @Test
-    void anotherLengthIsRefused() {
+    void rejectsCertificateOfWrongLength() {
         assertThatThrownBy(() -> Certificate.decode(new byte[73])).hasMessage("a certificate has 74 bytes, not 73");
     }
 }

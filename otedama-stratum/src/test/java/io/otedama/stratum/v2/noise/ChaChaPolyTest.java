@@ -24,7 +24,7 @@ class ChaChaPolyTest {
         return bytes;
     }
 
-    private byte[] byTheJdk(long counter, byte[] ad, byte[] plain) throws Exception {
+    private byte[] encryptWithJdk(long counter, byte[] ad, byte[] plain) throws Exception {
         byte[] nonce = ByteBuffer.allocate(12)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(0)
@@ -37,7 +37,7 @@ class ChaChaPolyTest {
     }
 
     @Test
-    void sealsAndOpensAsTheJdkDoes() throws Exception {
+    void encryptionAndDecryptionMatchTheJdk() throws Exception {
         ChaChaPoly ours = new ChaChaPoly(key);
         int[] adSizes = {0, 1, 15, 16, 17, 32, 33};
         for (int size = 0; size < 300; size++) {
@@ -52,14 +52,14 @@ class ChaChaPolyTest {
     private void check(ChaChaPoly ours, long counter, byte[] ad, byte[] plain) throws Exception {
         byte[] sealed = new byte[plain.length + ChaChaPoly.TAG_BYTES];
         ours.seal(counter, ad, plain, 0, plain.length, sealed, 0);
-        assertThat(sealed).as("seed %d, %d bytes", SEED, plain.length).isEqualTo(byTheJdk(counter, ad, plain));
+        assertThat(sealed).as("seed %d, %d bytes", SEED, plain.length).isEqualTo(encryptWithJdk(counter, ad, plain));
         byte[] opened = new byte[plain.length];
         assertThat(ours.open(counter, ad, sealed, 0, sealed.length, opened, 0)).isTrue();
         assertThat(opened).isEqualTo(plain);
     }
 
     @Test
-    void textAndSealedTextMayShareAnArray() {
+    void encryptsAndDecryptsInPlace() {
         ChaChaPoly ours = new ChaChaPoly(key);
         byte[] plain = bytes(200);
         byte[] array = Arrays.copyOf(plain, plain.length + ChaChaPoly.TAG_BYTES);
@@ -70,7 +70,7 @@ class ChaChaPolyTest {
     }
 
     @Test
-    void whatDoesNotOpenWritesNothing() {
+    void failedDecryptionWritesNoOutput() {
         ChaChaPoly ours = new ChaChaPoly(key);
         byte[] sealed = new byte[100 + ChaChaPoly.TAG_BYTES];
         ours.seal(1, new byte[0], bytes(100), 0, 100, sealed, 0);
@@ -86,7 +86,7 @@ class ChaChaPolyTest {
     }
 
     @Test
-    void aDestroyedCipherHasAnotherKey() {
+    void destroyedCipherCannotDecryptEarlierMessages() {
         ChaChaPoly ours = new ChaChaPoly(key);
         byte[] sealed = new byte[20 + ChaChaPoly.TAG_BYTES];
         ours.seal(1, new byte[0], new byte[20], 0, 20, sealed, 0);

@@ -33,7 +33,7 @@ class CipherStateTest {
     }
 
     @Test
-    void piecesOpenInTheirOrder() throws FrameException {
+    void decryptsMessagesInOrder() throws FrameException {
         byte[] one = sealed(1);
         byte[] two = sealed(1);
         assertThat(one).isNotEqualTo(two);
@@ -43,7 +43,7 @@ class CipherStateTest {
     }
 
     @Test
-    void reorderedPiecesDoNotOpen() throws FrameException {
+    void rejectsReorderedMessages() throws FrameException {
         byte[] one = sealed(1);
         byte[] two = sealed(2);
         assertThatThrownBy(() -> open(two)).isInstanceOf(FrameException.class).hasMessageContaining("sealed piece 0");
@@ -52,17 +52,17 @@ class CipherStateTest {
     }
 
     @Test
-    void aRepeatedPieceDoesNotOpen() throws FrameException {
+    void rejectsReplayedMessage() throws FrameException {
         byte[] one = sealed(1);
         open(one);
         assertThatThrownBy(() -> open(one)).isInstanceOf(FrameException.class).hasMessageContaining("sealed piece 1");
     }
 
     @Test
-    void noBitOfAPieceCanBeChanged() {
-        byte[] piece = sealed(1, 2, 3, 4, 5, 6);
-        for (int bit = 0; bit < 8 * piece.length; bit++) {
-            byte[] changed = piece.clone();
+    void flippingAnyBitFailsDecryption() {
+        byte[] ciphertext = sealed(1, 2, 3, 4, 5, 6);
+        for (int bit = 0; bit < 8 * ciphertext.length; bit++) {
+            byte[] changed = ciphertext.clone();
             changed[bit / 8] ^= (byte) (1 << bit % 8);
             assertThatThrownBy(() -> open(changed)).as("bit %d", bit).isInstanceOf(FrameException.class);
         }
@@ -81,7 +81,7 @@ class CipherStateTest {
     }
 
     @Test
-    void longerPiecesAreRefusedBothWays() {
+    void rejectsInvalidMessageLengthsInBothDirections() {
         int tooLong = CipherState.MAX_PLAIN_BYTES + 1;
         assertThatThrownBy(() -> sender.seal(new byte[tooLong], 0, tooLong, new byte[tooLong + 16], 0))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -96,7 +96,7 @@ class CipherStateTest {
     }
 
     @Test
-    void anArrayThatIsTooSmallIsRefusedBeforeANonceIsUsed() {
+    void rejectsUndersizedOutputBeforeConsumingANonce() {
         assertThatThrownBy(() -> sender.seal(new byte[6], 0, 6, new byte[21], 0))
                 .isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> receiver.open(new byte[22], 0, 22, new byte[5], 0))
@@ -107,39 +107,39 @@ class CipherStateTest {
     @Test
     void theLastNonceIsNeverUsed() throws FrameException {
         CipherState lastButOne = new CipherState(KEY, -2);
-        byte[] piece = new byte[CipherState.OVERHEAD_BYTES + 1];
-        lastButOne.seal(new byte[1], 0, 1, piece, 0);
-        assertThatThrownBy(() -> lastButOne.seal(new byte[1], 0, 1, piece, 0))
+        byte[] ciphertext = new byte[CipherState.OVERHEAD_BYTES + 1];
+        lastButOne.seal(new byte[1], 0, 1, ciphertext, 0);
+        assertThatThrownBy(() -> lastButOne.seal(new byte[1], 0, 1, ciphertext, 0))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("nonces");
-        CipherState opener = new CipherState(KEY, -2);
-        opener.open(piece, 0, piece.length, new byte[1], 0);
-        assertThatThrownBy(() -> opener.open(piece, 0, piece.length, new byte[1], 0))
+        CipherState decryptor = new CipherState(KEY, -2);
+        decryptor.open(ciphertext, 0, ciphertext.length, new byte[1], 0);
+        assertThatThrownBy(() -> decryptor.open(ciphertext, 0, ciphertext.length, new byte[1], 0))
                 .isInstanceOf(FrameException.class)
                 .hasMessageContaining("nonces");
-        assertThat(opener).hasToString("CipherState[nonce=18446744073709551615]");
+        assertThat(decryptor).hasToString("CipherState[nonce=18446744073709551615]");
     }
 
     @Test
-    void aDestroyedStateRefusesToWork() {
+    void destroyedStateCannotEncrypt() {
         sender.destroy();
         assertThatThrownBy(() -> sealed(1)).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
-    void sealingAndOpeningAllocateNothing() throws FrameException {
+    void encryptionAndDecryptionDoNotAllocate() throws FrameException {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         byte[] plain = new byte[24];
         byte[] sealed = new byte[40];
         long before = 0;
-        int pieces = 100_000;
-        for (int i = 0; i < 2 * pieces; i++) {
-            if (i == pieces) {
+        int messages = 100_000;
+        for (int i = 0; i < 2 * messages; i++) {
+            if (i == messages) {
                 before = threads.getCurrentThreadAllocatedBytes();
             }
             sender.seal(plain, 0, plain.length, sealed, 0);
             receiver.open(sealed, 0, sealed.length, plain, 0);
         }
-        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(pieces);
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(messages);
     }
 }

@@ -24,7 +24,7 @@ class CurveTest {
 
     @ParameterizedTest
     @MethodSource("signatures")
-    void signaturesAreThoseOfBip340(String[] row) {
+    void signaturesMatchBip340Vectors(String[] row) {
         byte[] x = Hex.decode(row[2]);
         byte[] message = Hex.decode(row[4]);
         byte[] signature = Hex.decode(row[5]);
@@ -42,7 +42,7 @@ class CurveTest {
     }
 
     @Test
-    void zeroAndTheOrderAreNoSecrets() {
+    void zeroAndTheCurveOrderAreInvalidSecrets() {
         assertThat(Curve.isValidSecret(new byte[Curve.KEY_BYTES])).isFalse();
         assertThat(Curve.isValidSecret(Hex.decode(ORDER))).isFalse();
         assertThat(Curve.isValidSecret(new byte[Curve.KEY_BYTES - 1])).isFalse();
@@ -51,7 +51,7 @@ class CurveTest {
     }
 
     @Test
-    void aMissingLibraryIsSaidInOneSentence() {
+    void missingNativeLibraryGivesAConciseError() {
         assertThatThrownBy(() -> Curve.load(() -> {
                     throw new IllegalStateException("Could not load native Secp256k1 JNI library");
                 }))

@@ -49,7 +49,7 @@ class EllSwiftTest {
 
     @ParameterizedTest
     @MethodSource("exchanges")
-    void secretsAreShared(String[] row) {
+    void sharedSecretsMatchBip324Vectors(String[] row) {
         byte[] secret = Hex.decode(row[0]);
         byte[] ours = Hex.decode(row[1]);
         byte[] theirs = Hex.decode(row[2]);
@@ -83,7 +83,7 @@ class EllSwiftTest {
     }
 
     @Test
-    void anotherLengthIsRefused() {
+    void rejectsEncodingOfWrongLength() {
         assertThatThrownBy(() -> EllSwift.decode(new byte[63])).hasMessageContaining("64 bytes, not 63");
     }
 }

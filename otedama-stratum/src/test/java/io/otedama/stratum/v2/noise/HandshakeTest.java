@@ -34,7 +34,7 @@ class HandshakeTest {
                 .getMessage();
     }
 
-    private static boolean talks(CipherState sender, CipherState receiver) {
+    private static boolean canDecrypt(CipherState sender, CipherState receiver) {
         byte[] sealed = new byte[6 + CipherState.OVERHEAD_BYTES];
         sender.seal(new byte[6], 0, 6, sealed, 0);
         try {
@@ -45,29 +45,29 @@ class HandshakeTest {
     }
 
     @Test
-    void bothSidesCanTalkAfterwards() throws Exception {
+    void handshakeYieldsWorkingKeysInBothDirections() throws Exception {
         NoiseInitiator initiator = initiator(AUTHORITY.publicKey());
-        NoiseResponder.Response answer = responder.respond(initiator.act1());
-        assertThat(answer.act2()).hasSize(NoiseInitiator.ACT2_BYTES).hasSize(234);
-        NoiseKeys client = initiator.finish(answer.act2(), now());
-        assertThat(talks(client.sending(), answer.keys().receiving())).isTrue();
-        assertThat(talks(answer.keys().sending(), client.receiving())).isTrue();
-        assertThat(talks(client.sending(), client.receiving()))
+        NoiseResponder.Response response = responder.respond(initiator.act1());
+        assertThat(response.act2()).hasSize(NoiseInitiator.ACT2_BYTES).hasSize(234);
+        NoiseKeys client = initiator.finish(response.act2(), now());
+        assertThat(canDecrypt(client.sending(), response.keys().receiving())).isTrue();
+        assertThat(canDecrypt(response.keys().sending(), client.receiving())).isTrue();
+        assertThat(canDecrypt(client.sending(), client.receiving()))
                 .as("own words come back")
                 .isFalse();
     }
 
     @Test
-    void everyHandshakeHasKeysOfItsOwn() throws Exception {
+    void eachHandshakeDerivesDistinctKeys() throws Exception {
         byte[] act1 = initiator(null).act1();
         NoiseResponder.Response one = responder.respond(act1);
         NoiseResponder.Response other = responder.respond(act1);
         assertThat(one.act2()).isNotEqualTo(other.act2());
-        assertThat(talks(one.keys().sending(), other.keys().sending())).isFalse();
+        assertThat(canDecrypt(one.keys().sending(), other.keys().sending())).isFalse();
     }
 
     @Test
-    void anotherAuthorityIsRefused() throws Exception {
+    void rejectsCertificateFromAnotherAuthority() throws Exception {
         AuthorityKey other = AuthorityKeyPair.generate(RANDOM).publicKey();
         NoiseInitiator initiator = initiator(other);
         byte[] act2 = responder.respond(initiator.act1()).act2();
@@ -80,7 +80,7 @@ class HandshakeTest {
     }
 
     @Test
-    void aCertificateOutOfItsTimeIsRefused() throws Exception {
+    void rejectsExpiredOrNotYetValidCertificate() throws Exception {
         NoiseInitiator late = initiator(AUTHORITY.publicKey());
         assertThat(failure(late, responder.respond(late.act1()).act2(), now() + 86_400 + 60))
                 .contains("was valid until");
@@ -90,7 +90,7 @@ class HandshakeTest {
     }
 
     @Test
-    void aCertificateOfAnotherServerIsOfNoUse() throws Exception {
+    void rejectsCertificateOfAnotherServer() throws Exception {
         ServerIdentity.CertifiedKey stolen = new ServerIdentity.CertifiedKey(
                 EllSwiftKeyPair.generate(RANDOM), IDENTITY.current().certificate(), 0, Long.MAX_VALUE);
         NoiseInitiator initiator = initiator(AUTHORITY.publicKey());
@@ -100,7 +100,7 @@ class HandshakeTest {
     }
 
     @Test
-    void noByteOfActTwoCanBeChanged() throws Exception {
+    void rejectsActTwoWithAnyByteModified() throws Exception {
         EllSwiftKeyPair ephemeral = EllSwiftKeyPair.generate(RANDOM);
         byte[] act2 = responder.respond(ephemeral.encoded()).act2();
         for (int at = 0; at < act2.length; at++) {
@@ -115,7 +115,7 @@ class HandshakeTest {
      * Act 1 is not authenticated: the server responds to any 64 bytes, but the client then cannot decrypt the response.
      */
     @Test
-    void aChangedActOneLeadsNowhere() throws Exception {
+    void modifiedActOneMakesActTwoUndecryptable() throws Exception {
         EllSwiftKeyPair ephemeral = EllSwiftKeyPair.generate(RANDOM);
         for (int at = 0; at < NoiseResponder.ACT1_BYTES; at++) {
             byte[] changed = ephemeral.encoded().clone();
@@ -127,14 +127,14 @@ class HandshakeTest {
     }
 
     @Test
-    void theAnswerToAnotherHandshakeIsRefused() throws Exception {
+    void rejectsResponseToAnotherHandshake() throws Exception {
         byte[] act2 = responder.respond(initiator(null).act1()).act2();
         assertThat(failure(initiator(null), act2, now())).contains("cannot be decrypted");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 63, 65, 234})
-    void anActOneOfAnotherLengthIsRefused(int length) {
+    void rejectsActOneOfWrongLength(int length) {
         assertThatThrownBy(() -> responder.respond(new byte[length]))
                 .isInstanceOf(HandshakeException.class)
                 .hasMessage("act 1 has 64 bytes, not " + length);
@@ -142,12 +142,12 @@ class HandshakeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 64, 170, 233, 235})
-    void anActTwoOfAnotherLengthIsRefused(int length) {
+    void rejectsActTwoOfWrongLength(int length) {
         assertThat(failure(initiator(null), new byte[length], now())).contains("bytes, not");
     }
 
     @Test
-    void anInitiatorIsUsedOnce() throws Exception {
+    void initiatorCannotBeReused() throws Exception {
         NoiseInitiator initiator = initiator(AUTHORITY.publicKey());
         byte[] act2 = responder.respond(initiator.act1()).act2();
         initiator.finish(act2, now());

@@ -17,7 +17,7 @@ class NoiseFuzzTest {
     private static final EllSwiftKeyPair EPHEMERAL = EllSwiftKeyPair.generate(RANDOM);
 
     @FuzzTest
-    void anyActOneIsAnsweredOrHasAnotherLength(byte[] act1) {
+    void respondsToAnyActOneOfTheCorrectLength(byte[] act1) {
         try {
             assertThat(RESPONDER.respond(act1).act2()).hasSize(NoiseInitiator.ACT2_BYTES);
             assertThat(act1).hasSize(NoiseResponder.ACT1_BYTES);
@@ -27,7 +27,7 @@ class NoiseFuzzTest {
     }
 
     @FuzzTest
-    void noActTwoOfAStrangerIsBelieved(byte[] act2) {
+    void rejectsForgedActTwo(byte[] act2) {
         try {
             new NoiseInitiator(AUTHORITY.publicKey(), RANDOM, EPHEMERAL.copy()).finish(act2, 0);
             fail("believed");
@@ -37,7 +37,7 @@ class NoiseFuzzTest {
     }
 
     @FuzzTest
-    void noSealedBytesOfAStrangerOpen(byte[] sealed) {
+    void rejectsForgedCiphertext(byte[] sealed) {
         CipherState cipher = new CipherState(EPHEMERAL.publicX());
         byte[] out = new byte[sealed.length];
         try {
@@ -50,7 +50,7 @@ class NoiseFuzzTest {
     }
 
     @FuzzTest
-    void aCertificateReadsBackAndIsNotBelieved(byte[] bytes) {
+    void forgedCertificateRoundTripsButFailsVerification(byte[] bytes) {
         try {
             Certificate read = Certificate.decode(bytes);
             assertThat(read.encode()).isEqualTo(bytes);

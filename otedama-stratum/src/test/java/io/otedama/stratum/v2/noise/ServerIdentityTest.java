@@ -14,10 +14,10 @@ class ServerIdentityTest {
     private static final long HOUR = 3_600;
 
     private final AuthorityKeyPair authority = AuthorityKeyPair.generate(RANDOM);
-    private final SetClock clock = new SetClock();
+    private final ManualClock clock = new ManualClock();
     private final ServerIdentity identity = new ServerIdentity(authority, Duration.ofHours(24), clock, RANDOM);
 
-    private static final class SetClock implements PoolClock {
+    private static final class ManualClock implements PoolClock {
         private long epochSeconds = START;
 
         @Override
@@ -32,7 +32,7 @@ class ServerIdentityTest {
     }
 
     @Test
-    void itsCertificateIsGoodNow() throws HandshakeException {
+    void initialCertificateIsValidImmediately() throws HandshakeException {
         ServerIdentity.CertifiedKey current = identity.current();
         current.certificate().verify(authority.publicKey(), current.keys().publicX(), START);
         assertThat(current.certificate().validFrom()).isEqualTo(START - HOUR);
@@ -52,7 +52,7 @@ class ServerIdentityTest {
     }
 
     @Test
-    void aClockThatIsSetBackMakesANewCertificate() throws HandshakeException {
+    void settingTheClockBackIssuesANewCertificate() throws HandshakeException {
         identity.current();
         clock.epochSeconds = START - 48 * HOUR;
         ServerIdentity.CertifiedKey current = identity.current();
@@ -65,13 +65,13 @@ class ServerIdentityTest {
         NoiseInitiator initiator = new NoiseInitiator(authority.publicKey(), RANDOM);
         clock.epochSeconds += 13 * HOUR;
         identity.current();
-        NoiseResponder.Response answer =
+        NoiseResponder.Response response =
                 NoiseResponder.buildResponse(initiator.act1(), first, EllSwiftKeyPair.generate(RANDOM), RANDOM);
-        assertThat(initiator.finish(answer.act2(), clock.epochSeconds)).isNotNull();
+        assertThat(initiator.finish(response.act2(), clock.epochSeconds)).isNotNull();
     }
 
     @Test
-    void aVeryShortOrLongValidityIsRefused() {
+    void rejectsTooShortOrTooLongValidity() {
         Duration tooLong = ServerIdentity.MAX_VALIDITY.plusSeconds(1);
         assertThatThrownBy(() -> new ServerIdentity(authority, tooLong, clock, RANDOM))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -15,7 +15,7 @@ class TranscriptTest {
     private static final int BIG_BYTES = 131_043;
 
     private final byte[] act1 = NoiseVectors.bytes("initiator_ephemeral_ellswift");
-    private final NoiseResponder.Response answer = NoiseResponder.buildResponse(
+    private final NoiseResponder.Response response = NoiseResponder.buildResponse(
             act1, NoiseVectors.identity(), NoiseVectors.keyPair("responder_ephemeral"), RANDOM);
 
     @Test
@@ -31,7 +31,7 @@ class TranscriptTest {
     }
 
     @Test
-    void everyStepOfTheStateIsAsExpected() {
+    void everyHandshakeStateMatchesTheTranscript() {
         EllSwiftKeyPair ephemeral = NoiseVectors.keyPair("responder_ephemeral");
         EllSwiftKeyPair identity = NoiseVectors.keyPair("responder_static");
         HandshakeState state = new HandshakeState();
@@ -59,7 +59,7 @@ class TranscriptTest {
     }
 
     @Test
-    void theCertificateIsSignedAndEncodedAsExpected() {
+    void certificateMatchesTheTranscript() {
         assertThat(Certificate.signedHash(
                         Certificate.VERSION,
                         NoiseVectors.CERTIFIED_FROM,
@@ -73,19 +73,19 @@ class TranscriptTest {
     }
 
     @Test
-    void theResponderAnswersAsExpected() {
-        byte[] act2 = answer.act2();
+    void actTwoMatchesTheTranscript() {
+        byte[] act2 = response.act2();
         assertThat(act2).hasSize(Integer.parseInt(NoiseVectors.text("act2 length")));
         assertThat(Sha256.of(act2)).isEqualTo(NoiseVectors.bytes("act2 SHA256"));
     }
 
     @Test
-    void bothSidesSealAsExpected() throws Exception {
+    void ciphertextsOfBothSidesMatchTheTranscript() throws Exception {
         NoiseInitiator initiator = new NoiseInitiator(
                 NoiseVectors.authority().publicKey(), RANDOM, NoiseVectors.keyPair("initiator_ephemeral"));
         assertThat(initiator.act1()).isEqualTo(act1);
-        NoiseKeys client = initiator.finish(answer.act2(), NoiseVectors.CERTIFIED_FROM);
-        NoiseKeys server = answer.keys();
+        NoiseKeys client = initiator.finish(response.act2(), NoiseVectors.CERTIFIED_FROM);
+        NoiseKeys server = response.keys();
         exchange(client.sending(), server.receiving(), "000000520000", "transport: header ct (n=0)");
         exchange(
                 client.sending(),
@@ -105,7 +105,7 @@ class TranscriptTest {
     }
 
     @Test
-    void theTransportKeysAreAsExpected() {
+    void transportKeysMatchTheTranscript() {
         CipherState first = new CipherState(NoiseVectors.bytes("c1 (initiator->responder key)"));
         CipherState second = new CipherState(NoiseVectors.bytes("c2 (responder->initiator key)"));
         assertThat(seal(first, Hex.decode("000000520000"))).isEqualTo(NoiseVectors.bytes("transport: header ct (n=0)"));

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which coinbase requirements a template may impose. */
-class CoinbaseDemandsTest {
+class CoinbaseRequirementsTest {
     private static AnnouncedTemplate withPrefix(String hex) throws RejectedTemplateException {
         return AnnouncedTemplate.read(
                 new NewTemplate(1, true, 4, 2, Hex.decode(hex), 0, 50, 0, new byte[0], 0, List.of()));
@@ -38,14 +38,14 @@ class CoinbaseDemandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "00", "0105", "02", "0280", "03012100", "0180", "05ffffffff00", "04ffffffff", "4c01"})
-    void aPrefixWithoutAHeightInItsShortestFormIsRefused(String prefix) {
+    void rejectsPrefixWithoutMinimallyEncodedHeight(String prefix) {
         assertThatThrownBy(() -> withPrefix(prefix))
                 .isInstanceOf(RejectedTemplateException.class)
                 .hasMessageContaining("coinbase_prefix " + prefix);
     }
 
     @Test
-    void theCommitmentAloneIsTaken() throws Exception {
+    void acceptsWitnessCommitmentAsOnlyOutput() throws Exception {
         byte[] script = SampleTemplates.commitment(List.of());
         assertThat(AnnouncedTemplate.readCommitment(1, FakeTemplateProvider.output(script)))
                 .isEqualTo(script);
@@ -61,21 +61,21 @@ class CoinbaseDemandsTest {
         "1, 0000000000000000026a, 2 bytes is claimed",
         "1, 0000000000000000ffffffffffffffffff, 18446744073709551615 bytes"
     })
-    void anyOtherOutputIsRefused(long count, String outputs, String message) {
+    void rejectsAnyOtherOutput(long count, String outputs, String message) {
         assertThatThrownBy(() -> AnnouncedTemplate.readCommitment(count, Hex.decode(outputs)))
                 .isInstanceOf(RejectedTemplateException.class)
                 .hasMessageContaining(message);
     }
 
     @Test
-    void aCommitmentWithAValueIsRefused() {
+    void rejectsCommitmentWithNonZeroValue() {
         byte[] output = FakeTemplateProvider.output(SampleTemplates.commitment(List.of()));
         output[0] = 1;
         assertThatThrownBy(() -> AnnouncedTemplate.readCommitment(1, output)).hasMessageContaining("1 base units");
     }
 
     @Test
-    void theCommitmentMustBeToTheTransactions() {
+    void commitmentMustMatchTransactions() {
         byte[] other = SampleTemplates.commitment(List.of());
         assertThatThrownBy(() -> AnnouncedTemplate.checkCommitment(other, List.of(SampleTemplates.segwit(1))))
                 .hasMessageContaining("does not match the template's transactions");

@@ -39,16 +39,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A Stratum V2 miner or proxy with the quirks that its script configures. */
-final class V2Machine implements AutoCloseable {
+final class ScriptedV2Miner implements AutoCloseable {
     private static final int MINING = 0;
     private static final int DECLARATION = 1;
     private static final long SUBSIDY = 5_000_000_000L;
 
     private final FirmwarePool pool;
-    private final String from;
+    private final String sourceAddress;
     private final String user;
     private final V2Peer peer;
-    private int mostFrameBytes = Integer.MAX_VALUE;
+    private int maxFrameBytes = Integer.MAX_VALUE;
     private Target maxTarget = Target.MAX;
 
     private long channel;
@@ -63,30 +63,30 @@ final class V2Machine implements AutoCloseable {
     private int sequence;
     private int jobs;
 
-    V2Machine(FirmwarePool pool, String from) throws IOException {
+    ScriptedV2Miner(FirmwarePool pool, String sourceAddress) throws IOException {
         this.pool = pool;
-        this.from = from;
+        this.sourceAddress = sourceAddress;
         // Each miner needs its own name, because the pool remembers workers.
-        this.user = "addr." + from.substring(from.lastIndexOf('.') + 1);
-        this.peer = new V2Peer(pool.address(), from);
+        this.user = "addr." + sourceAddress.substring(sourceAddress.lastIndexOf('.') + 1);
+        this.peer = new V2Peer(pool.address(), sourceAddress);
     }
 
     // ---- quirks
 
-    V2Machine readsFramesUpTo(int bytes) {
-        mostFrameBytes = bytes;
+    ScriptedV2Miner readsFramesUpTo(int bytes) {
+        maxFrameBytes = bytes;
         return this;
     }
 
     /** Sets the easiest target that the miner accepts; it disconnects from a pool that sends an easier one. */
-    V2Machine takesTargetsUpTo(Target most) {
-        maxTarget = most;
+    ScriptedV2Miner acceptsTargetsUpTo(Target max) {
+        maxTarget = max;
         return this;
     }
 
     // ---- requests
 
-    V2Machine setsUp(String vendor, String hardware, long flags) throws IOException {
+    ScriptedV2Miner setsUp(String vendor, String hardware, long flags) throws IOException {
         setUp(peer, MINING, vendor, hardware, flags);
         return this;
     }
@@ -98,28 +98,28 @@ final class V2Machine implements AutoCloseable {
     }
 
     /** Requests an extension and waits for the response before doing anything else. */
-    V2Machine needsToKnowOfExtension(int id) throws IOException {
+    ScriptedV2Miner requestsExtension(int id) throws IOException {
         peer.send(new RequestExtensions(1, new int[] {id}));
-        RequestExtensionsError answer = peer.expect(RequestExtensionsError.class);
-        assertThat(answer.unsupportedExtensions()).containsExactly(id);
+        RequestExtensionsError response = peer.expect(RequestExtensionsError.class);
+        assertThat(response.unsupportedExtensions()).containsExactly(id);
         return this;
     }
 
-    V2Machine opensAStandardChannel(float hashesPerSecond) throws IOException {
+    ScriptedV2Miner opensStandardChannel(float hashesPerSecond) throws IOException {
         peer.send(new OpenStandardMiningChannel(1, user, hashesPerSecond, maxTarget));
-        OpenStandardMiningChannelSuccess open = next().as(OpenStandardMiningChannelSuccess.class);
+        OpenStandardMiningChannelSuccess open = readFrame().as(OpenStandardMiningChannelSuccess.class);
         channel = open.channelId();
         accept(open.target());
         return this;
     }
 
-    V2Machine opensAnExtendedChannel(float hashesPerSecond, int leastExtranonceBytes) throws IOException {
-        peer.send(new OpenExtendedMiningChannel(1, user, hashesPerSecond, maxTarget, leastExtranonceBytes));
-        OpenExtendedMiningChannelSuccess open = next().as(OpenExtendedMiningChannelSuccess.class);
+    ScriptedV2Miner opensExtendedChannel(float hashesPerSecond, int minExtranonceBytes) throws IOException {
+        peer.send(new OpenExtendedMiningChannel(1, user, hashesPerSecond, maxTarget, minExtranonceBytes));
+        OpenExtendedMiningChannelSuccess open = readFrame().as(OpenExtendedMiningChannelSuccess.class);
         channel = open.channelId();
         prefix = open.extranoncePrefix();
         extranonceBytes = open.extranonceSize();
-        assertThat(extranonceBytes).isGreaterThanOrEqualTo(leastExtranonceBytes);
+        assertThat(extranonceBytes).isGreaterThanOrEqualTo(minExtranonceBytes);
         accept(open.target());
         return this;
     }
@@ -127,9 +127,9 @@ final class V2Machine implements AutoCloseable {
     // ---- work
 
     /** Finds and submits the given number of shares, asserting that each is accepted. */
-    V2Machine mines(int shares) throws IOException {
+    ScriptedV2Miner mines(int shares) throws IOException {
         while (root == null || tip == null) {
-            hear(next());
+            handle(readFrame());
         }
         for (int i = 0; i < shares; i++) {
             assertThat(submit(true).as(SubmitSharesSuccess.class).lastSequenceNumber())
@@ -141,60 +141,69 @@ final class V2Machine implements AutoCloseable {
     /**
      * Submits the given number of invalid shares, then restarts its nonce on the job that the pool sends in response.
      */
-    V2Machine failsFor(int shares) throws IOException {
+    ScriptedV2Miner sendsInvalidShares(int shares) throws IOException {
         int before = jobs;
         for (int i = 0; i < shares; i++) {
             assertThat(submit(false).as(SubmitSharesError.class).errorCode()).isEqualTo("difficulty-too-low");
         }
         while (jobs == before) {
-            hear(next());
+            handle(readFrame());
         }
         nonce = 0;
         return this;
     }
 
-    private V2Peer.Frame submit(boolean good) throws IOException {
-        SetNewPrevHash on = Objects.requireNonNull(tip);
-        nonce = new Work(version, on.prevHash(), Objects.requireNonNull(root), on.minNtime(), (int) on.nbits())
-                .search(nonce + 1, target, good);
+    private V2Peer.Frame submit(boolean valid) throws IOException {
+        SetNewPrevHash currentTip = Objects.requireNonNull(tip);
+        nonce = new NonceSearch(
+                        version, currentTip.prevHash(), Objects.requireNonNull(root), currentTip.minNtime(), (int)
+                                currentTip.nbits())
+                .search(nonce + 1, target, valid);
         peer.send(
                 extranonceBytes == 0
-                        ? new SubmitSharesStandard(channel, sequence, job, nonce, on.minNtime(), version)
+                        ? new SubmitSharesStandard(channel, sequence, job, nonce, currentTip.minNtime(), version)
                         : new SubmitSharesExtended(
-                                channel, sequence, job, nonce, on.minNtime(), version, new byte[extranonceBytes]));
+                                channel,
+                                sequence,
+                                job,
+                                nonce,
+                                currentTip.minNtime(),
+                                version,
+                                new byte[extranonceBytes]));
         sequence++;
-        V2Peer.Frame answer = next();
-        while (answer.type() != MessageType.SUBMIT_SHARES_SUCCESS && answer.type() != MessageType.SUBMIT_SHARES_ERROR) {
-            hear(answer);
-            answer = next();
+        V2Peer.Frame response = readFrame();
+        while (response.type() != MessageType.SUBMIT_SHARES_SUCCESS
+                && response.type() != MessageType.SUBMIT_SHARES_ERROR) {
+            handle(response);
+            response = readFrame();
         }
-        return answer;
+        return response;
     }
 
     /**
      * Selects its own work, as the reference job declarator does: the height, the names and the extranonce push all go
      * into a field that the specification limits to 8 bytes.
      *
-     * @param on another miner, which has received the chain tip from the pool
+     * @param observer another miner, which has received the chain tip from the pool
      */
-    V2Machine selectsItsWork(V2Machine on) throws IOException {
-        while (on.tip == null) {
-            on.hear(on.next());
+    ScriptedV2Miner selectsItsWork(ScriptedV2Miner observer) throws IOException {
+        while (observer.tip == null) {
+            observer.handle(observer.readFrame());
         }
-        SetNewPrevHash seen = Objects.requireNonNull(on.tip);
+        SetNewPrevHash seen = Objects.requireNonNull(observer.tip);
         sendsWork(seen, seen.prevHash(), 2);
-        return isGrantedWork();
+        return awaitsWorkAccepted();
     }
 
     /** Selects work on a block that its own node has but the pool has not seen yet. */
-    V2Machine selectsWorkOn(Hash256 block, int height) throws IOException {
+    ScriptedV2Miner selectsWorkOn(Hash256 block, int height) throws IOException {
         sendsWork(Objects.requireNonNull(tip), block, height);
         return this;
     }
 
     private void sendsWork(SetNewPrevHash seen, Hash256 block, int height) throws IOException {
-        AllocateMiningJobTokenSuccess leave = leave();
-        byte[] outputs = leave.coinbaseTxOutputs();
+        AllocateMiningJobTokenSuccess token = allocateToken();
+        byte[] outputs = token.coinbaseTxOutputs();
         ByteBuffer.wrap(outputs).order(ByteOrder.LITTLE_ENDIAN).putLong(1, SUBSIDY);
         byte[] script = Hex.decode(
                 String.format("%02x", 0x50 + height) + "06" + Hex.encode("Sv2///".getBytes(StandardCharsets.US_ASCII))
@@ -203,7 +212,7 @@ final class V2Machine implements AutoCloseable {
         peer.send(new SetCustomMiningJob(
                 channel,
                 7,
-                leave.miningJobToken(),
+                token.miningJobToken(),
                 version,
                 block,
                 seen.minNtime(),
@@ -228,18 +237,18 @@ final class V2Machine implements AutoCloseable {
     }
 
     /** Reads the pool's acceptance of the selected work. */
-    V2Machine isGrantedWork() throws IOException {
-        V2Peer.Frame answer = next();
-        while (answer.type() == MessageType.SET_TARGET) {
-            hear(answer);
-            answer = next();
+    ScriptedV2Miner awaitsWorkAccepted() throws IOException {
+        V2Peer.Frame response = readFrame();
+        while (response.type() == MessageType.SET_TARGET) {
+            handle(response);
+            response = readFrame();
         }
-        job = answer.as(SetCustomMiningJobSuccess.class).jobId();
+        job = response.as(SetCustomMiningJobSuccess.class).jobId();
         return this;
     }
 
-    private AllocateMiningJobTokenSuccess leave() throws IOException {
-        try (V2Peer declarator = new V2Peer(pool.address(), from)) {
+    private AllocateMiningJobTokenSuccess allocateToken() throws IOException {
+        try (V2Peer declarator = new V2Peer(pool.address(), sourceAddress)) {
             setUp(declarator, DECLARATION, "SRI", "JDC", 0);
             declarator.send(new AllocateMiningJobToken(user, 1));
             return declarator.expect(AllocateMiningJobTokenSuccess.class);
@@ -248,40 +257,40 @@ final class V2Machine implements AutoCloseable {
 
     // ---- frames
 
-    private V2Peer.Frame next() throws IOException {
+    private V2Peer.Frame readFrame() throws IOException {
         V2Peer.Frame frame = peer.read();
         assertThat(frame).as("the pool has ended the connection").isNotNull();
-        assertThat(frame.payload().length).as("frame").isLessThanOrEqualTo(mostFrameBytes);
+        assertThat(frame.payload().length).as("frame").isLessThanOrEqualTo(maxFrameBytes);
         return frame;
     }
 
-    private void accept(Target told) {
-        assertThat(told).as("a target that is too easy for it").isLessThanOrEqualTo(maxTarget);
-        target = told;
+    private void accept(Target newTarget) {
+        assertThat(newTarget).as("a target that is too easy for it").isLessThanOrEqualTo(maxTarget);
+        target = newTarget;
     }
 
-    private void hear(V2Peer.Frame frame) {
+    private void handle(V2Peer.Frame frame) {
         switch (frame.type()) {
             case SET_TARGET -> accept(frame.as(SetTarget.class).maximumTarget());
             case SET_NEW_PREV_HASH -> tip = frame.as(SetNewPrevHash.class);
             case NEW_MINING_JOB -> {
-                NewMiningJob told = frame.as(NewMiningJob.class);
-                job = told.jobId();
+                NewMiningJob newJob = frame.as(NewMiningJob.class);
+                job = newJob.jobId();
                 jobs++;
-                version = (int) told.version();
-                root = told.merkleRoot();
+                version = (int) newJob.version();
+                root = newJob.merkleRoot();
             }
             case NEW_EXTENDED_MINING_JOB -> {
-                NewExtendedMiningJob told = frame.as(NewExtendedMiningJob.class);
-                job = told.jobId();
+                NewExtendedMiningJob newJob = frame.as(NewExtendedMiningJob.class);
+                job = newJob.jobId();
                 jobs++;
-                version = (int) told.version();
+                version = (int) newJob.version();
                 ByteArrayOutputStream coinbase = new ByteArrayOutputStream();
-                coinbase.writeBytes(told.coinbaseTxPrefix());
+                coinbase.writeBytes(newJob.coinbaseTxPrefix());
                 coinbase.writeBytes(prefix);
                 coinbase.writeBytes(new byte[extranonceBytes]);
-                coinbase.writeBytes(told.coinbaseTxSuffix());
-                root = MerkleTree.fold(Sha256d.of(coinbase.toByteArray()), told.merklePath());
+                coinbase.writeBytes(newJob.coinbaseTxSuffix());
+                root = MerkleTree.fold(Sha256d.of(coinbase.toByteArray()), newJob.merklePath());
             }
             default -> throw new AssertionError("a message that it does not know: " + frame.type());
         }

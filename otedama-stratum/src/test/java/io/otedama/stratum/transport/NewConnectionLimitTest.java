@@ -32,35 +32,35 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Rule 30: established connections do not wait behind a crowd of new ones. Checks the order of events on one event
  * loop, not timing.
  */
-class NewcomerLimitTest {
+class NewConnectionLimitTest {
     private static final int CROWD = 200;
-    private static final int STAYS = -1;
-    private static final byte WORD = 'x';
+    private static final int ESTABLISHED = -1;
+    private static final byte PAYLOAD = 'x';
 
-    private final List<AutoCloseable> open = new ArrayList<>();
+    private final List<AutoCloseable> resources = new ArrayList<>();
 
     @AfterEach
     void close() throws Exception {
-        for (int i = open.size() - 1; i >= 0; i--) {
-            open.get(i).close();
+        for (int i = resources.size() - 1; i >= 0; i--) {
+            resources.get(i).close();
         }
     }
 
     private Socket connect(InetSocketAddress server) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.getPort());
-        open.add(socket);
+        resources.add(socket);
         return socket;
     }
 
     /** Records the order in which connections are read: {@code ESTABLISHED}, or the number of a new connection. */
-    private static final class Ear extends ChannelInitializer<Channel> {
-        private final NewConnectionLimit turnstile;
-        private final List<Integer> heard = new ArrayList<>();
+    private static final class ReadRecorder extends ChannelInitializer<Channel> {
+        private final NewConnectionLimit limit;
+        private final List<Integer> readOrder = new ArrayList<>();
         private final CountDownLatch crowd = new CountDownLatch(CROWD);
         private int entered;
 
-        Ear(NewConnectionLimit turnstile) {
-            this.turnstile = turnstile;
+        ReadRecorder(NewConnectionLimit limit) {
+            this.limit = limit;
         }
 
         @Override
@@ -70,13 +70,13 @@ class NewcomerLimitTest {
                 @Override
                 public void channelRead(ChannelHandlerContext ctx, Object message) {
                     ((ByteBuf) message).release();
-                    heard.add(number);
-                    if (number != STAYS) {
+                    readOrder.add(number);
+                    if (number != ESTABLISHED) {
                         crowd.countDown();
                     }
                 }
             });
-            turnstile.enter(channel);
+            limit.enter(channel);
         }
     }
 
@@ -86,45 +86,45 @@ class NewcomerLimitTest {
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void rule30_whoStayedIsHeardInEveryTurnOfTheLoop(boolean epoll) throws Exception {
+    void rule30_establishedConnectionIsReadInEveryLoopIteration(boolean epoll) throws Exception {
         EventLoops loops = new EventLoops("turnstile", 1, 1, epoll);
-        open.add(loops);
+        resources.add(loops);
         EventLoop loop = loops.loops().get(0);
-        Ear ear = new Ear(new NewConnectionLimit(loops.loops()));
+        ReadRecorder recorder = new ReadRecorder(new NewConnectionLimit(loops.loops()));
         Channel listening = new ServerBootstrap()
                 .group(loops.acceptors(), loops.workers())
                 .channel(loops.serverChannel())
-                .childHandler(ear)
+                .childHandler(recorder)
                 .bind(InetAddress.getLoopbackAddress(), 0)
                 .sync()
                 .channel();
         InetSocketAddress server = (InetSocketAddress) listening.localAddress();
-        Socket stays = connect(server);
-        stays.getOutputStream().write(WORD);
-        CountDownLatch everybodySpoke = new CountDownLatch(1);
-        loop.execute(() -> waitFor(everybodySpoke));
+        Socket established = connect(server);
+        established.getOutputStream().write(PAYLOAD);
+        CountDownLatch allSent = new CountDownLatch(1);
+        loop.execute(() -> waitFor(allSent));
         for (int i = 0; i < CROWD; i++) {
-            connect(server).getOutputStream().write(WORD);
+            connect(server).getOutputStream().write(PAYLOAD);
         }
-        loop.scheduleAtFixedRate(() -> say(stays), 1, 1, TimeUnit.NANOSECONDS);
-        everybodySpoke.countDown();
+        loop.scheduleAtFixedRate(() -> sendByte(established), 1, 1, TimeUnit.NANOSECONDS);
+        allSent.countDown();
 
-        assertThat(ear.crowd.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(recorder.crowd.await(60, TimeUnit.SECONDS)).isTrue();
 
-        List<Integer> order = loop.submit(() -> List.copyOf(ear.heard)).get();
+        List<Integer> order = loop.submit(() -> List.copyOf(recorder.readOrder)).get();
         assertThat(longestRunOfNewcomers(order)).as("%s", order).isLessThanOrEqualTo(2 * NewConnectionLimit.PER_TURN);
-        assertThat(order.stream().filter(who -> who != STAYS))
+        assertThat(order.stream().filter(connection -> connection != ESTABLISHED))
                 .as("first come, first served")
                 .isSorted();
     }
 
     /** Registering a connection takes a millisecond here, and all of them are already accepted. */
     @Test
-    void rule30_whoStayedIsHeardWhileACrowdIsTakenIn() throws Exception {
+    void rule30_establishedConnectionIsReadWhileCrowdIsRegistered() throws Exception {
         EventLoops loops = new EventLoops("crowd", 1, 1, true);
-        open.add(loops);
-        AtomicInteger takenIn = new AtomicInteger();
-        BlockingQueue<Integer> heardAfter = new LinkedBlockingQueue<>();
+        resources.add(loops);
+        AtomicInteger registered = new AtomicInteger();
+        BlockingQueue<Integer> registeredBeforeRead = new LinkedBlockingQueue<>();
         Channel listening = new ServerBootstrap()
                 .group(loops.acceptors(), loops.workers())
                 .channel(loops.serverChannel())
@@ -132,35 +132,35 @@ class NewcomerLimitTest {
                     @Override
                     public void channelRead(ChannelHandlerContext ctx, Object message) {
                         ((ByteBuf) message).release();
-                        heardAfter.add(takenIn.get());
+                        registeredBeforeRead.add(registered.get());
                     }
                 })
                 .bind(InetAddress.getLoopbackAddress(), 0)
                 .sync()
                 .channel();
-        Socket stays = connect((InetSocketAddress) listening.localAddress());
-        say(stays);
-        assertThat(heardAfter.poll(60, TimeUnit.SECONDS)).isZero();
-        CountDownLatch everybodyIsThere = new CountDownLatch(1);
+        Socket established = connect((InetSocketAddress) listening.localAddress());
+        sendByte(established);
+        assertThat(registeredBeforeRead.poll(60, TimeUnit.SECONDS)).isZero();
+        CountDownLatch allQueued = new CountDownLatch(1);
         EventLoop loop = loops.loops().get(0);
-        loop.execute(() -> waitFor(everybodyIsThere));
+        loop.execute(() -> waitFor(allQueued));
         for (int i = 0; i < CROWD; i++) {
             loop.execute(() -> {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-                takenIn.incrementAndGet();
+                registered.incrementAndGet();
             });
         }
-        say(stays);
-        everybodyIsThere.countDown();
+        sendByte(established);
+        allQueued.countDown();
 
-        assertThat(heardAfter.poll(60, TimeUnit.SECONDS)).isLessThan(CROWD);
+        assertThat(registeredBeforeRead.poll(60, TimeUnit.SECONDS)).isLessThan(CROWD);
     }
 
     private static int longestRunOfNewcomers(List<Integer> order) {
         int longest = 0;
         int run = 0;
-        for (int who : order) {
-            run = who == STAYS ? 0 : run + 1;
+        for (int connection : order) {
+            run = connection == ESTABLISHED ? 0 : run + 1;
             longest = Math.max(longest, run);
         }
         return longest;
@@ -174,19 +174,19 @@ class NewcomerLimitTest {
         }
     }
 
-    private static void say(Socket socket) {
+    private static void sendByte(Socket socket) {
         try {
-            socket.getOutputStream().write(WORD);
+            socket.getOutputStream().write(PAYLOAD);
         } catch (IOException e) {
             // The test has finished.
         }
     }
 
     @Test
-    void aConnectionOfAnotherServerIsAMistake() {
+    void rejectsChannelOfAnotherEventLoop() {
         try (EventLoops loops = new EventLoops("turnstile", 1, 1, false)) {
-            NewConnectionLimit turnstile = new NewConnectionLimit(loops.loops());
-            assertThatThrownBy(() -> turnstile.enter(new EmbeddedChannel()))
+            NewConnectionLimit limit = new NewConnectionLimit(loops.loops());
+            assertThatThrownBy(() -> limit.enter(new EmbeddedChannel()))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("does not own");
         }

@@ -20,21 +20,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A Stratum V1 miner with the quirks that its script configures. It builds its own block headers. */
-final class V1Machine implements AutoCloseable {
+final class ScriptedV1Miner implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final FirmwarePool pool;
     private final String user;
     private final MinerSocket socket;
     private final List<String> warnings = new ArrayList<>();
-    private int ids;
+    private int lastRequestId;
 
     // Quirks
-    private int mostCoinbaseBytes = Integer.MAX_VALUE;
-    private int keptCoinbaseBytes = Integer.MAX_VALUE;
-    private int mostLineBytes = Integer.MAX_VALUE;
+    private int maxCoinbaseBytes = Integer.MAX_VALUE;
+    private int truncatedCoinbaseBytes = Integer.MAX_VALUE;
+    private int maxLineBytes = Integer.MAX_VALUE;
     private @Nullable Integer versionBits;
-    private boolean zerosLeftOut;
+    private boolean omitsLeadingZeros;
     private int sentExtranonce2Bytes;
 
     // State received from the pool
@@ -46,46 +46,46 @@ final class V1Machine implements AutoCloseable {
     private int jobsBeforeFailing = Integer.MAX_VALUE;
     private int nonce;
 
-    V1Machine(FirmwarePool pool, String from) throws IOException {
+    ScriptedV1Miner(FirmwarePool pool, String sourceAddress) throws IOException {
         this.pool = pool;
         // Each miner needs its own name, because the pool remembers workers.
-        this.user = "addr." + from.substring(from.lastIndexOf('.') + 1);
-        this.socket = new MinerSocket(pool.address(), from);
+        this.user = "addr." + sourceAddress.substring(sourceAddress.lastIndexOf('.') + 1);
+        this.socket = new MinerSocket(pool.address(), sourceAddress);
     }
 
     // ---- quirks
 
     /** Sets the size of the coinbase buffer; a longer coinbase crashes the miner. */
-    V1Machine crashesAbove(int coinbaseBytes) {
-        mostCoinbaseBytes = coinbaseBytes;
+    ScriptedV1Miner crashesAbove(int coinbaseBytes) {
+        maxCoinbaseBytes = coinbaseBytes;
         return this;
     }
 
     /** Sets the size of the coinbase buffer; a longer coinbase is truncated and then hashed. */
-    V1Machine cutsCoinbasesTo(int bytes) {
-        keptCoinbaseBytes = bytes;
+    ScriptedV1Miner truncatesCoinbasesTo(int bytes) {
+        truncatedCoinbaseBytes = bytes;
         return this;
     }
 
-    V1Machine readsLinesUpTo(int bytes) {
-        mostLineBytes = bytes;
+    ScriptedV1Miner readsLinesUpTo(int bytes) {
+        maxLineBytes = bytes;
         return this;
     }
 
     /** Sets these bits on top of the job's version, and sends them with each share. */
-    V1Machine rolls(int bits) {
+    ScriptedV1Miner rolls(int bits) {
         versionBits = bits;
         return this;
     }
 
     /** Makes the miner send blanks for the leading zeros of extranonce2, and omit those of the nonce. */
-    V1Machine leavesZerosOut() {
-        zerosLeftOut = true;
+    ScriptedV1Miner omitsLeadingZeros() {
+        omitsLeadingZeros = true;
         return this;
     }
 
     /** Makes the miner send an extranonce2 of this size, whatever size the pool assigns. */
-    V1Machine sendsExtranonce2Of(int bytes) {
+    ScriptedV1Miner sendsExtranonce2Of(int bytes) {
         sentExtranonce2Bytes = bytes;
         return this;
     }
@@ -93,13 +93,13 @@ final class V1Machine implements AutoCloseable {
     // ---- requests
 
     /** Sends a request and processes incoming messages until its response arrives. */
-    JsonNode asks(String method, String params) throws IOException {
+    JsonNode call(String method, String params) throws IOException {
         int id = send(method, params);
-        return until(id);
+        return awaitResult(id);
     }
 
     private int send(String method, String params) throws IOException {
-        int id = ++ids;
+        int id = ++lastRequestId;
         socket.send(request(id, method, params));
         return id;
     }
@@ -108,31 +108,31 @@ final class V1Machine implements AutoCloseable {
         return "{\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":" + params + "}";
     }
 
-    V1Machine subscribes(String userAgent) throws IOException {
-        subscribed(asks("mining.subscribe", "[\"" + userAgent + "\"]"));
+    ScriptedV1Miner subscribes(String userAgent) throws IOException {
+        onSubscribed(call("mining.subscribe", "[\"" + userAgent + "\"]"));
         return this;
     }
 
-    private void subscribed(JsonNode result) {
+    private void onSubscribed(JsonNode result) {
         extranonce1 = result.path(1).asText();
         extranonce2Bytes =
                 sentExtranonce2Bytes > 0 ? sentExtranonce2Bytes : result.path(2).asInt();
     }
 
-    V1Machine configures(String options) throws IOException {
-        assertThat(asks("mining.configure", "[[\"version-rolling\"]," + options + "]")
+    ScriptedV1Miner configures(String options) throws IOException {
+        assertThat(call("mining.configure", "[[\"version-rolling\"]," + options + "]")
                         .path("version-rolling")
                         .asBoolean())
                 .isTrue();
         return this;
     }
 
-    V1Machine authorizes(String password) throws IOException {
-        assertThat(asks("mining.authorize", "[\"" + user + "\",\"" + password + "\"]")
+    ScriptedV1Miner authorizes(String password) throws IOException {
+        assertThat(call("mining.authorize", "[\"" + user + "\",\"" + password + "\"]")
                         .asBoolean())
                 .isTrue();
         while (job == null) {
-            hear(next());
+            handle(readMessage());
         }
         return this;
     }
@@ -140,22 +140,22 @@ final class V1Machine implements AutoCloseable {
     /**
      * Sends configure, subscribe and authorize in one write, and assumes that the next three lines are their responses.
      */
-    V1Machine introducesItselfInOneBreath(String userAgent) throws IOException {
+    ScriptedV1Miner pipelinesHandshake(String userAgent) throws IOException {
         socket.sendRaw(request(1, "mining.configure", "[[\"version-rolling\"],{\"version-rolling.mask\":\"ffffffff\"}]")
                 + "\n" + request(2, "mining.subscribe", "[\"" + userAgent + "\"]") + "\n"
                 + request(3, "mining.authorize", "[\"" + user + "\",\"x\"]") + "\n");
-        ids = 3;
+        lastRequestId = 3;
         for (int id = 1; id <= 3; id++) {
-            JsonNode answer = next();
-            assertThat(answer.path("id").asInt())
-                    .as("the answer to %s, not %s", id, answer)
+            JsonNode response = readMessage();
+            assertThat(response.path("id").asInt())
+                    .as("the answer to %s, not %s", id, response)
                     .isEqualTo(id);
             if (id == 2) {
-                subscribed(answer.path("result"));
+                onSubscribed(response.path("result"));
             }
         }
         while (job == null) {
-            hear(next());
+            handle(readMessage());
         }
         return this;
     }
@@ -163,7 +163,7 @@ final class V1Machine implements AutoCloseable {
     // ---- work
 
     /** Finds and submits the given number of shares, asserting that each is accepted. */
-    V1Machine mines(int shares) throws IOException {
+    ScriptedV1Miner mines(int shares) throws IOException {
         for (int i = 0; i < shares; i++) {
             assertThat(submit(true)).as("share %s of %s", i, job).isEqualTo("");
         }
@@ -171,7 +171,7 @@ final class V1Machine implements AutoCloseable {
     }
 
     /** Submits the given number of invalid shares, as failing hardware does. */
-    V1Machine sendsNonsense(int shares) throws IOException {
+    ScriptedV1Miner sendsInvalidShares(int shares) throws IOException {
         jobsBeforeFailing = jobs;
         for (int i = 0; i < shares; i++) {
             assertThat(submit(false)).contains("low difficulty");
@@ -180,33 +180,33 @@ final class V1Machine implements AutoCloseable {
     }
 
     /** Submits a share and returns the rejection reason, or an empty string if it is accepted. */
-    private String submit(boolean good) throws IOException {
+    private String submit(boolean valid) throws IOException {
         JsonNode work = Objects.requireNonNull(job);
         String extranonce2 = "0".repeat(2 * extranonce2Bytes - 1) + "1";
         byte[] coinbase = Hex.decode(
                 work.get(2).asText() + extranonce1 + extranonce2 + work.get(3).asText());
-        assertThat(coinbase.length).as("coinbase").isLessThanOrEqualTo(mostCoinbaseBytes);
-        byte[] kept = Arrays.copyOf(coinbase, Math.min(coinbase.length, keptCoinbaseBytes));
+        assertThat(coinbase.length).as("coinbase").isLessThanOrEqualTo(maxCoinbaseBytes);
+        byte[] hashedCoinbase = Arrays.copyOf(coinbase, Math.min(coinbase.length, truncatedCoinbaseBytes));
         List<Hash256> branch = new ArrayList<>();
         work.get(4).forEach(sibling -> branch.add(Hash256.ofInternal(Hex.decode(sibling.asText()))));
         int bits = versionBits == null ? 0 : versionBits;
-        nonce = new Work(
+        nonce = new NonceSearch(
                         word(work.get(5)) | bits,
                         previous(work.get(1).asText()),
-                        MerkleTree.fold(Sha256d.of(kept), branch),
+                        MerkleTree.fold(Sha256d.of(hashedCoinbase), branch),
                         word(work.get(7)),
                         word(work.get(6)))
-                .search(nonce + 1, target(), good);
-        String sent = zerosLeftOut ? extranonce2.replace('0', ' ') : extranonce2;
+                .search(nonce + 1, target(), valid);
+        String sent = omitsLeadingZeros ? extranonce2.replace('0', ' ') : extranonce2;
         String params = "[\"" + user + "\",\"" + work.get(0).asText() + "\",\"" + sent + "\",\""
-                + work.get(7).asText() + "\",\"" + (zerosLeftOut ? Integer.toHexString(nonce) : Hex.encode8(nonce))
+                + work.get(7).asText() + "\",\"" + (omitsLeadingZeros ? Integer.toHexString(nonce) : Hex.encode8(nonce))
                 + "\""
                 + (versionBits == null ? "" : ",\"" + Hex.encode8(versionBits) + "\"") + "]";
         int id = send("mining.submit", params);
-        JsonNode answer = answer(id);
-        return answer.path("result").asBoolean()
+        JsonNode response = awaitResponse(id);
+        return response.path("result").asBoolean()
                 ? ""
-                : answer.path("error").path(1).asText("no reason");
+                : response.path("error").path(1).asText("no reason");
     }
 
     private Target target() {
@@ -227,8 +227,8 @@ final class V1Machine implements AutoCloseable {
     }
 
     /** Submits nothing for the given time, which must not get the miner disconnected. */
-    V1Machine findsNothingFor(Duration time) throws IOException {
-        pool.let(time);
+    ScriptedV1Miner findsNothingFor(Duration time) throws IOException {
+        pool.advanceClock(time);
         return this;
     }
 
@@ -236,9 +236,9 @@ final class V1Machine implements AutoCloseable {
      * Waits for the job that the pool sends in response to failing hardware. This miner restarts its nonce for every
      * job.
      */
-    V1Machine beginsTheJobThatComesFromTheStart() throws IOException {
+    ScriptedV1Miner restartsNonceOnNextJob() throws IOException {
         while (jobs <= jobsBeforeFailing) {
-            hear(next());
+            handle(readMessage());
         }
         nonce = 0;
         return this;
@@ -246,23 +246,23 @@ final class V1Machine implements AutoCloseable {
 
     // ---- assertions
 
-    V1Machine isToldADifficultyFrom(String least) {
-        assertThat(difficulty).isGreaterThanOrEqualTo(Difficulty.of(least));
+    ScriptedV1Miner hasDifficultyAtLeast(String min) {
+        assertThat(difficulty).isGreaterThanOrEqualTo(Difficulty.of(min));
         return this;
     }
 
-    V1Machine isToldADifficultyUpTo(String most) {
-        assertThat(difficulty).isLessThanOrEqualTo(Difficulty.of(most));
+    ScriptedV1Miner hasDifficultyAtMost(String max) {
+        assertThat(difficulty).isLessThanOrEqualTo(Difficulty.of(max));
         return this;
     }
 
-    V1Machine hasExtranonce2Of(int leastBytes) {
-        assertThat(extranonce2Bytes).isGreaterThanOrEqualTo(leastBytes);
+    ScriptedV1Miner hasExtranonce2OfAtLeast(int minBytes) {
+        assertThat(extranonce2Bytes).isGreaterThanOrEqualTo(minBytes);
         return this;
     }
 
     /** Asserts that a miner that sent no invalid share received no warning. */
-    void isTreatedWell() {
+    void assertNoUndeservedWarnings() {
         if (jobsBeforeFailing == Integer.MAX_VALUE) {
             assertThat(warnings).isEmpty();
         }
@@ -270,31 +270,31 @@ final class V1Machine implements AutoCloseable {
 
     // ---- reading
 
-    private JsonNode until(int id) throws IOException {
-        JsonNode answer = answer(id);
-        assertThat(answer.path("error").isNull()).as("answer %s", answer).isTrue();
-        return answer.path("result");
+    private JsonNode awaitResult(int id) throws IOException {
+        JsonNode response = awaitResponse(id);
+        assertThat(response.path("error").isNull()).as("answer %s", response).isTrue();
+        return response.path("result");
     }
 
-    private JsonNode answer(int id) throws IOException {
-        for (JsonNode line = next(); ; line = next()) {
+    private JsonNode awaitResponse(int id) throws IOException {
+        for (JsonNode line = readMessage(); ; line = readMessage()) {
             if (line.path("id").asInt() == id) {
                 return line;
             }
-            hear(line);
+            handle(line);
         }
     }
 
-    private JsonNode next() throws IOException {
+    private JsonNode readMessage() throws IOException {
         String line = socket.read();
         assertThat(line)
                 .as("the pool has ended the connection; warnings: %s", warnings)
                 .isNotNull();
-        assertThat(line.length()).as("line").isLessThanOrEqualTo(mostLineBytes);
+        assertThat(line.length()).as("line").isLessThanOrEqualTo(maxLineBytes);
         return JSON.readTree(line);
     }
 
-    private void hear(JsonNode line) {
+    private void handle(JsonNode line) {
         JsonNode params = line.path("params");
         switch (line.path("method").asText()) {
             case "mining.set_difficulty" ->
