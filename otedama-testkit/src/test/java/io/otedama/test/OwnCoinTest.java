@@ -23,7 +23,7 @@ class OwnCoinTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"kitcoin", "bells-regtest", "digibyte-regtest", "junkcoin-regtest", "luckycoin-regtest"})
-    void itsBlockGetsIntoTheChain(String name) {
+    void customCoinBlockIsAddedToChain(String name) {
         Chains.add("kitcoin.txt", COIN);
         Network coin = Network.named(name).orElseThrow();
         try (TestPool pool = new TestPool(chain -> chain.network(coin))) {

@@ -28,17 +28,17 @@ class TestPoolTest {
     private static final List<Pool> STARTED = new ArrayList<>();
 
     @BeforeEach
-    void beforeTheStart(TestPool pool) {
+    void configurePool(TestPool pool) {
         pool.builder().maturity(3);
     }
 
     @AfterAll
-    static void theExtensionHasClosedEachPool() {
+    static void assertExtensionClosedEveryPool() {
         assertThat(STARTED).allMatch(pool -> pool.state() == PoolState.STOPPED);
     }
 
     @Test
-    void minesExactlyWhatIsAskedFor(TestPool pool) {
+    void minesExactlyTheRequestedSharesAndBlocks(TestPool pool) {
         pool.builder().payout(PayoutTerms.of("pplns"));
 
         pool.miner(pool.address("alice") + ".rig1", "x").mineShares(40);
@@ -71,7 +71,7 @@ class TestPoolTest {
     }
 
     @Test
-    void aPayoutThatCannotBeMadeFailsWithItsReason(TestPool pool) {
+    void failedPayoutReportsItsReason(TestPool pool) {
         pool.payout("prop");
         pool.mineBlock();
         pool.matureBlocks();
@@ -81,18 +81,18 @@ class TestPoolTest {
     }
 
     @Test
-    void followsBlocksOfOthers(TestPool pool) {
-        Hash256 lost = pool.mineBlock();
+    void tracksReorgsAndBlocksOfOtherMiners(TestPool pool) {
+        Hash256 orphaned = pool.mineBlock();
         pool.chain().reorg(1);
-        Hash256 kept = pool.mineBlock();
+        Hash256 matured = pool.mineBlock();
         pool.chain().mineBlocks(2);
 
         assertThat(pool.await(BlockStatusChanged.class, change -> change.status() == Status.ORPHANED)
                         .hash())
-                .isEqualTo(lost);
+                .isEqualTo(orphaned);
         assertThat(pool.await(BlockStatusChanged.class, change -> change.status() == Status.MATURE)
                         .hash())
-                .isEqualTo(kept);
+                .isEqualTo(matured);
     }
 
     @ParameterizedTest
@@ -108,7 +108,7 @@ class TestPoolTest {
     }
 
     @Test
-    void aRefusedLoginHasThePoolsReason(TestPool pool) {
+    void rejectedLoginReportsPoolsReason(TestPool pool) {
         pool.builder()
                 .authenticator((user, password) -> password.equals("secret")
                         ? Admission.admitted(Owner.of(user))
@@ -122,25 +122,25 @@ class TestPoolTest {
     }
 
     @Test
-    void whatAListenerThrowsFailsTheTest(TestPool pool) {
-        IllegalStateException mistake = new IllegalStateException("on purpose");
+    void listenerExceptionFailsTheTest(TestPool pool) {
+        IllegalStateException failure = new IllegalStateException("on purpose");
         pool.builder().listener(event -> {
-            throw mistake;
+            throw failure;
         });
         pool.mineBlock();
 
-        assertThatThrownBy(pool::close).isInstanceOf(AssertionError.class).hasCause(mistake);
+        assertThatThrownBy(pool::close).isInstanceOf(AssertionError.class).hasCause(failure);
     }
 
     @Test
-    void settingsAfterTheStartAreRefused(TestPool pool) {
+    void rejectsConfigurationAfterStart(TestPool pool) {
         pool.pool();
 
         assertThatThrownBy(pool::builder).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
-    void refusesWhatWouldTakeHours(TestPool pool) {
+    void rejectsDifficultyThatWouldTakeHoursToMine(TestPool pool) {
         pool.builder().fixedDifficulty(Difficulty.ONE);
 
         assertThatThrownBy(() -> pool.miner("alice", "x").mineShares(1)).hasMessageContaining("difficulty far below");
