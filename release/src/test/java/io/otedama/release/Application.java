@@ -59,21 +59,21 @@ public final class Application {
         try (RegtestChain chain = RegtestChain.builder().bits(0x2000ffff).build();
                 RegtestServer daemon = RegtestServer.start(chain)) {
             Application application = new Application(Path.of(args[0]), chain, daemon);
-            for (String use : List.of(args).subList(1, args.length)) {
+            for (String useCase : List.of(args).subList(1, args.length)) {
                 try {
-                    application.use(use);
-                    System.out.println(use + ": ok");
+                    application.runUseCase(useCase);
+                    System.out.println(useCase + ": ok");
                 } catch (RuntimeException | LinkageError e) {
-                    System.out.println(use + ": " + e);
+                    System.out.println(useCase + ": " + e);
                 }
             }
         }
     }
 
-    private void use(String use) throws Exception {
+    private void runUseCase(String useCase) throws Exception {
         InetSocketAddress server = new InetSocketAddress(
                 FREE_PORT.getAddress(), URI.create(daemon.url()).getPort());
-        switch (use) {
+        switch (useCase) {
             case "mine" -> mineOverTls();
             case "server" -> start(pool());
             case "gateway" -> serveHttp();
@@ -99,7 +99,7 @@ public final class Application {
             case "provider" ->
                 new TemplateProviderNode(node(), TemplateProviderConfig.parse("127.0.0.1:" + server.getPort())).close();
             case "proxy" -> proxy(server);
-            default -> throw new IllegalArgumentException(use);
+            default -> throw new IllegalArgumentException(useCase);
         }
     }
 

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * Each check returns a list of violations.
  */
 final class CentralRules {
-    private static final List<String> OWN = List.of("artifactId", "name", "description");
-    private static final List<String> INHERITED = List.of(
+    private static final List<String> OWN_ELEMENTS = List.of("artifactId", "name", "description");
+    private static final List<String> INHERITABLE_ELEMENTS = List.of(
             "groupId",
             "version",
             "url",
@@ -36,17 +36,17 @@ final class CentralRules {
      *
      * @param parents finds a POM by its artifact id
      */
-    static List<String> ofPom(Pom pom, Function<String, Pom> parents) {
-        List<Pom> line = Stream.iterate(
+    static List<String> checkPom(Pom pom, Function<String, Pom> parents) {
+        List<Pom> ancestry = Stream.iterate(
                         pom,
                         next -> next != null,
                         child -> child.all("parent").isEmpty() ? null : parents.apply(child.first("parent/artifactId")))
                 .toList();
         Stream<String> missing = Stream.concat(
-                OWN.stream().filter(path -> pom.first(path).isEmpty()),
-                INHERITED.stream()
-                        .filter(path ->
-                                line.stream().allMatch(any -> any.first(path).isEmpty())));
+                OWN_ELEMENTS.stream().filter(path -> pom.first(path).isEmpty()),
+                INHERITABLE_ELEMENTS.stream()
+                        .filter(path -> ancestry.stream()
+                                .allMatch(any -> any.first(path).isEmpty())));
         List<String> problems =
                 new ArrayList<>(missing.map(path -> pom + " has no " + path).toList());
         if (!pom.all("repositories | pluginRepositories | .//systemPath").isEmpty()) {
@@ -56,7 +56,7 @@ final class CentralRules {
     }
 
     /** Checks that a release neither is a snapshot nor depends on one. */
-    static List<String> ofVersions(Pom pom) {
+    static List<String> checkVersions(Pom pom) {
         return pom.all(".//version | properties/*").stream()
                 .filter(version -> version.endsWith("-SNAPSHOT"))
                 .map(version -> pom + " names " + version)
@@ -67,24 +67,25 @@ final class CentralRules {
      * Checks the files next to a deployed POM. Signatures are checked only for presence, because verifying them needs
      * gpg.
      */
-    static List<String> ofFiles(Pom pom, boolean signed) throws IOException, NoSuchAlgorithmException {
+    static List<String> checkFiles(Pom pom, boolean signed) throws IOException, NoSuchAlgorithmException {
         List<String> problems = new ArrayList<>();
         String base = pom.file().toString().replaceFirst("\\.pom$", "");
         List<Path> needed = new ArrayList<>();
         if (!pom.first("packaging").equals("pom")) {
-            Stream.of(".jar", "-sources.jar", "-javadoc.jar").forEach(end -> needed.add(Path.of(base + end)));
+            Stream.of(".jar", "-sources.jar", "-javadoc.jar").forEach(suffix -> needed.add(Path.of(base + suffix)));
         }
         for (Path file : artifacts(pom)) {
             if (signed) {
                 needed.add(Path.of(file + ".asc"));
             }
             for (String digest : List.of("MD5", "SHA1")) {
-                Path sum = Path.of(file + "." + digest.toLowerCase(Locale.ROOT));
-                String right = HexFormat.of()
+                Path checksumFile = Path.of(file + "." + digest.toLowerCase(Locale.ROOT));
+                String expected = HexFormat.of()
                         .formatHex(MessageDigest.getInstance(digest).digest(Files.readAllBytes(file)));
-                needed.add(sum);
-                if (Files.exists(sum) && !Files.readString(sum).strip().equals(right)) {
-                    problems.add(sum.getFileName() + " is wrong");
+                needed.add(checksumFile);
+                if (Files.exists(checksumFile)
+                        && !Files.readString(checksumFile).strip().equals(expected)) {
+                    problems.add(checksumFile.getFileName() + " is wrong");
                 }
             }
         }

@@ -18,10 +18,10 @@ class CentralRulesTest {
     }
 
     @Test
-    void whatAPomLacksIsListed() throws Exception {
+    void missingPomElementsAreListed() throws Exception {
         Pom pom = pom("<groupId>g</groupId><version>1-SNAPSHOT</version><name>A</name><url> </url><repositories/>");
 
-        assertThat(CentralRules.ofPom(pom, Modules::named))
+        assertThat(CentralRules.checkPom(pom, Modules::named))
                 .contains(
                         "a has no description",
                         "a has no url",
@@ -29,14 +29,14 @@ class CentralRulesTest {
                         "a has no scm/url",
                         "a needs something that is not on Central")
                 .doesNotContain("a has no name");
-        assertThat(CentralRules.ofVersions(pom)).containsExactly("a names 1-SNAPSHOT");
+        assertThat(CentralRules.checkVersions(pom)).containsExactly("a names 1-SNAPSHOT");
     }
 
     @Test
     void nameAndDescriptionAreNotInherited() throws Exception {
         Pom pom = pom("<parent><artifactId>otedama-parent</artifactId></parent>");
 
-        assertThat(CentralRules.ofPom(pom, Modules::named)).containsExactly("a has no name", "a has no description");
+        assertThat(CentralRules.checkPom(pom, Modules::named)).containsExactly("a has no name", "a has no description");
     }
 
     @Test
@@ -47,7 +47,7 @@ class CentralRulesTest {
         Files.writeString(directory.resolve("a-1.jar.sha1"), "0".repeat(40));
         Files.createFile(directory.resolve("a-1.pom.asc"));
 
-        assertThat(CentralRules.ofFiles(pom, true))
+        assertThat(CentralRules.checkFiles(pom, true))
                 .containsExactlyInAnyOrder(
                         "a-1-sources.jar is missing",
                         "a-1-javadoc.jar is missing",

@@ -24,12 +24,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClassPathIT {
     private static final List<String> CLASS_PATH =
             List.of(System.getProperty("java.class.path").split(":", -1));
-    private static final String REFUSED = PoolException.class.getName();
+    private static final String POOL_EXCEPTION = PoolException.class.getName();
     private static final String OLD_NETTY = "4.1.";
     private static final String V2_JARS = ".*(secp256k1-|kotlin-stdlib|-jdk18on-).*";
 
     /** The jars that the manual leaves on the class path instead of the module path, and the test jars. */
-    private static final String NO_MODULES = "secp256k1-.*|.*-tests\\.jar|(junit|assertj|byte-buddy|surefire).*";
+    private static final String NON_MODULE_JARS = "secp256k1-.*|.*-tests\\.jar|(junit|assertj|byte-buddy|surefire).*";
 
     private static final List<String> V2_USES =
             List.of("key", "key-bytes", "secret", "key-file", "v2-client", "provider");
@@ -38,7 +38,7 @@ class ClassPathIT {
     static Path directory;
 
     @BeforeAll
-    static void certificate() throws Exception {
+    static void createCertificate() throws Exception {
         TestCertificate certificate = TestCertificate.of("EC", "localhost", Duration.ofDays(30));
         certificate.write(directory);
         KeyStore trusted = KeyStore.getInstance("JKS");
@@ -50,7 +50,7 @@ class ClassPathIT {
     }
 
     @Test
-    void everyPartNamesTheRemedyForAnOldNetty() throws Exception {
+    void everyComponentReportsRemedyForOldNetty() throws Exception {
         List<String> uses =
                 List.of("server", "gateway", "federation", "call", "client", "loop", "v2-client", "provider", "proxy");
         List<String> jars = oldNetty(
@@ -66,22 +66,22 @@ class ClassPathIT {
         String output = run(Application.class, jars, uses);
 
         assertThat(uses)
-                .allSatisfy(use ->
-                        assertThat(line(output, use)).contains(REFUSED, "Netty 4.2", OLD_NETTY, "otedama-parent"));
+                .allSatisfy(use -> assertThat(line(output, use))
+                        .contains(POOL_EXCEPTION, "Netty 4.2", OLD_NETTY, "otedama-parent"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"common", "buffer", "transport"})
-    void oneOldJarThatCannotWorkIsNamed(String jar) throws Exception {
+    void reportsSingleIncompatibleNettyJar(String jar) throws Exception {
         String output = run(Application.class, oldNetty(CLASS_PATH, jar), List.of("loop"));
 
-        assertThat(line(output, "loop")).contains(REFUSED, "netty-" + jar + " " + OLD_NETTY, "otedama-parent");
+        assertThat(line(output, "loop")).contains(POOL_EXCEPTION, "netty-" + jar + " " + OLD_NETTY, "otedama-parent");
     }
 
     /** The JVM must also exit, which a Vert.x thread would prevent. */
     @ParameterizedTest
     @CsvSource({"netty-codec-http, 4.2.15, Netty 4.2.16", "vertx-auth-common, 4.5., Vert.x 5"})
-    void theDashboardNamesAJarThatIsTooOld(String jar, String found, String needed) throws Exception {
+    void dashboardReportsOutdatedJar(String jar, String found, String needed) throws Exception {
         String old =
                 Path.of("target", "old-http", jar + ".jar").toAbsolutePath().toString();
         List<String> uses = List.of("gateway", "complete");
@@ -91,12 +91,13 @@ class ClassPathIT {
                 Stream.concat(Stream.of(old), CLASS_PATH.stream()).toList(),
                 uses);
 
-        assertThat(uses).allSatisfy(use -> assertThat(line(output, use)).contains(REFUSED, needed, jar + " " + found));
+        assertThat(uses)
+                .allSatisfy(use -> assertThat(line(output, use)).contains(POOL_EXCEPTION, needed, jar + " " + found));
     }
 
     @Test
     void aCompletePoolRunsOnTheModulePath() throws Exception {
-        List<String> modules = without(NO_MODULES).stream()
+        List<String> modules = without(NON_MODULE_JARS).stream()
                 .filter(entry -> entry.endsWith(".jar"))
                 .toList();
         List<String> rest =
@@ -111,7 +112,7 @@ class ClassPathIT {
 
     /** Checks both in one JVM, because running a mining pool is the expensive part. */
     @Test
-    void aV1PoolNeedsNoLibraryOfV2AndOnlyWarnsOfOldJarsThatWork() throws Exception {
+    void v1PoolNeedsNoV2LibraryAndOnlyWarnsAboutCompatibleOldJars() throws Exception {
         List<String> uses = Stream.concat(Stream.of("mine", "plain-v2-client"), V2_USES.stream())
                 .toList();
         List<String> jars =
@@ -124,15 +125,15 @@ class ClassPathIT {
         assertThat(output).containsPattern("WARN.*netty-handler 4\\.1\\..*otedama-parent");
         assertThat(V2_USES)
                 .allSatisfy(use -> assertThat(line(output, use))
-                        .contains(REFUSED, "Stratum V2 needs", "io.otedama:otedama-stratum"));
+                        .contains(POOL_EXCEPTION, "Stratum V2 needs", "io.otedama:otedama-stratum"));
         assertThat(directory.resolve("v2.key")).doesNotExist();
     }
 
     @Test
-    void theOneLibraryOfV2ThatIsMissingIsNamed() throws Exception {
+    void reportsOnlyTheMissingV2Library() throws Exception {
         String output = run(Application.class, without("bcprov-.*"), List.of("key"));
 
-        assertThat(line(output, "key")).contains(REFUSED, "bcprov").doesNotContain("secp256k1");
+        assertThat(line(output, "key")).contains(POOL_EXCEPTION, "bcprov").doesNotContain("secp256k1");
     }
 
     @Test
@@ -151,12 +152,12 @@ class ClassPathIT {
     }
 
     /** Prepends old Netty jars, which the build has copied, to a class path. */
-    private static List<String> oldNetty(List<String> behind, String... jars) {
+    private static List<String> oldNetty(List<String> classPath, String... jars) {
         Stream<String> old = Stream.of(jars)
                 .map(jar -> Path.of("target", "old-netty", "netty-" + jar + ".jar")
                         .toAbsolutePath()
                         .toString());
-        return Stream.concat(old, behind.stream()).toList();
+        return Stream.concat(old, classPath.stream()).toList();
     }
 
     private static String run(Class<?> main, List<String> jars, List<String> uses) throws Exception {
@@ -165,7 +166,7 @@ class ClassPathIT {
 
     private static String run(Class<?> main, List<String> options, List<String> jars, List<String> uses)
             throws Exception {
-        List<String> words = new ArrayList<>(List.of(
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
@@ -174,10 +175,10 @@ class ClassPathIT {
                 "-Djavax.net.ssl.trustStore=" + directory.resolve("trusted.jks"),
                 "-cp",
                 String.join(":", jars)));
-        words.addAll(options);
-        words.addAll(List.of(main.getName(), directory.toString()));
-        words.addAll(uses);
-        return Command.run(directory, words);
+        command.addAll(options);
+        command.addAll(List.of(main.getName(), directory.toString()));
+        command.addAll(uses);
+        return Command.run(directory, command);
     }
 
     private static String line(String output, String use) {

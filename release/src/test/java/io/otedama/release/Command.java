@@ -11,23 +11,23 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a program that has to succeed. */
 final class Command {
-    private static final long PATIENCE_MINUTES = 20;
+    private static final long TIMEOUT_MINUTES = 20;
 
     private Command() {}
 
     /** Runs the program and returns its combined standard output and standard error. */
-    static String run(Path directory, List<String> words) throws IOException, InterruptedException {
+    static String run(Path directory, List<String> command) throws IOException, InterruptedException {
         Path log = Files.createTempFile("otedama-command", ".log");
-        Process process = new ProcessBuilder(words)
+        Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            boolean succeeded = process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;
+            boolean succeeded = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;
             String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
             assertThat(succeeded)
-                    .withFailMessage(() -> words.get(0) + " failed in " + directory + ":\n" + output)
+                    .withFailMessage(() -> command.get(0) + " failed in " + directory + ":\n" + output)
                     .isTrue();
             return output;
         } finally {

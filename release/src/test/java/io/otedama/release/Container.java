@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Deploys {@link Application} twice, as an application server does, and prints whether the first class loader is freed. */
 public final class Container {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private Container() {}
 
@@ -22,7 +22,7 @@ public final class Container {
         // Java 17 caches the last class loader whose records were compared, so a second deployment displaces the first.
         deploy(args);
         long start = System.nanoTime();
-        while (!deployed.refersTo(null) && System.nanoTime() - start < PATIENCE.toNanos()) {
+        while (!deployed.refersTo(null) && System.nanoTime() - start < TIMEOUT.toNanos()) {
             // This has to poll, because nothing signals when garbage becomes collectable.
             LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
             System.gc();

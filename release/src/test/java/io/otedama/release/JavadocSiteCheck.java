@@ -24,7 +24,7 @@ class JavadocSiteCheck {
             Pattern.compile("(?m)^CLSS public [a-z ]*(io\\.otedama\\.(?!.*internal)[\\w.]+)(?=[<\\s])");
 
     @Test
-    void opensWithTheEntryPoint() throws IOException {
+    void indexLinksFirstToEntryPoint() throws IOException {
         assertThat(Pattern.compile("href=\"(io/otedama/[^\"]*)\"")
                         .matcher(Files.readString(SITE.resolve("index.html")))
                         .results()

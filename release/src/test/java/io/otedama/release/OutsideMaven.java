@@ -20,12 +20,12 @@ final class OutsideMaven implements AutoCloseable {
 
     OutsideMaven(Path outside) throws IOException {
         local = Files.createDirectories(outside.resolve("repository/io")).getParent();
-        Path users = Path.of(System.getProperty("release.local"));
-        for (Path parent : List.of(users, users.resolve("io"))) {
+        Path userRepository = Path.of(System.getProperty("release.local"));
+        for (Path parent : List.of(userRepository, userRepository.resolve("io"))) {
             try (Stream<Path> groups = Files.list(parent)) {
                 for (Path group : groups.toList()) {
-                    if (!users.resolve("io/otedama").startsWith(group)) {
-                        links.add(Files.createSymbolicLink(local.resolve(users.relativize(group)), group));
+                    if (!userRepository.resolve("io/otedama").startsWith(group)) {
+                        links.add(Files.createSymbolicLink(local.resolve(userRepository.relativize(group)), group));
                     }
                 }
             }
@@ -42,9 +42,9 @@ final class OutsideMaven implements AutoCloseable {
                 + "</url></repository></repositories>";
         Files.writeString(project.resolve("pom.xml"), pom.replace("</project>", folder + "</project>"));
         Path maven = Path.of(System.getProperty("release.maven"), "bin", "mvn");
-        List<String> words = new ArrayList<>(List.of(maven.toString(), "-B", "-C", "-Dmaven.repo.local=" + local));
-        words.addAll(List.of(arguments));
-        return Command.run(project, words);
+        List<String> command = new ArrayList<>(List.of(maven.toString(), "-B", "-C", "-Dmaven.repo.local=" + local));
+        command.addAll(List.of(arguments));
+        return Command.run(project, command);
     }
 
     /** Removes the links, so that deleting the directory cannot reach the user's repository. */

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the release requirements that can be verified without building a release. */
 class PomsTest {
-    private static final String OURS = "dependency[starts-with(groupId, 'io.otedama')]";
+    private static final String OTEDAMA_DEPENDENCY = "dependency[starts-with(groupId, 'io.otedama')]";
     private static final Pom BOM = Modules.named("otedama-bom");
     private static final List<String> PUBLISHED = Modules.names(Modules.PUBLISHED);
 
     @Test
     void publishedPomsMeetCentralsRules() {
-        assertThat(Modules.PUBLISHED.stream().flatMap(pom -> CentralRules.ofPom(pom, Modules::named).stream()))
+        assertThat(Modules.PUBLISHED.stream().flatMap(pom -> CentralRules.checkPom(pom, Modules::named).stream()))
                 .isEmpty();
     }
 
@@ -58,27 +58,27 @@ class PomsTest {
     }
 
     @Test
-    void whatIsPublishedNeedsNothingThatIsNot() {
+    void publishedModulesDependOnlyOnPublishedModules() {
         assertThat(Modules.PUBLISHED)
-                .allSatisfy(pom -> assertThat(pom.all("dependencies/" + OURS + "/artifactId"))
+                .allSatisfy(pom -> assertThat(pom.all("dependencies/" + OTEDAMA_DEPENDENCY + "/artifactId"))
                         .isSubsetOf(PUBLISHED));
     }
 
     @Test
-    void samplesKnowOnlyWhatIsPublished() {
+    void samplesDependOnlyOnPublishedModules() {
         assertThat(Modules.names(Modules.SAMPLES)).contains("plain-java", "spring-boot-pool", "integrator");
         assertThat(Modules.SAMPLES).allSatisfy(sample -> {
             assertThat(sample.first("parent/groupId")).isNotEqualTo("io.otedama");
-            assertThat(sample.all(".//" + OURS + "/artifactId"))
+            assertThat(sample.all(".//" + OTEDAMA_DEPENDENCY + "/artifactId"))
                     .contains("otedama-bom")
                     .isSubsetOf(PUBLISHED);
-            assertThat(sample.all(".//" + OURS + "/version")).containsOnly(BOM.version());
+            assertThat(sample.all(".//" + OTEDAMA_DEPENDENCY + "/version")).containsOnly(BOM.version());
             assertThat(sample.file()).content().doesNotContain("../", "multiModuleProjectDirectory");
         });
     }
 
     @Test
-    void theStarterIsTestedOnTheOldestAndTheNewestSpringBootThatItsManualNames() {
+    void starterIsTestedOnOldestAndNewestDocumentedSpringBoot() {
         Pom oldest = Modules.named("otedama-spring-boot-oldest");
         String newest = Modules.named("spring-boot-pool").first("parent/version");
 
@@ -90,14 +90,16 @@ class PomsTest {
 
     /** Otherwise {@link ReleaseCheck} could run before a module has been deployed to the folder. */
     @Test
-    void thisModuleIsBuiltAfterAllThatArePublished() {
+    void releaseModuleIsBuiltAfterAllPublishedModules() {
         Set<String> before = new TreeSet<>();
-        List<String> open = new ArrayList<>(Modules.named("otedama-release").all(".//" + OURS + "/artifactId"));
-        while (!open.isEmpty()) {
-            String module = open.remove(0);
+        List<String> pending =
+                new ArrayList<>(Modules.named("otedama-release").all(".//" + OTEDAMA_DEPENDENCY + "/artifactId"));
+        while (!pending.isEmpty()) {
+            String module = pending.remove(0);
             if (before.add(module)) {
-                open.addAll(Modules.named(module)
-                        .all("parent/artifactId | (. | profiles/profile)/dependencies/" + OURS + "/artifactId"));
+                pending.addAll(Modules.named(module)
+                        .all("parent/artifactId | (. | profiles/profile)/dependencies/" + OTEDAMA_DEPENDENCY
+                                + "/artifactId"));
             }
         }
 

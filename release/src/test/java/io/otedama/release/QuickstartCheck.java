@@ -95,7 +95,7 @@ class QuickstartCheck {
     }
 
     @Test
-    void withMaven() throws Exception {
+    void quickstartBuildsAndRunsWithMaven() throws Exception {
         List<String> readme = readmeBlocks("xml");
         String pom = """
                 <project>
@@ -124,7 +124,7 @@ class QuickstartCheck {
     }
 
     @Test
-    void withGradle() throws Exception {
+    void quickstartBuildsAndRunsWithGradle() throws Exception {
         Files.writeString(project.resolve("settings.gradle.kts"), "rootProject.name = \"my-pool\"");
         Files.writeString(project.resolve("build.gradle.kts"), """
                 plugins { application }

@@ -44,7 +44,7 @@ class ReleaseCheck {
     }
 
     @AfterAll
-    static void sayWhatCentralWouldMiss() {
+    static void printCentralWarnings() {
         if (SNAPSHOT || !SIGNED) {
             System.out.println(REPOSITORY + " is not for Maven Central."
                     + (SNAPSHOT
@@ -61,26 +61,26 @@ class ReleaseCheck {
         Pom pom = deployed(module);
 
         assertThat(pom.version()).isEqualTo(VERSION);
-        assertThat(CentralRules.ofPom(pom, ReleaseCheck::deployed)).isEmpty();
-        assertThat(CentralRules.ofFiles(pom, SIGNED)).isEmpty();
+        assertThat(CentralRules.checkPom(pom, ReleaseCheck::deployed)).isEmpty();
+        assertThat(CentralRules.checkFiles(pom, SIGNED)).isEmpty();
         if (!SNAPSHOT) {
-            assertThat(CentralRules.ofVersions(pom)).isEmpty();
+            assertThat(CentralRules.checkVersions(pom)).isEmpty();
         }
         if (SIGNED) {
             for (Path file : CentralRules.artifacts(pom)) {
-                verify(file);
+                verifySignature(file);
             }
         }
     }
 
-    private static void verify(Path file) throws Exception {
+    private static void verifySignature(Path file) throws Exception {
         String home = System.getProperty("gpg.homedir");
-        List<String> words = new ArrayList<>(List.of(System.getProperty("gpg.executable", "gpg"), "--batch"));
+        List<String> command = new ArrayList<>(List.of(System.getProperty("gpg.executable", "gpg"), "--batch"));
         if (home != null) {
-            words.add("--homedir=" + home);
+            command.add("--homedir=" + home);
         }
-        words.addAll(List.of("--verify", file + ".asc", file.toString()));
-        Command.run(Modules.CHECKOUT, words);
+        command.addAll(List.of("--verify", file + ".asc", file.toString()));
+        Command.run(Modules.CHECKOUT, command);
     }
 
     @ParameterizedTest
@@ -125,7 +125,7 @@ class ReleaseCheck {
     }
 
     @Test
-    void stratumV1MinesWithoutTheLibrariesOfV2(@TempDir Path outside) throws Exception {
+    void stratumV1MinesWithoutV2Libraries(@TempDir Path outside) throws Exception {
         Pom sample = Modules.named("plain-java");
         Path copy = copySources(sample, outside);
         Files.delete(copy.resolve("src/main/java/io/otedama/examples/CompletePool.java"));

@@ -44,7 +44,7 @@ class ReleasedProgramsCheck {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void itsSampleMinesABlockWithoutBeingRecompiled(String release) throws Exception {
+    void releasedSampleMinesBlockWithoutRecompilation(String release) throws Exception {
         Path classes = compileAgainst(sourcesOf(release));
         Path log = directory.resolve("pool.log");
         int port = FreePort.find();
