@@ -1,5 +1,6 @@
 package io.otedama.simulation.world;
 
+import io.otedama.share.ShareVerdict;
 import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.MinerConnection.Job;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** The miners. They connect, wait for work on the best tip, and submit shares at the times that the seed draws. */
 public final class Fleet {
@@ -202,10 +204,18 @@ public final class Fleet {
         try {
             Optional<String> rejection = connections.get(miner).submit(band);
             long valued = rejection.isEmpty() ? source.onAccepted(miner, job, band) : 0;
+            if (rejection.filter(Fleet::isValidButUncredited).isPresent()) {
+                source.onUncredited(miner, job, band);
+            }
             submissions.add(new Submission(world.step(), miner.name(), proven, valued, rejection.orElse(null)));
         } catch (IOException e) {
             drop(miner);
         }
+    }
+
+    private static boolean isValidButUncredited(String rejection) {
+        return Stream.of(ShareVerdict.values())
+                .anyMatch(verdict -> verdict.isGoodWork() && rejection.contains(verdict.message()));
     }
 
     /** Submits a share whose response is lost with the pool's host, so that it counts for nothing. */

@@ -60,6 +60,18 @@ final class OwnWork implements WorkSource {
     @Override
     public long onAccepted(Miner miner, Job job, LuckBand band) {
         world.oracle().share(miner.name(), job.shareWork());
+        awaitBlocks(job, band);
+        return job.shareWork();
+    }
+
+    /** The pool still submits a block that such a share solves, and divides its reward. */
+    @Override
+    public void onUncredited(Miner miner, Job job, LuckBand band) {
+        world.oracle().share(miner.name(), 0);
+        awaitBlocks(job, band);
+    }
+
+    private void awaitBlocks(Job job, LuckBand band) {
         List<Coin> solved = coinsOf(job).stream()
                 .filter(coin -> band.meets(coin.blockWork()))
                 .toList();
@@ -71,7 +83,6 @@ final class OwnWork implements WorkSource {
         if (!solved.isEmpty()) {
             world.announceTip();
         }
-        return job.shareWork();
     }
 
     /** The pool also resubmits older blocks, for example after a restart. */

@@ -26,6 +26,9 @@ public interface WorkSource {
     /** Records a share that the pool has acknowledged, and returns the work that will earn its miner money. */
     long onAccepted(Miner miner, Job job, LuckBand band);
 
+    /** Records a valid share that the pool could not credit, for example because its duplicate filter was full. */
+    default void onUncredited(Miner miner, Job job, LuckBand band) {}
+
     /** Waits until an accepted share has reached this source, if the pool forwards it. */
     default void awaitForwarding(Job job, LuckBand band) {}
 }
