@@ -59,7 +59,7 @@ final class PoolNode extends Node {
      */
     Optional<ReplicatedJournal> leadersJournal() {
         try {
-            Field life = Otedama.class.getDeclaredField("life");
+            Field life = Otedama.class.getDeclaredField("lifecycle");
             life.setAccessible(true);
             return Optional.ofNullable(((PoolLife) life.get(process)).current())
                     .filter(run -> run.pool().state() == PoolState.RUNNING)
