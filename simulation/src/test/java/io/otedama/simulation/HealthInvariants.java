@@ -1,9 +1,11 @@
 package io.otedama.simulation;
 
 import io.otedama.simulation.Violation.Kind;
+import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.Fleet.Submission;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.World;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +17,9 @@ import java.util.stream.Collectors;
 final class HealthInvariants {
     /** The pool's threads may still be catching up when health is read, so a component's issue must last to count. */
     private static final int TRANSIENT_STEPS = 2;
+
+    private static final int RECOVERY_SECONDS = 45;
+    private static final Duration REAL_TIME_PER_SECOND = Duration.ofMillis(100);
 
     private static final int STALE_STEPS = 3;
     private static final int CREDIT_WINDOW_STEPS = 12 * World.STEPS_PER_HOUR;
@@ -74,12 +79,33 @@ final class HealthInvariants {
             }
         }
         for (Issue issue : issues) {
-            boolean counts = issue.component().startsWith("outcomes")
-                    || world.step() - onsets.get(issue.key()) >= TRANSIENT_STEPS;
-            if (counts && !excused.contains(issue.key()) && !world.excuses().covers(issue)) {
+            boolean isExplained =
+                    excused.contains(issue.key()) || world.excuses().covers(issue);
+            if (!isExplained && (issue.component().startsWith("outcomes") || persists(issue))) {
                 throw new Violation(Kind.UNEXPLAINED_ISSUE, "no fault explains " + issue);
             }
         }
+    }
+
+    /** Steps without miners take almost no real time, so a reconnection needs some of its own before it is judged. */
+    private boolean persists(Issue issue) {
+        if (world.step() - onsets.get(issue.key()) < TRANSIENT_STEPS) {
+            return false;
+        }
+        for (int second = 0; second < RECOVERY_SECONDS; second++) {
+            if (SimulatedTime.waitFor(() -> !isReported(issue), REAL_TIME_PER_SECOND)) {
+                return false;
+            }
+            world.time().skip(Duration.ofSeconds(1));
+            world.runTimers();
+        }
+        return true;
+    }
+
+    private boolean isReported(Issue issue) {
+        return world.host().isUp()
+                && Issue.of(world.host().health()).stream()
+                        .anyMatch(other -> other.key().equals(issue.key()));
     }
 
     private void checkWorkIsValued() {
