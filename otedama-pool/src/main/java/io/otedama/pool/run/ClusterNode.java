@@ -52,15 +52,20 @@ public final class ClusterNode implements AutoCloseable {
         this.stop = stop;
         // The Raft log makes each batch durable, so an fsync of the journal would only delay the response.
         this.journal = PoolAssembly.openJournal(settings, data, Durability.OPERATING_SYSTEM);
+        Replica started = null;
         try {
             Path founderMarker = DataDirectory.FOUNDS_GROUP.in(data);
-            this.replica = Replica.isMember(config)
+            started = Replica.isMember(config)
                     ? Replica.start(config, journal)
                     : Files.exists(founderMarker) ? Replica.found(config, journal) : Replica.join(config, journal);
+            this.replica = started;
             replica.leaveNotes(() -> BlockNotes.pending(data));
             replica.compareSettings(MoneySettings.of(settings));
             Files.deleteIfExists(founderMarker);
         } catch (IOException | RuntimeException e) {
+            if (started != null) {
+                started.close();
+            }
             journal.close();
             throw e instanceof RuntimeException unchecked
                     ? unchecked
