@@ -260,7 +260,7 @@ public final class StratumServer implements FrontEnd {
                             "the Stratum ports are closed",
                             "If the pool has work, check the log for why they cannot be opened; another process may be using them.");
         } else if (draining) {
-            state = ComponentHealth.degraded(name(), detail + ", connection limit reached")
+            state = ComponentHealth.degraded(name(), detail + ", draining")
                     .because(
                             "the pool accepts no more miners",
                             "The pool was drained. Restart it to accept miners again.");
