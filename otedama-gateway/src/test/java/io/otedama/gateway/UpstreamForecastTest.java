@@ -53,7 +53,9 @@ class UpstreamForecastTest {
     void splitHashrateForecastsOnlyThePoolsOwnPart() {
         rig = UpstreamRig.sharing(UpstreamRig.paying("a").withWeight(3), WorkSource.own());
 
-        assertThat(alice().get("upstreamPercent").asDouble()).isEqualTo(75);
+        // The upstream has all the work until the pool's own source has its first template.
+        await().untilAsserted(() ->
+                assertThat(alice().get("upstreamPercent").asDouble()).isEqualTo(75));
         CoinOutlook coin = new CoinOutlook("BTC", "tides", true, 101, 86_400, 5_000, false, null, false, 0, 0.75);
         assertThat(coin.blockSeconds(4)).isEqualTo(86_400);
         assertThat(coin.dayEarnings(4)).isEqualTo(5_000);
