@@ -145,13 +145,13 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # Limits of the Stratum server.
 # limits:
 #   maxConnections: 100000
-#   rejectsConnectionsAboveMaxConnectionsPerAddress: 4096      # loopback is exempt
+#   maxConnectionsPerAddress: 4096      # loopback is exempt
 #   maxWorkers: 64                      # workers per connection
 #   maxLineBytes: 16384                 # longest request
 #   maxPendingInboundBytes: 65536       # received but not yet decoded, per connection
 #   maxIdBytes: 64                      # longest request id
 #   maxOddIds: 64                       # in-flight requests whose id is not a plain integer
-#   delaysSubmitsAboveMaxInFlightSubmits: 256             # shares awaiting a response, per connection
+#   maxInFlightSubmits: 256             # shares awaiting a response, per connection
 #   maxRequestsPerSecond: 1000          # per connection; above it, shares that are not blocks are rejected
 #   requestBurst: 2000
 #   maxMalformedLines: 10               # the connection is closed at this count

@@ -41,7 +41,7 @@ final class BlockAssembler {
         this(FoundBlock::toBytes, errors);
     }
 
-    /** @param format serialises a block */
+    /** @param serializer serialises a block */
     BlockAssembler(Function<FoundBlock, byte[]> serializer, ErrorHandler errors) {
         this.serializer = serializer;
         this.errors = errors;

@@ -24,7 +24,7 @@ public final class PeriodicSave {
     private boolean started;
     private boolean closed;
 
-    /** @param store the store's name in the log */
+    /** @param storeName the store's name in the log */
     public PeriodicSave(String storeName, String threadName, Logger log) {
         this.storeName = storeName;
         this.log = log;

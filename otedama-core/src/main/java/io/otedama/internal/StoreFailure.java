@@ -16,7 +16,7 @@ public final class StoreFailure extends StoreException {
     }
 
     /**
-     * @param place the file or schema
+     * @param location the file or schema
      * @param problem the text that follows its name, such as "is damaged"
      * @param remedy starts with a lower-case letter
      * @param detail the variable part of the message; may be empty

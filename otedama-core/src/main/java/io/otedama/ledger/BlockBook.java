@@ -29,7 +29,7 @@ public final class BlockBook {
     /**
      * Creates an empty list.
      *
-     * @param recalls whether the accounting rules in force keep the time at which a block was found
+     * @param keepsFoundTime whether the accounting rules in force keep the time at which a block was found
      */
     public BlockBook(BooleanSupplier keepsFoundTime) {
         this.keepsFoundTime = keepsFoundTime;

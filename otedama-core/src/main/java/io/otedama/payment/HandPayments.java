@@ -41,7 +41,7 @@ public final class HandPayments {
     private final PaymentLedger ledger;
 
     /**
-     * @param books the ledger of the coin that was paid
+     * @param ledgerGate the ledger of the coin that was paid
      * @param network that coin's chain
      */
     public HandPayments(BooksGate ledgerGate, Network network, PoolClock clock) {

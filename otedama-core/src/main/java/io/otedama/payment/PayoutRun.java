@@ -90,7 +90,7 @@ public final class PayoutRun implements PoolComponent {
     /**
      * Creates a service for any coin that trusts the wallet's chain without verification.
      *
-     * @param books the ledger of the chain that the wallet pays on
+     * @param ledgerGate the ledger of the chain that the wallet pays on
      * @param wallet closed together with this service if it is {@link AutoCloseable}
      */
     public PayoutRun(
@@ -106,7 +106,7 @@ public final class PayoutRun implements PoolComponent {
     /**
      * Creates a service that verifies confirmations against the pool's own nodes.
      *
-     * @param books the ledger of the chain that the wallet pays on
+     * @param ledgerGate the ledger of the chain that the wallet pays on
      * @param wallet closed together with this service if it is {@link AutoCloseable}
      * @param chain the chain that the pool mines, on which a payment must confirm to be final; null to trust the wallet
      */

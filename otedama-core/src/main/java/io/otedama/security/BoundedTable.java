@@ -95,7 +95,7 @@ final class BoundedTable<K, E extends BoundedTable.Ranked> {
     private final List<Stripe> stripes = new ArrayList<>();
 
     /**
-     * @param max the maximum number of entries, at least 1
+     * @param capacity the maximum number of entries, at least 1
      * @param onEvicted called with each evicted entry; must not access this table
      */
     BoundedTable(int capacity, Consumer<E> onEvicted) {

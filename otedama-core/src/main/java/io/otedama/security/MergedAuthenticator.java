@@ -34,7 +34,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
     /**
      * Creates a wrapper for passwords that may hold secrets.
      *
-     * @param own the authenticator for the primary chain
+     * @param primary the authenticator for the primary chain
      * @param chains the merge-mined chains by ticker
      */
     public MergedAuthenticator(MinerAuthenticator primary, Map<String, Network> chains) {
@@ -44,7 +44,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
     /**
      * Creates a wrapper.
      *
-     * @param own the authenticator for the primary chain
+     * @param primary the authenticator for the primary chain
      * @param chains the merge-mined chains by ticker; may be empty
      * @param optionsOnly whether passwords hold only options and no secrets for the primary authenticator; if so, miners
      *     are warned about options that are not understood

@@ -15,7 +15,7 @@ public final class CoinSnapshots implements LedgerStore {
     /**
      * Creates a view for one chain.
      *
-     * @param pool the pool's snapshot store, which this view does not close
+     * @param poolStore the pool's snapshot store, which this view does not close
      */
     public CoinSnapshots(LedgerStore poolStore, String chain) {
         this.poolStore = poolStore;

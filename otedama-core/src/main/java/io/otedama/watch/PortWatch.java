@@ -31,7 +31,7 @@ public final class PortWatch implements AutoCloseable {
     private boolean closed; // guarded by this
 
     /**
-     * @param patience how long the ports stay open without valid work; 0 keeps them open
+     * @param workTimeout how long the ports stay open without valid work; 0 keeps them open
      * @param hasWork whether there is valid work, given the maximum age of a template in seconds
      */
     public PortWatch(Duration workTimeout, LongPredicate hasWork, ErrorHandler errors) {

@@ -14,11 +14,11 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A chain that forks and reorganises, mined by a pool whose coinbases have room for few. Remembers what the chain really paid,
- * beside the books and without asking them.
+ * A chain that forks and reorganises, mined by a pool whose coinbases have room for few outputs. It records
+ * what the chain has paid, independently of the ledger.
  *
  * <pre>
- *   jobs       on a tip that may be old, or on a new one but computed before the news of the block it builds on
+ *   jobs       on a tip that may be old, or on a new one but computed before its parent block was known
  *   blocks     extend their job's previous block: the tip, or a branch that may win later
  *   maturity   a block so deep in the chain that no reorganisation reaches it
  * </pre>

@@ -56,7 +56,7 @@ final class RigControl implements PoolControl {
                 ? Optional.of(new Standing(
                         KNOWN,
                         -40,
-                        "WARNED",
+                        "WARN",
                         List.of(new StandingEvent(1_700_000_000_000L, "DUPLICATE_SHARE", 4, -40)),
                         new Ban(KNOWN, 1, 2, 3, "x")))
                 : Optional.empty();

@@ -24,7 +24,7 @@ final class ChainGuard {
     private volatile String outage = "";
 
     /**
-     * @param forced the chain that the application requires, or null to detect any known chain
+     * @param requiredNetwork the chain that the application requires, or null to detect any known chain
      * @param algorithm the proof-of-work algorithm, used if the chain supports it; null for the chain's default
      */
     ChainGuard(@Nullable Network requiredNetwork, @Nullable String algorithm) {

@@ -55,7 +55,7 @@ final class WorkQueue implements Executor, AutoCloseable {
         }
     }
 
-    /** @param bound the number of queued tasks at which peers' messages are rejected */
+    /** @param maxTasks the number of queued tasks at which peers' messages are rejected */
     WorkQueue(int maxTasks) {
         this.maxTasks = maxTasks;
         this.executor = Threads.pool("otedama-federation", 1, 2 * maxTasks + RESERVED_CAPACITY);

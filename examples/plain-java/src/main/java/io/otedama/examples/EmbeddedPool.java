@@ -21,7 +21,7 @@ public final class EmbeddedPool {
                 .build()) {
             pool.start(); // returns when miners can connect
             System.out.println("miners connect to " + stratum.localAddress());
-            pool.termination().join(); // else the process ends here: the pool keeps none alive
+            pool.termination().join(); // The pool's threads do not keep the JVM alive.
         }
     }
 }

@@ -28,7 +28,7 @@ public final class AlarmLog {
     /**
      * Creates an empty log.
      *
-     * @param reAlarmMs the interval within which repeats are suppressed, in milliseconds
+     * @param repeatIntervalMs the interval within which repeats are suppressed, in milliseconds
      */
     public AlarmLog(long repeatIntervalMs) {
         this.repeatIntervalMs = repeatIntervalMs;

@@ -169,7 +169,8 @@ final class CredentialStore {
      *
      * @param requesterId the ID of the credential that requests the deletion; empty if none is to be spared
      * @return the deleted IDs; empty if there was no such credential
-     * @throws PoolException if no admin key would remain, or the change cannot be saved; nothing is deleted then
+     * @throws PoolException if the last admin key would be deleted as a side effect, or the change cannot be saved;
+     *     nothing is deleted then
      */
     synchronized Set<String> delete(String id, String requesterId) {
         Entry target = entries.get(id);

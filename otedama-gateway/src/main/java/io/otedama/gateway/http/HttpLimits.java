@@ -11,7 +11,7 @@ import java.util.List;
  * Immutable.
  *
  * @param maxConnections simultaneous connections
- * @param rejectsConnectionsAboveMaxConnectionsPerAddress simultaneous connections per IP address or IPv6 /64
+ * @param maxConnectionsPerAddress simultaneous connections per IP address or IPv6 /64
  * @param requestsPerSecond the sustained request rate per address
  * @param requestBurst the burst size per address
  * @param refusedCredentials invalid credentials per address before it is throttled

@@ -12,7 +12,7 @@ public class CircuitOpenException extends NodeException {
     /**
      * Creates the exception.
      *
-     * @param why the message of the last failure, without secrets
+     * @param lastFailure the message of the last failure, without secrets
      */
     public CircuitOpenException(String lastFailure) {
         super(lastFailure + "; calls are suspended for now (circuit breaker open)");

@@ -11,7 +11,7 @@ public final class TextTable {
     private final String alignments;
     private final List<List<String>> rows = new ArrayList<>();
 
-    /** @param heads the column headings; a leading {@code >} aligns the column to the right */
+    /** @param headings the column headings; a leading {@code >} aligns the column to the right */
     public TextTable(String... headings) {
         alignments = Stream.of(headings)
                 .map(heading -> heading.startsWith(">") ? "r" : "l")

@@ -37,7 +37,7 @@ public final class AckMiner {
 
     private record BlockRequest(Supplier<Hash256> tip, Runnable beforeSubmit, CompletableFuture<Hash256> block) {}
 
-    /** @param rest the pause after each share */
+    /** @param pause the pause after each share */
     public AckMiner(Duration pause) {
         this.pauseNs = pause.toNanos();
     }

@@ -26,7 +26,7 @@ final class ClusterLink implements AutoCloseable {
     private boolean isCut;
 
     /**
-     * @param near the local address at which one cluster node reaches the others
+     * @param localAddress the local address at which one cluster node reaches the others
      * @param port the port of the target node, which the proxy also listens on
      */
     ClusterLink(InetAddress localAddress, int port) throws IOException {

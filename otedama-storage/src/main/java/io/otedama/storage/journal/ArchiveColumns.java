@@ -304,9 +304,9 @@ final class ArchiveColumns {
             bytes[length++] = (byte) value;
         }
 
-        void put(ByteBuffer from, int offset, int count) {
+        void put(ByteBuffer from, int index, int count) {
             ensureCapacity(count);
-            from.get(offset, bytes, length, count);
+            from.get(index, bytes, length, count);
             length += count;
         }
 

@@ -21,12 +21,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pool of so many machines writes in its journal, day after day. Each record follows from its sequence, so that years of them need
- * no room. Days differ in times, jobs, blocks and payments only.
+ * The journal of a pool with a given number of miners, day after day. Each record is computed from its sequence, so
+ * years of them need no storage. Days differ only in times, jobs, blocks and payments.
  *
  * <pre>
  *   start, terms, workers | day 0 | day 1 | …         day    slot 0 | … | slot 2879, of 30 seconds
- *                                                     slot   {@link DayEvents} | job | 6 shares of each machine, at random
+ *                                                     slot   {@link DayEvents} | job | 6 shares of each miner, at random
  * </pre>
  *
  * A journal of the product has marks of the books beside, one for each snapshot.
@@ -56,7 +56,7 @@ public final class SteadyJournal implements JournalSource {
     private volatile long skippedTo;
 
     /**
-     * @param machines the number of miners, each with its own account
+     * @param miners the number of miners, each with its own account
      * @param startMillis the time of the first record
      */
     public SteadyJournal(int miners, long startMillis) {

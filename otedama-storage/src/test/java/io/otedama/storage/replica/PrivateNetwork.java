@@ -14,7 +14,7 @@ final class PrivateNetwork implements AutoCloseable {
 
     private final List<Process> namespaces = new ArrayList<>();
 
-    /** @param members the number of cluster nodes */
+    /** @param nodeCount the number of cluster nodes */
     PrivateNetwork(int nodeCount) throws Exception {
         for (int i = 0; i <= nodeCount; i++) { // The first namespace holds the switch.
             namespaces.add(new ProcessBuilder("unshare", "-n", "sh", "-c", "echo; exec sleep 3600").start());

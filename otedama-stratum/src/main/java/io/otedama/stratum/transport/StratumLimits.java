@@ -14,7 +14,7 @@ import io.otedama.session.MinerSession;
  * @param maxIdBytes the maximum length of a request id in bytes as sent, including quotes
  * @param maxOddIds the maximum pending submits per connection whose id is a string, a fraction or has more than 18
  *     digits; reading pauses at the limit
- * @param delaysSubmitsAboveMaxInFlightSubmits the maximum submits per connection that await a response; reading pauses at the limit
+ * @param maxInFlightSubmits the maximum submits per connection that await a response; reading pauses at the limit
  * @param maxRequestsPerSecond the request rate limit per connection; above it, shares that solve no block are rejected
  *     and other requests are delayed, without a penalty
  * @param requestBurst the number of requests that one connection may send at once
@@ -28,7 +28,7 @@ import io.otedama.session.MinerSession;
  * @param idleMillis the time allowed without receiving a byte
  * @param messageMillis the time allowed from the first byte of a message to its last, checked once a second
  * @param maxConnections the maximum number of connections to the server
- * @param rejectsConnectionsAboveMaxConnectionsPerAddress the maximum number of connections from one address; exempt networks have no
+ * @param maxConnectionsPerAddress the maximum number of connections from one address; exempt networks have no
  *     per-address limit
  */
 public record StratumLimits(
@@ -61,7 +61,7 @@ public record StratumLimits(
         checks.atLeast("maxPendingInboundBytes", maxPendingInboundBytes, (long) maxLineBytes + MAX_READ_BYTES);
         checks.atLeast("maxIdBytes", maxIdBytes, 20);
         checks.atLeast("maxOddIds", maxOddIds, 1);
-        checks.atLeast("delaysSubmitsAboveMaxInFlightSubmits", maxInFlightSubmits, 1);
+        checks.atLeast("maxInFlightSubmits", maxInFlightSubmits, 1);
         checks.atLeast("maxRequestsPerSecond", maxRequestsPerSecond, 1);
         checks.atLeast("requestBurst", requestBurst, 1);
         checks.atLeast("maxMalformedLines", maxMalformedLines, 1);
@@ -73,7 +73,7 @@ public record StratumLimits(
         checks.atLeast("idleMillis", idleMillis, 1);
         checks.atLeast("messageMillis", messageMillis, 1);
         checks.atLeast("maxConnections", maxConnections, 1);
-        checks.atLeast("rejectsConnectionsAboveMaxConnectionsPerAddress", maxConnectionsPerAddress, 1);
+        checks.atLeast("maxConnectionsPerAddress", maxConnectionsPerAddress, 1);
         checks.throwIfAny();
     }
 

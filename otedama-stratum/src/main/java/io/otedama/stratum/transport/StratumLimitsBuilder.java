@@ -54,7 +54,7 @@ public final class StratumLimitsBuilder {
     /** Sets the maximum number of submits per connection that await a response. Default 256. */
     public StratumLimitsBuilder maxInFlightSubmits(int value) {
         maxInFlightSubmits = value;
-        return markExplicit("delaysSubmitsAboveMaxInFlightSubmits");
+        return markExplicit("maxInFlightSubmits");
     }
 
     /** Sets the request rate limit per connection. Default 1,000 per second. */
@@ -126,7 +126,7 @@ public final class StratumLimitsBuilder {
     /** Sets the maximum number of connections from one address. Default 4,096. */
     public StratumLimitsBuilder maxConnectionsPerAddress(int value) {
         maxConnectionsPerAddress = value;
-        return markExplicit("rejectsConnectionsAboveMaxConnectionsPerAddress");
+        return markExplicit("maxConnectionsPerAddress");
     }
 
     /** @throws io.otedama.error.ConfigurationException listing every invalid value */

@@ -21,7 +21,7 @@ final class ChannelTable {
     private final int maxChannels;
     private long nextId = WIDE_GROUP + 1;
 
-    /** @param max the maximum number of open channels */
+    /** @param maxChannels the maximum number of open channels */
     ChannelTable(int maxChannels) {
         this.maxChannels = maxChannels;
     }
