@@ -22,7 +22,7 @@ final class ReferencePrograms implements AutoCloseable {
     /** The reference applications acknowledge this many shares at once, as in their example configurations. */
     static final int SHARE_BATCH = 10;
 
-    private static final String FOLDER = "OTEDAMA_SV2_REFERENCE";
+    private static final String FOLDER = "OTEDAMA_REFERENCE_SV2";
 
     /** The job declaration modes, spelled as in the client's configuration. */
     enum DeclarationMode {
