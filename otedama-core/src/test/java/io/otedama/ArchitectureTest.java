@@ -142,7 +142,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theValuesOfTheApiDoNotReadTheEngine() {
+    void apiValueTypesDoNotDependOnEngine() {
         noClasses()
                 .that(areIn(Set.of(VALUES)))
                 .should()

@@ -47,7 +47,7 @@ class PluginFolderIT {
 
     /** Also verifies that the jar contains the query store's dependencies. */
     @Test
-    void aSchemeInThePluginsFolderIsFoundByTheRunnableJar() throws Exception {
+    void runnableJarFindsSchemeInPluginsFolder() throws Exception {
         Path jar = Files.copy(Path.of("target", "otedama-pool.jar"), directory.resolve("otedama-pool.jar"));
         Path plugins = Files.createDirectory(directory.resolve("plugins"));
         String[] demo = {"demo", "--miners", "0", "--http", "off", "--listen", "127.0.0.1:0"};

@@ -154,7 +154,7 @@ class MergedLedgerTest {
     }
 
     @Test
-    void chainsDoNotMix() {
+    void ledgersOfDifferentChainsStaySeparate() {
         terms("namecoin", "pplns");
         rig.share(FIRST, 300);
         block("namecoin", Status.MATURE, 70);

@@ -184,7 +184,7 @@ class AddressTest {
     }
 
     @Test
-    void hostileTextIsShownSafely() {
+    void hostileTextIsSanitizedInErrorMessage() {
         assertRejected("", Network.BITCOIN, "the payout address is empty");
         assertRejected("abc\ndef\u202e", Network.BITCOIN, "address abc?def? is not valid: character 4 is a space");
         assertRejected(" bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv", Network.BITCOIN, "character 1 is a space");

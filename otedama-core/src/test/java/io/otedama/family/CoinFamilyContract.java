@@ -45,7 +45,7 @@ public abstract class CoinFamilyContract {
     }
 
     @Test
-    void itIsFoundByNameAndItsNetworksByTheirIds() {
+    void familyIsFoundByNameAndNetworksById() {
         assertThat(CoinFamilies.named(family().name())).isInstanceOf(family().getClass());
         assertThat(family().networks()).isNotEmpty().allSatisfy(network -> {
             assertThat(CoinFamilies.of(network)).containsInstanceOf(family().getClass());
@@ -65,7 +65,7 @@ public abstract class CoinFamilyContract {
     }
 
     @Test
-    void anHonestAnswerVerifiesAndYieldsABlockOnTheTemplatesParent() {
+    void validSolutionVerifiesAndYieldsBlockOnTemplateParent() {
         Puzzle puzzle = job(1, 1);
         Puzzle.Attempt attempt = puzzle.attempt(EXTRANONCE, answer(puzzle, EXTRANONCE));
 
@@ -76,7 +76,7 @@ public abstract class CoinFamilyContract {
 
     /** Otherwise one hash could be credited to several connections, jobs or starts. */
     @Test
-    void aProofHoldsOnlyForItsOwnStartJobAndConnection() {
+    void proofIsValidOnlyForItsOwnBootNumberJobAndExtranonce() {
         byte[] answer = answer(job(1, 1), EXTRANONCE);
         Puzzle.Attempt own = job(1, 1).attempt(EXTRANONCE, answer);
 
@@ -95,7 +95,7 @@ public abstract class CoinFamilyContract {
     }
 
     @Test
-    void anAnswerOfTheWrongLengthIsRejected() {
+    void rejectsSolutionOfWrongLength() {
         for (int length : new int[] {0, 100_000}) {
             assertThatIllegalArgumentException().isThrownBy(() -> job(1, 1).attempt(EXTRANONCE, new byte[length]));
         }
@@ -116,7 +116,7 @@ public abstract class CoinFamilyContract {
     }
 
     @Test
-    void garbageIsReportedAndThrowsNothing() {
+    void malformedLineIsReportedWithoutThrowing() {
         Stream.of("\0", " ", "{", "[]", "null", "{\"method\":{}}", "[".repeat(4_000), "GET / HTTP/1.1")
                 .forEach(line -> {
                     RejectingLink link = new RejectingLink();

@@ -52,7 +52,7 @@ class ExpectedBlocksTest {
     }
 
     @Test
-    void theCarryBetweenTheWordsIsNotLost() {
+    void carryPropagatesBetweenWordsOfSum() {
         for (int i = 0; i < 3; i++) {
             statistics.accepted(0, 0, -1L, MAINNET, false);
         }

@@ -36,7 +36,7 @@ class InMemoryMetricsTest extends MetricsSinkContract {
     }
 
     @Test
-    void gaugesOfOneNameAreBounded() {
+    void numberOfGaugesWithSameNameIsLimited() {
         for (int i = 0; i < GaugeSum.MAX_PARTS; i++) {
             metrics.gauge("a", "", () -> 1);
         }

@@ -251,7 +251,7 @@ class FinishedPaymentsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aWalletThatLacksAConfirmedPaymentHoldsPayouts(boolean isRescanned) throws Exception {
+    void payoutsAreHeldIfWalletLacksConfirmedPayment(boolean isRescanned) throws Exception {
         rig.bootWithNewestRules();
         Hash256 txid = payAndConfirm(1, 50_000).txid();
         rig.wallet.forgotten.add(txid);

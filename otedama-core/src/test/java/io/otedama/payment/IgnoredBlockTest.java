@@ -150,7 +150,7 @@ class IgnoredBlockTest {
     }
 
     @Test
-    void aCommandThatWasInterruptedCanBeRepeated() throws Exception {
+    void interruptedIgnoreCommandCanBeRepeated() throws Exception {
         record(Status.LOST);
         List<CoinbasePayment> payments = rig.query(ledger ->
                 List.of(new CoinbasePayment(ledger.accounts().find(FakeAddresses.of(1)), SHARE, OLDER_BALANCE)));

@@ -71,7 +71,7 @@ class ManualPaymentsTest {
     }
 
     @Test
-    void aRunningServicePaysOnlyWhatIsLeftAfterABooking() throws Exception {
+    void runningServicePaysOnlyRemainderAfterManualPayment() throws Exception {
         rig.credit(1, 50_000);
         rig.credit(2, 60_000);
         rig.runCommand(run -> run.bookHandPayment(TRANSACTION, Map.of(ALICE, 50_000L, BOB, 20_000L), 0)
@@ -81,7 +81,7 @@ class ManualPaymentsTest {
     }
 
     @Test
-    void bookingASendOfTheWalletEndsItsHoldWithoutARestart() throws Exception {
+    void recordingWalletTransactionEndsPayoutHoldWithoutRestart() throws Exception {
         rig.credit(1, 50_000);
         rig.credit(2, 60_000);
         rig.clock.advance(Duration.ofMinutes(5));

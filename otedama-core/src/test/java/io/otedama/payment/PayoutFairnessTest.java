@@ -168,7 +168,7 @@ class PayoutFairnessTest {
     }
 
     @Test
-    void runFailsWithWalletsReasonIfNoPartialPaymentFits() throws Exception {
+    void payoutFailsWithWalletErrorIfEvenPartialPaymentIsTooLarge() throws Exception {
         open(FeePayer.WALLET, 100);
         rig.wallet.maxInputs = 0;
         rig.credit(1, 7_000_000);

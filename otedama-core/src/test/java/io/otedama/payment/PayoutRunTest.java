@@ -205,7 +205,7 @@ class PayoutRunTest {
     }
 
     @Test
-    void theThreadFollowsTheSchedule() throws Exception {
+    void payoutThreadFollowsSchedule() throws Exception {
         open(PayoutRig.POLICY.withSchedule(Duration.ofHours(1), PaymentPolicy.MIN_CHECK_INTERVAL));
         rig.credit(1, 50_000);
         rig.run.start();

@@ -168,7 +168,7 @@ class RestoredLedgerTest {
 
     /** By the wallet's clock, the payment is older than everything in the journal. */
     @Test
-    void aWalletClockThatIsBehindDoesNotMakeOldDebtsNew() throws Exception {
+    void laggingWalletClockDoesNotMakeOldBalancesLookNewlyEarned() throws Exception {
         rig.wallet.now = () -> 1_000;
         forgetAPayment(true);
         rig.job(height);

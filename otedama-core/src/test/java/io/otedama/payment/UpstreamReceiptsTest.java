@@ -97,7 +97,7 @@ class UpstreamReceiptsTest {
     }
 
     @Test
-    void theOperatorMayAcceptTheLoss() throws Exception {
+    void operatorCanAcceptLostReceipt() throws Exception {
         loseReceipt();
 
         rig.run.start();

@@ -118,7 +118,7 @@ class WalletHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"running", "restarted", "pruned"})
-    void withdrawalStaysIgnoredWhenItsAddressBecomesMiner(String pool) throws Exception {
+    void withdrawalStaysIgnoredWhenItsAddressLaterLogsInAsMiner(String pool) throws Exception {
         rig.bootWithNewestRules();
         rig.wallet.reportsHeights = true;
         rig.credit(1, 50_000);

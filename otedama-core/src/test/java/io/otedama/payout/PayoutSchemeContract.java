@@ -65,7 +65,7 @@ public abstract class PayoutSchemeContract {
     }
 
     @Test
-    void itIsFoundByItsName() {
+    void schemeIsFoundByName() {
         assertThat(scheme().name()).matches("[a-z0-9-]+");
         if (isPlugIn()) {
             assertThat(PayoutSchemes.byName(scheme().name()).getClass()).isEqualTo(scheme().getClass());
@@ -77,22 +77,22 @@ public abstract class PayoutSchemeContract {
     void onShareAllocatesNothingInSteadyState() {
         SchemeBench bench = bench();
         bench.terms(NetworkBits.ofWork(1000), 1000);
-        long least = Long.MAX_VALUE;
-        for (int round = 0; round < ALLOCATION_ROUNDS && least >= SHARES_PER_ROUND; round++) {
+        long minAllocated = Long.MAX_VALUE;
+        for (int round = 0; round < ALLOCATION_ROUNDS && minAllocated >= SHARES_PER_ROUND; round++) {
             long before = bench.bytesAllocatedByShares();
             for (int share = 0; share < SHARES_PER_ROUND; share++) {
                 bench.pass(Duration.ofMillis(10));
                 bench.share(FIRST_UNCACHED_INTEGER + share % 3, 10);
             }
-            least = Math.min(least, bench.bytesAllocatedByShares() - before);
+            minAllocated = Math.min(minAllocated, bench.bytesAllocatedByShares() - before);
         }
-        assertThat(least)
+        assertThat(minAllocated)
                 .as("bytes that onShare allocates for %d shares", SHARES_PER_ROUND)
                 .isLessThan(SHARES_PER_ROUND);
     }
 
     @Test
-    void aParameterThatItDoesNotKnowIsRefusedByName() {
+    void rejectsUnknownParameterAndNamesIt() {
         Map<String, String> wrong = new TreeMap<>(parameters());
         wrong.put("no-such-key", "1");
         assertThatThrownBy(() -> new SchemeBench(scheme(), wrong, 0))
@@ -101,7 +101,7 @@ public abstract class PayoutSchemeContract {
     }
 
     @Test
-    void partsAndWhatIsRetainedAddUpToEveryBlockAndNoneIsNegative() {
+    void rewardPartsAreNonNegativeAndSumToBlockReward() {
         SchemeHistory history = SchemeHistory.random(random, STEPS);
         assertAddUp(history.play(bench(), 0, history.length(), 1));
     }
@@ -122,7 +122,7 @@ public abstract class PayoutSchemeContract {
     }
 
     @Test
-    void aBlockBeforeAnyShareIsSharedToo() {
+    void blockFoundBeforeAnyShareHasPositiveTotalWeight() {
         SchemeBench bench = bench();
         assertThat(bench.block(5).total()).isPositive();
         bench.terms(NetworkBits.ofWork(1000), 1000);
@@ -130,7 +130,7 @@ public abstract class PayoutSchemeContract {
     }
 
     @Test
-    void aBlockOfTheOnlyMinerGoesToNobodyElse() {
+    void blockOfSoleMinerPaysNoOtherAccount() {
         SchemeBench bench = bench();
         bench.terms(NetworkBits.ofWork(1000), 1000);
         bench.share(3, BigInteger.TEN);
@@ -138,7 +138,7 @@ public abstract class PayoutSchemeContract {
     }
 
     @Test
-    void aWindowNamesItsFirstShareSoThatNewTermsForgetNoWork() {
+    void windowReportsItsFirstShareSoThatSchemeChangeLosesNoWork() {
         SchemeBench bench = bench();
         bench.terms(NetworkBits.ofWork(1000), 1000);
         bench.share(3, BigInteger.TEN);
@@ -151,7 +151,7 @@ public abstract class PayoutSchemeContract {
     }
 
     @Test
-    void allWorkTimesAFactorChangesNothing() {
+    void scalingAllWorkDoesNotChangePayouts() {
         SchemeHistory history = SchemeHistory.random(random, STEPS);
         for (int factor : new int[] {2, 7, 16}) {
             SchemeBench plain = bench(150);
@@ -170,7 +170,7 @@ public abstract class PayoutSchemeContract {
     }
 
     @Test
-    void aBookThatWasWrittenAndReadGoesOnAsIfNothingHadHappened() {
+    void restoredStateBehavesLikeOriginal() {
         playWithRestarts(SchemeHistory.random(random, STEPS), 0, bench(100), bench(100));
     }
 
@@ -201,28 +201,28 @@ public abstract class PayoutSchemeContract {
     }
 
     @Test
-    void aClockThatStepsBackBreaksNothing() {
-        assertBears(SchemeHistory::withStepsBack);
+    void toleratesClockSteppingBack() {
+        assertTolerates(SchemeHistory::withStepsBack);
     }
 
     @Test
-    void aClockThatJumpsAYearAndIsPutRightBreaksNothing() {
-        assertBears(SchemeHistory::withJumpOfAYear);
+    void toleratesOneYearClockJumpAndItsCorrection() {
+        assertTolerates(SchemeHistory::withJumpOfAYear);
     }
 
     /**
      * Asserts that the scheme tolerates a wrong clock: it must not stall waiting for a time that it has seen before.
      */
-    private void assertBears(UnaryOperator<SchemeHistory> wrongClock) {
+    private void assertTolerates(UnaryOperator<SchemeHistory> wrongClock) {
         SchemeHistory history = SchemeHistory.random(random, STEPS);
         List<BlockWeights> blocks = playWithRestarts(wrongClock.apply(history), 0, bench(), bench());
         assertAddUp(blocks);
-        List<BlockWeights> byARightClock = history.play(bench(), 0, history.length(), 1);
+        List<BlockWeights> withCorrectClock = history.play(bench(), 0, history.length(), 1);
         assertThat(lastPayees(blocks))
                 .as("payees of the last blocks when the clock was wrong")
-                .isGreaterThanOrEqualTo(lastPayees(byARightClock) / 2);
-        if (withoutFinder(history, byARightClock) == 0) {
-            assertThat(withoutFinder(history, blocks))
+                .isGreaterThanOrEqualTo(lastPayees(withCorrectClock) / 2);
+        if (countBlocksOmittingFinder(history, withCorrectClock) == 0) {
+            assertThat(countBlocksOmittingFinder(history, blocks))
                     .as("blocks whose own share does not count when the clock is wrong")
                     .isZero();
         }
@@ -235,7 +235,7 @@ public abstract class PayoutSchemeContract {
                 .sum();
     }
 
-    private static long withoutFinder(SchemeHistory history, List<BlockWeights> blocks) {
+    private static long countBlocksOmittingFinder(SchemeHistory history, List<BlockWeights> blocks) {
         List<Integer> finders = history.finders();
         return IntStream.range(0, blocks.size())
                 .filter(i -> blocks.get(i).weight(finders.get(i)).signum() == 0)
@@ -248,7 +248,7 @@ public abstract class PayoutSchemeContract {
     }
 
     @Test
-    void nowIsTheTimeOfTheLastShareAndNoClockIsRead() {
+    void usesShareTimesAndNeverReadsClock() {
         for (Class<?> type : List.of(scheme().getClass(), bench().book().getClass())) {
             URL file = type.getResource("/" + type.getName().replace('.', '/') + ".class");
             StringWriter code = new StringWriter();
@@ -269,7 +269,7 @@ public abstract class PayoutSchemeContract {
 
     /** A replaced scheme sees neither the account nor the worker of later shares, at its head or at its tail. */
     @Test
-    void aBookGoesOnBesideTheSchemeThatReplacesIt() {
+    void replacedSchemeKeepsWorkingAlongsideItsSuccessor() {
         SchemeHistory history = SchemeHistory.random(random, STEPS);
         SchemeBench bench = bench();
         assertAddUp(history.play(bench, 0, STEPS / 2, 1));
@@ -280,7 +280,7 @@ public abstract class PayoutSchemeContract {
     }
 
     @Test
-    void theSameCallsGetTheSameAnswers() {
+    void schemeIsDeterministic() {
         SchemeHistory history = SchemeHistory.random(random, STEPS);
         SchemeBench one = bench();
         SchemeBench other = bench();
@@ -290,7 +290,7 @@ public abstract class PayoutSchemeContract {
     }
 
     @Test
-    void aBlockChangesNothingUnlessItEndsARound() {
+    void weighingBlockChangesStateOnlyInRoundBasedScheme() {
         SchemeHistory history = SchemeHistory.random(random, STEPS);
         SchemeBench bench = bench(100);
         assertThat(history.play(bench, 0, history.length(), 1)).isNotEmpty();
@@ -320,15 +320,15 @@ public abstract class PayoutSchemeContract {
     /** The engine takes the fee from blocks, but what a book credits from the reserve is paid in full. */
     @Test
     void theFeeIsWithheldFromCredits() {
-        long gross = creditedInAll(0);
+        long gross = totalCredited(0);
         long rounding = 2L * SETTLED_SHARES;
 
-        assertThat(creditedInAll(PayoutTerms.ALL_BASIS_POINTS / 2))
+        assertThat(totalCredited(PayoutTerms.ALL_BASIS_POINTS / 2))
                 .as("credited with a fee of 50 %%, and %d without; see SchemeContext.feeBasisPoints()", gross)
                 .isLessThanOrEqualTo(gross / 2 + rounding);
     }
 
-    private long creditedInAll(int feeBasisPoints) {
+    private long totalCredited(int feeBasisPoints) {
         SchemeBench bench = withSettledShares(feeBasisPoints);
         if (bench.book().bearsRisk()) {
             bench.book().end(bench);

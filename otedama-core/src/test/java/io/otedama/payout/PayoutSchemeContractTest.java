@@ -71,8 +71,8 @@ class PayoutSchemeContractTest {
     }
 
     @Test
-    void aBookWithoutRoundsMustNotCountBlocks() {
-        assertThatThrownBy(new ContractOf(Counting::new)::aBlockChangesNothingUnlessItEndsARound)
+    void detectsSchemeWithoutRoundsThatChangesStateOnBlock() {
+        assertThatThrownBy(new ContractOf(Counting::new)::weighingBlockChangesStateOnlyInRoundBasedScheme)
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("written after weigh()");
     }
@@ -99,7 +99,7 @@ class PayoutSchemeContractTest {
     }
 
     @Test
-    void aBookMustNotAllocateForEachShare() {
+    void detectsSchemeThatAllocatesPerShare() {
         PayoutSchemeContract contract = new ContractOf(Allocating::new);
 
         assertThatThrownBy(contract::onShareAllocatesNothingInSteadyState)
@@ -159,13 +159,13 @@ class PayoutSchemeContractTest {
     }
 
     @Test
-    void aBookMustNotCreditAShareAgain() {
+    void detectsSchemeThatCreditsShareTwice() {
         assertThat(failures(new ContractOf(context -> new PerShare(context.feeBasisPoints(), false))))
                 .anyMatch(failure -> failure.contains("credited without new shares"));
     }
 
     @Test
-    void aBookMustWithholdTheFeeFromWhatItCredits() {
+    void detectsSchemeThatDoesNotWithholdFee() {
         assertThat(failures(new ContractOf(context -> new PerShare(0, true))))
                 .singleElement()
                 .asString()
@@ -173,7 +173,7 @@ class PayoutSchemeContractTest {
     }
 
     @Test
-    void aCorrectPerShareBookPasses() {
+    void correctPerShareSchemePassesContract() {
         assertThat(failures(new ContractOf(context -> new PerShare(context.feeBasisPoints(), true))))
                 .isEmpty();
     }

@@ -24,7 +24,7 @@ class WindowHistoryTest {
     }
 
     @Test
-    void marksReachBackFourTimesTheLimitAndOneStepMore() {
+    void historyRetainsFourTimesWindowLimitPlusMargin() {
         history.onLimit(work(50_000));
         add(1_000_000);
         long bound = WindowHistory.GROWTH * 50_000L;

@@ -136,7 +136,7 @@ class JournalRetryQueueTest {
     }
 
     @Test
-    void aBlockBeyondTheLimitIsReported() {
+    void blockBeyondQueueLimitIsReported() {
         for (int i = 0; i < JournalRetryQueue.MAX_QUEUED; i++) {
             queue.add(block(i));
         }

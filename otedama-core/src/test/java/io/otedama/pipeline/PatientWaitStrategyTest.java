@@ -77,7 +77,7 @@ class PatientWaitStrategyTest {
     }
 
     @Test
-    void anyHoldDefersWakeUpAndEveryReleaseWakes() {
+    void stageSleepsWhileAnyProducerHoldsAndWakesOnEachRelease() {
         startStage(1);
         awaitAsleep();
         strategy.hold();

@@ -19,7 +19,7 @@ class TokenBucketTest {
     }
 
     @Test
-    void takesAllOrNothing() {
+    void takesAllRequestedTokensOrNone() {
         assertThat(bucket.tryTake(11, 0)).isFalse();
         assertThat(bucket.tryTake(10, 0)).isTrue();
     }

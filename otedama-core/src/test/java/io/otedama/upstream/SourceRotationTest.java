@@ -77,7 +77,7 @@ class SourceRotationTest extends SourceFixture {
     }
 
     @Test
-    void missedTurnsAreNotMadeUp() {
+    void sourceIsNotCompensatedForMissedTurns() {
         start(weighted(1, 1));
         b.listener.onDisconnected("idle");
         advanceSeconds(600);

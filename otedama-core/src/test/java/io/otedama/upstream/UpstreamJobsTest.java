@@ -157,7 +157,7 @@ class UpstreamJobsTest extends SourceFixture {
     }
 
     @Test
-    void aJobOutlastsAWholeTurnOfTheFastestPossibleFlood() {
+    void jobStaysValidWhileAnotherUpstreamFloodsJobsForWholeTurn() {
         start(weighted(1, 1));
         Job firstSourceJob = newestJob();
         advanceSeconds(30);

@@ -165,7 +165,7 @@ class MoneroKillIT {
 
     @ParameterizedTest
     @EnumSource(names = {"JOURNALED", "RELAYED"})
-    void theNextLeaderCompletesThePaymentOfADeadOne(Step step) throws Exception {
+    void nextLeaderCompletesPaymentOfKilledLeader(Step step) throws Exception {
         String payee = owe(newPool());
         String a = "a@127.0.0.1:" + FreePort.find();
         String clusterNodes = a + ", b@127.0.0.1:" + FreePort.find();

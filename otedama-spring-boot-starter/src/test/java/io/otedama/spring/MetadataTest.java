@@ -80,7 +80,7 @@ class MetadataTest {
             zmq                 | java.util.List<java.lang.String>                 | ''
             nodes               | java.util.List<java.lang.Object>                 | ''
             """)
-    void aPropertyHasItsTypeAndDefault(String key, String type, String defaultValue) {
+    void metadataListsTypeAndDefaultOfProperty(String key, String type, String defaultValue) {
         JsonNode property = PROPERTIES.get("otedama." + key);
 
         assertThat(property.get("type").asText()).isEqualTo(type);
@@ -88,7 +88,7 @@ class MetadataTest {
     }
 
     @Test
-    void descriptionsArePlainTextAndChoicesAreOffered() {
+    void descriptionsArePlainTextAndValueHintsAreListed() {
         assertThat(PROPERTIES)
                 .allSatisfy((name, property) -> assertThat(
                                 property.get("description").asText())

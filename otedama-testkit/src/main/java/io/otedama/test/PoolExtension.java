@@ -16,11 +16,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * &#64;ExtendWith(PoolExtension.class)
  * class MyListenerTest {
  *     &#64;Test
- *     void hearsABlock(TestPool pool) {
- *         List&lt;PoolEvent&gt; heard = new CopyOnWriteArrayList&lt;&gt;();
- *         pool.use(Otedama.builder()).listener(heard::add);
+ *     void receivesBlockFoundEvent(TestPool pool) {
+ *         List&lt;PoolEvent&gt; events = new CopyOnWriteArrayList&lt;&gt;();
+ *         pool.use(Otedama.builder()).listener(events::add);
  *         pool.mineBlock();
- *         assertThat(heard).anyMatch(PoolEvent.BlockFound.class::isInstance);
+ *         assertThat(events).anyMatch(PoolEvent.BlockFound.class::isInstance);
  *     }
  * }
  * </pre>

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(PoolExtension.class)
 class MyListenerTest {
     @Test
-    void hearsABlock(TestPool pool) {
-        List<PoolEvent> heard = new CopyOnWriteArrayList<>();
-        pool.builder().listener(heard::add);
+    void receivesBlockFoundEvent(TestPool pool) {
+        List<PoolEvent> events = new CopyOnWriteArrayList<>();
+        pool.builder().listener(events::add);
         pool.mineBlock();
-        assertThat(heard).anyMatch(PoolEvent.BlockFound.class::isInstance);
+        assertThat(events).anyMatch(PoolEvent.BlockFound.class::isInstance);
     }
 }

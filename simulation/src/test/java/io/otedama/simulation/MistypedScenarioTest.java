@@ -18,14 +18,14 @@ class MistypedScenarioTest {
     }
 
     @Test
-    void aChoiceThatNoFeatureMakesIsReported() {
+    void reportsChoiceThatNoFeatureUses() {
         Choices choices = new Choices(1, Map.of("merged", "true", "upstream", "true"));
         assertThat(choices.chance("merged", 0)).isTrue();
         assertThat(choices.unused()).containsExactly("upstream");
     }
 
     @Test
-    void aFaultMustBeOneThatThePoolOffers() {
+    void rejectsFaultThatScenarioDoesNotSupport() {
         List<Event> history = Event.parse("3:kill,900:reorg");
         assertThatThrownBy(() -> Event.requireOffered(history, Set.of("kill")))
                 .hasMessageContaining("reorg")

@@ -23,7 +23,7 @@ class WholePoolIT {
     }
 
     @Test
-    void aMergedPoolPaysOnceThroughKillsAndARestore() {
+    void mergedMiningPoolPaysOnceDespiteKillsAndRestore() {
         Result result = simulate(
                 1,
                 "scheme=pplns,merged=true,backups=true,backupHours=12,balancePolling=true,entry=both",
@@ -34,7 +34,7 @@ class WholePoolIT {
     }
 
     @Test
-    void aCoinbasePoolWithoutAWalletPaysOnceTheOperatorFollowsHealth() {
+    void coinbasePoolWithoutWalletPaysAfterOperatorAppliesHealthRemedy() {
         Result result = simulate(
                 2,
                 "scheme=tides,direct=true,payer=nobody,miners=8,smallCoinbasePercent=100,http=true,entry=file",
@@ -44,7 +44,7 @@ class WholePoolIT {
     }
 
     @Test
-    void whatCoinbasesHavePaidSinceTheBackupIsNotPaidAgain() {
+    void coinbasePayoutsSinceBackupAreNotRepeated() {
         Result result = simulate(
                 5,
                 "scheme=solo,direct=true,fee=500,payer=operator,miners=2,smallCoinbasePercent=0,backups=true,backupHours=12",
@@ -64,7 +64,7 @@ class WholePoolIT {
     }
 
     @Test
-    void aCoinFamilyPaysThroughOverloadAndALostServer() {
+    void coinFamilyPoolPaysDespiteOverloadAndServerLoss() {
         Result result = simulate(
                 1,
                 "family=true,scheme=pplns,backups=true,backupHours=12,minersPayFees=true",
@@ -82,7 +82,7 @@ class WholePoolIT {
     /** Raft's elections take real time. */
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
-    void aClusterIsPaidByHandThroughAFailover() {
+    void manualPaymentsSurviveClusterFailover() {
         Result result =
                 simulate(4, "cluster=true,witness=true,scheme=pplns,direct=false,payer=operator,miners=2", "60:kill");
 

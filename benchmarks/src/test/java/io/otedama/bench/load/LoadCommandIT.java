@@ -234,7 +234,7 @@ class LoadCommandIT {
     }
 
     @Test
-    void twoReportsAreCompared() throws IOException {
+    void comparesTwoReports() throws IOException {
         Path a = directory.resolve("a.json");
         Path b = directory.resolve("b.json");
         ObjectMapper json = new ObjectMapper();

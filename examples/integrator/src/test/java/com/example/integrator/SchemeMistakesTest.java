@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
  * these {@code PayoutBook}s do not use one.
  */
 class SchemeMistakesTest {
-    private static final String CLOCK = "nowIsTheTimeOfTheLastShareAndNoClockIsRead";
-    private static final String STEP_BACK = "aClockThatStepsBackBreaksNothing";
-    private static final String JUMP = "aClockThatJumpsAYearAndIsPutRightBreaksNothing";
+    private static final String CLOCK = "usesShareTimesAndNeverReadsClock";
+    private static final String STEP_BACK = "toleratesClockSteppingBack";
+    private static final String JUMP = "toleratesOneYearClockJumpAndItsCorrection";
 
     private static List<String> relevantFailures(Class<? extends SchemeUnderTest> test) {
         List<String> failed = new ArrayList<>(failures(test));
-        failed.remove("itIsFoundByItsName"); // These schemes are not listed in a services file.
+        failed.remove("schemeIsFoundByName"); // These schemes are not listed in a services file.
         failed.remove("onShareAllocatesNothingInSteadyState"); // They use BigInteger for brevity.
         return failed;
     }
@@ -54,7 +54,7 @@ class SchemeMistakesTest {
     @Test
     void detectsSchemeThatOmitsTimeFromItsState() {
         assertThat(relevantFailures(LosesTheTime.class))
-                .contains("aBookThatWasWrittenAndReadGoesOnAsIfNothingHadHappened")
+                .contains("restoredStateBehavesLikeOriginal")
                 .doesNotContain(CLOCK);
     }
 

@@ -60,7 +60,7 @@ class CallCircuitTest {
     }
 
     @Test
-    void opensAtTheLimitAndNotBefore() {
+    void circuitOpensExactlyAtFailureLimit() {
         fail(CircuitLimits.DEFAULT.minimumCalls() - 1);
         assertThat(circuit.state().isClosed()).isTrue();
         fail(1);
@@ -72,7 +72,7 @@ class CallCircuitTest {
     }
 
     @Test
-    void fourFailuresOfTenDoNotOpenAndFiveDo() {
+    void circuitOpensAtFiveFailuresOfTenButNotFour() {
         for (int i = 0; i < 6; i++) {
             circuit.pass(Kind.USUAL, this::respond);
         }

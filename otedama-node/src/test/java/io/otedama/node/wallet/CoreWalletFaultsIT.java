@@ -335,7 +335,7 @@ class CoreWalletFaultsIT {
         "too-long-mempool-chain, wait for the next block",
         "scriptpubkey, scriptpubkey"
     })
-    void rejectionEndsWithMatchingHintIfAny(String reason, String expectedEnding) {
+    void mempoolRejectionMessageEndsWithHintForKnownReason(String reason, String expectedEnding) {
         daemon.server()
                 .fakeAnswers("testmempoolaccept", 1, "[{\"allowed\":false,\"reject-reason\":\"" + reason + "\"}]");
         assertThat(failure(() -> wallet().prepare(plan()))).hasMessageEndingWith(expectedEnding);

@@ -29,7 +29,7 @@ class ZmqCheckTest {
     }
 
     @Test
-    void aSharedOrUnlistedPortPasses() {
+    void acceptsPortThatAlsoPublishesHashblockOrIsUnlisted() {
         assertThat(check("tcp://a:28332", RAW_A, HASH_A)).isEmpty();
         assertThat(check("tcp://b:28332", RAW_A, HASH_B)).isEmpty();
         assertThat(check("tcp://a:8332", RAW_A)).isEmpty();

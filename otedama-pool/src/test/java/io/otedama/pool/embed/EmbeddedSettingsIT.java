@@ -97,7 +97,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
-    void aHostAddsItsListenerLoginAndMetrics() throws Exception {
+    void applicationAddsItsListenerAuthenticatorAndMetrics() throws Exception {
         List<PoolEvent> events = new CopyOnWriteArrayList<>();
         InMemoryMetrics metrics = new InMemoryMetrics();
         Properties settings = new Properties();
@@ -126,7 +126,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
-    void everyMistakeIsListedByItsKey() {
+    void everyErrorIsListedByKey() {
         Map<String, Object> wrong = Map.of(
                 "Limits.max_connections",
                 "many",
@@ -160,7 +160,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
-    void aPoolThatNeverRanLeavesItsDirectoryFree() {
+    void unstartedPoolReleasesDataDirectory() {
         Otedama.builder(settings(Map.of())).build().close();
         Otedama ofAnotherChain = Otedama.builder(
                         settings(Map.of("address", "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9")))
@@ -182,7 +182,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
-    void aMachineOfAGroupOpensItsPluginsWhenItLeads() throws Exception {
+    void clusterNodeOpensPluginsWhenItBecomesLeader() throws Exception {
         TestPlugins.CALLS.clear();
         assertThat(CommandRun.of(
                                 "replica",
@@ -208,7 +208,7 @@ class EmbeddedSettingsIT {
 
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aPluginThatHangsWhileItOpensIsGivenUpAndClosedLater() {
+    void pluginThatHangsOnOpenTimesOutAndIsClosedLater() {
         TestPlugins.CALLS.clear();
         assertThatThrownBy(Otedama.builder(
                         settings(Map.of("listeners", "block-table:fail=hang-open", "startTimeout", 1)))::build)
@@ -231,7 +231,7 @@ class EmbeddedSettingsIT {
     /** Waits ten seconds. */
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
-    void aPluginThatHangsWhileItClosesIsNamed() {
+    void pluginThatHangsOnCloseIsReportedByName() {
         Otedama pool = Otedama.builder(settings(Map.of("listeners", "block-table:fail=hang-close")))
                 .build();
         assertThat(LoggedLines.of(pool::close)).containsPattern("listeners.block-table .*TestPlugins.* did not close");
@@ -239,7 +239,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
-    void anErrorOfAPluginShowsNoSecretAndLeavesTheDirectoryFree() {
+    void pluginErrorRevealsNoSecretAndReleasesDataDirectory() {
         assertThatThrownBy(
                         Otedama.builder(settings(Map.of("listeners", "block-table:password=hunter2,fail=error")))
                                 ::build)
@@ -250,7 +250,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
-    void theFirstAdminKeyGoesIntoAFileOfItsOwner() throws Exception {
+    void firstAdminKeyIsWrittenToOwnerOnlyFile() throws Exception {
         try (Otedama pool =
                 Otedama.builder(settings(Map.of("http", "127.0.0.1:0"))).build()) {
             pool.start();
@@ -276,7 +276,7 @@ class EmbeddedSettingsIT {
 
     @ParameterizedTest
     @CsvSource({"UTF-8,''", "UTF-8,'\uFEFF'", "UTF-8,'\uFEFF# my pool\r\n'", "ISO-8859-1,''"})
-    void propertiesMeanTheSameHoweverTheyAreSavedAndLoaded(Charset charset, String head) throws Exception {
+    void propertiesAreParsedIdenticallyHoweverTheyAreSavedAndLoaded(Charset charset, String head) throws Exception {
         Path file = Files.writeString(
                 directory.resolve("pool.properties"),
                 head
@@ -294,7 +294,7 @@ class EmbeddedSettingsIT {
 
     /** Without the libraries that the module calls optional. */
     @Test
-    void itNeedsNoLogbackPrintsNothingAndKeepsItsProcessAlive() throws Exception {
+    void embeddedPoolNeedsNoLogbackPrintsNothingAndKeepsJvmAlive() throws Exception {
         Path file = Files.writeString(
                 directory.resolve("pool.yaml"),
                 "{nodes: '%s', address: %s, listen: '127.0.0.1:0', http: '127.0.0.1:0', data: '%s'}"
@@ -373,7 +373,7 @@ class EmbeddedSettingsIT {
     }
 
     @Test
-    void aPoolThatOwesMoneyFromAnInMemoryJournalSaysSo() {
+    void reportsBalancesKeptOnlyInMemoryJournal() {
         try (Otedama durable = Otedama.builder(settings(Map.of("payout", "prop", "data", directory.toString())))
                         .build();
                 Pool forgetful = Pool.builder()

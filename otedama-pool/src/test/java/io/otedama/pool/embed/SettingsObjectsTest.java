@@ -230,7 +230,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void nodeObjectGetsVardiffOfItsCoinFamily() throws IOException {
+    void suppliedNodeSelectsVardiffDefaultsOfItsCoinFamily() throws IOException {
         try (CoinNode node = moneroNode()) {
             OtedamaBuilder builder = file().node(node).address(XMR_ADDRESS);
             assertThat(settings(builder).difficulty().vardiff()).isEqualTo(MONERO.vardiff());
@@ -242,7 +242,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void aNodeObjectGetsItsFamilysChecksBeforeThePoolStarts() throws IOException {
+    void coinFamilyOfSuppliedNodeIsValidatedBeforeStart() throws IOException {
         try (CoinNode node = moneroNode()) {
             OtedamaBuilder builder = file("payout: solo").node(node).address(XMR_ADDRESS);
 
@@ -251,7 +251,7 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void aKeyThatTheNodeObjectsFamilyCannotSupportCausesAWarning() throws IOException {
+    void warnsAboutKeyUnsupportedByCoinFamilyOfSuppliedNode() throws IOException {
         try (CoinNode node = moneroNode()) {
             assertThat(log(file("coinbaseTag: /Mine/").node(node).address(XMR_ADDRESS)))
                     .contains("coinbaseTag is not available with family monero");

@@ -176,7 +176,7 @@ class InitCommandTest {
     }
 
     @Test
-    void oneOfSeveralNodesMustBeChosen() throws IOException {
+    void requiresChoiceWhenSeveralNodesAreFound() throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
         startWithCookie("litecoin", Network.LITECOIN_REGTEST);
 

@@ -72,7 +72,7 @@ class LocalDaemonTest {
     }
 
     @Test
-    void aFileSavedOnWindowsReadsLikeAnyOther() throws IOException {
+    void parsesConfigFileSavedOnWindows() throws IOException {
         String text = "\ufeffrpcport=1000\r\n\r\n\trpcuser=me \r\nrpcpassword=a=b c\r\n";
         for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             Files.writeString(directory.resolve("bitcoin.conf"), text, charset);
@@ -100,7 +100,7 @@ class LocalDaemonTest {
     }
 
     @Test
-    void includedFilesComeAfterTheMainFileAndIncludeNoOthers() throws IOException {
+    void includedFilesAreReadAfterMainFileAndNotRecursively() throws IOException {
         write("bitcoin.conf", "includeconf=rpc.conf;rpcuser=first;includeconf=gone.conf;[test];includeconf=test.conf");
         write("rpc.conf", "rpcuser=second;rpcpassword=secret;includeconf=nested.conf");
         write("nested.conf", "rpcport=1000");
@@ -150,7 +150,7 @@ class LocalDaemonTest {
         "Windows 11, AppData/Local/Bitcoin",
         "Windows 10, AppData/Roaming/Dogecoin"
     })
-    void eachSystemHasItsDefaultDirectories(String system, String place) throws IOException {
+    void defaultDirectoriesDependOnOperatingSystem(String system, String place) throws IOException {
         Path data = Files.createDirectories(directory.resolve(place));
 
         assertThat(new UserAccount(system, directory, Map.of()).installations())

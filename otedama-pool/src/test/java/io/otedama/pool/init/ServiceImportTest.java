@@ -141,7 +141,7 @@ class ServiceImportTest {
     }
 
     @Test
-    void pluginParametersThatNameNoHiddenFileAreKept() throws IOException {
+    void keepsPluginParametersThatReferToNoInaccessibleFile() throws IOException {
         String login = "login: users:file=/etc/otedama/users,table=src,url=jdbc:postgresql://127.0.0.1/home";
         Files.writeString(file, "data: " + data + "\n" + login);
 
@@ -159,7 +159,7 @@ class ServiceImportTest {
     }
 
     @Test
-    void aFailedCopyLeavesBothSidesAsTheyWere() throws IOException {
+    void failedCopyLeavesSourceAndTargetUnchanged() throws IOException {
         Files.writeString(file, "data: " + data);
         Files.createSymbolicLink(data.resolve("unreadable"), root.resolve("missing"));
 

@@ -97,7 +97,7 @@ class RunningPoolCommandsIT {
 
     @ParameterizedTest(name = "cluster leader: {0}")
     @ValueSource(booleans = {false, true})
-    void payoutPaidBooksATransactionOnce(boolean isCluster) throws Exception {
+    void payoutPaidRecordsTransactionOnce(boolean isCluster) throws Exception {
         String replica = "";
         if (isCluster) {
             assertThat(commands.run("replica", "found").exitCode()).isZero();

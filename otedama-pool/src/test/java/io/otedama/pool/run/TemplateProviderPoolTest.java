@@ -85,7 +85,7 @@ class TemplateProviderPoolTest {
     }
 
     @Test
-    void theRunCommandTakesItsWorkFromTheProvider() {
+    void runCommandGetsTemplatesFromProvider() {
         try (RegtestServer daemon = RegtestServer.start(chain);
                 JsonRpcClient client = new JsonRpcClient(NodeEndpoint.parse(daemon.url()), LIMITS);
                 FakeTemplateProvider provider = FakeTemplateProvider.encrypted(authority)) {

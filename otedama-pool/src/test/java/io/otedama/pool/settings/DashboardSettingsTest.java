@@ -41,7 +41,7 @@ class DashboardSettingsTest {
     }
 
     @Test
-    void switchesAreOnUnlessTurnedOff() {
+    void dashboardFeaturesAreEnabledUnlessTurnedOff() {
         PoolSite site =
                 read("devices: off, explorers: [{coin: btc, url: 'https://a.example/', transaction: 'https://a.example/t?q={id}'}]")
                         .site();

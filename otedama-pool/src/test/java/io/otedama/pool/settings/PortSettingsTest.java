@@ -104,7 +104,7 @@ class PortSettingsTest {
     }
 
     @Test
-    void certificateAndKeyAreOptionsToo() {
+    void certificateAndKeyCanBeCommandLineOptions() {
         PoolOptions options = CommandLine.populateCommand(
                 new PoolOptions(),
                 "--node=http://u:p@127.0.0.1:1",

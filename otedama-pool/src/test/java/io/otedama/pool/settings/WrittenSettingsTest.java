@@ -434,7 +434,7 @@ class WrittenSettingsTest {
                 "templateProvider: me:geheim@127.0.0.1:8332",
                 "walletPassphrase: 'x${geheim-9}y'"
             })
-    void noSecretIsShownUnderAWrongKey(String line) {
+    void secretUnderWrongKeyIsNotRevealed(String line) {
         assertThat(problem(line).toString())
                 .startsWith(line.substring(0, line.indexOf(':')))
                 .doesNotContain("geheim");

@@ -60,7 +60,7 @@ class ChainDirectoryIT {
     }
 
     @Test
-    void keepsBalancesSentTransactionsAndKeysButNoLocks() throws Exception {
+    void persistsBalancesSentTransactionsAndKeysButNotUtxoLocks() throws Exception {
         String txid;
         String balance;
         Set<String> addresses = new HashSet<>();

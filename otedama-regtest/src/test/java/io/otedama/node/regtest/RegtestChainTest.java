@@ -118,7 +118,7 @@ class RegtestChainTest {
 
     @ParameterizedTest
     @EnumSource
-    void minesAtHarderBits(Chains kind) {
+    void minesAtHigherDifficulty(Chains kind) {
         RegtestChain chain = kind.builder().bits(0x2000ffff).build();
         chain.mineBlock();
         assertThat(chain.tip().header().bits()).isEqualTo(0x2000ffff);
@@ -225,7 +225,7 @@ class RegtestChainTest {
     }
 
     @Test
-    void invalidatingTheTipGoesBackToTheOtherBranch() {
+    void invalidatingTipReorganisesToOtherBranch() {
         RegtestChain chain = RegtestChain.builder().build();
         chain.mineBlocks(2);
         RegtestBlock tip = chain.tip();

@@ -22,7 +22,7 @@ class IdTableTest {
     }
 
     @Test
-    void plainIdsAreTheirOwnToken() {
+    void integerIdsAreTheirOwnToken() {
         assertThat(token("0")).isZero();
         assertThat(token("-999999999999999999")).isEqualTo(-999_999_999_999_999_999L);
         assertThat(text(token("999999999999999999"))).isEqualTo("999999999999999999");

@@ -51,7 +51,7 @@ class SubmitScannerTest {
                 "{",
                 ""
             })
-    void everythingElseIsLeftToTheParser(String line) {
+    void unusualLinesFallBackToJsonParser(String line) {
         assertThat(equivalence.check(bytes(line))).isFalse();
     }
 

@@ -11,7 +11,7 @@ class AcknowledgementTest {
     private final FrameWriter out = new FrameWriter();
 
     @Test
-    void theFirstTenAreAcknowledgedOneByOneAndThenInBatches() {
+    void firstTenSharesAreAcknowledgedSinglyAndLaterOnesInBatches() {
         for (int share = 1; share <= AcknowledgementBatch.UNBATCHED_SHARES; share++) {
             shares.add(share, null, 0);
             assertThat(shares.isFull(10)).as("share %d", share).isTrue();

@@ -52,7 +52,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void theLimitCanBeRaised() {
+    void payloadLimitCanBeRaised() {
         assertThatIllegalArgumentException().isThrownBy(() -> collector.decoder.maxPayloadBytes(MAX + 1));
         collector.decoder.maxPayloadBytes(2 * LIMIT);
         collector.feed(sealed(1, 2 * LIMIT));

@@ -46,7 +46,7 @@ class MessageVectorsTest {
     }
 
     @Test
-    void everyValueHasItsVector() {
+    void everySampleMessageHasFrameVector() {
         assertThat(Vectors.frames().stream().map(Vectors.Frame::key))
                 .containsExactlyInAnyOrderElementsOf(VectorValues.BY_NAME.keySet());
     }

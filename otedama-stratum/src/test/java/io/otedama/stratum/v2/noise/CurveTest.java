@@ -37,7 +37,7 @@ class CurveTest {
     }
 
     @Test
-    void fifteenRowsHaveMessagesOf32Bytes() {
+    void fifteenSignatureVectorsAreLoaded() {
         assertThat(signatures()).hasSize(15);
     }
 
