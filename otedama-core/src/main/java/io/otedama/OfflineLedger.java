@@ -250,7 +250,7 @@ public final class OfflineLedger {
 
     /**
      * Returns whether the journal was restored from a backup, and coinbases that it lacks may have paid balances that
-     * appear unpaid here. A start of the pool books them.
+     * appear unpaid here. The next start of the pool records those payouts.
      */
     public boolean awaitsCoinbaseCheck() {
         return accounting.awaitsCoinbaseCheck();

@@ -32,7 +32,7 @@ public final class Treasury {
         return ledger.preview(new WithdrawalAction(withdrawal));
     }
 
-    /** Books a withdrawal. The record is durable on return. */
+    /** Records a withdrawal. The record is durable on return. */
     public Withdrawal.Report withdraw(Withdrawal withdrawal) {
         return ledger.apply(new WithdrawalAction(withdrawal));
     }
@@ -83,7 +83,7 @@ public final class Treasury {
     }
 
     /**
-     * Books a transaction with which you paid miners manually as a confirmed payment. The records are durable on
+     * Records a transaction with which you paid miners manually as a confirmed payment. The records are durable on
      * return. A transaction is booked at most once for each account, so a call that failed can be repeated. If the pool
      * has a wallet, {@linkplain io.otedama.payment.PayoutRun#hold hold} its payouts before you send the transaction.
      *

@@ -113,8 +113,8 @@ public final class ActiveSchemes implements ReserveAccount {
     }
 
     /**
-     * Returns whom coinbases can pay directly. While a replaced scheme has unpaid shares, a finder cannot receive the
-     * whole block and is credited instead.
+     * Returns which miners a coinbase may pay directly. While a replaced scheme has unpaid shares, the coinbase pays by
+     * weight instead of giving the whole reward to the finder.
      */
     public DirectPayment direct() {
         PayoutBook book = book();

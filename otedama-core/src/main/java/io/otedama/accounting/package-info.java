@@ -7,13 +7,14 @@
  *                                        -> WorkerAccounts  the account of each worker
  *                                        -> ActiveSchemes   the current payout scheme, and each ReplacedScheme with unpaid shares;
  *                                                           windows re-read old shares through JournalTail and TailReader
- *                                        -> BlockLifecycle       weights (BlockWeigher) and postings of blocks until they mature;
+ *                                        -> BlockLifecycle  weights (BlockWeigher) and postings of blocks until they mature;
  *                                                           LateRounds handles blocks that are recorded late
  *                                        -> Reversals       credits taken back for blocks lost after maturity
  *                                        -> Earnings        work for upstream pools, and the sharing of their payments
  *                                        -> CoinbaseSplits  the direct payees of recent coinbases
  *                                        -> CarriedDebts    older balances that those coinbases pay as well
  *                                        -> Decisions       scheme changes, corrections, withdrawals, payments, account merges
+ *
  *   MergedBooks     a second Accounting for a merge-mined coin, fed through MergedJournal
  *   CoinbaseClaims  the accounts that the next coinbase should pay
  * </pre>

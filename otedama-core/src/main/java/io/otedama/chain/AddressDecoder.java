@@ -34,7 +34,7 @@ final class AddressDecoder {
     private final String lower;
     private final Network network;
 
-    /** A rejection whose message is already a complete predicate, such as "belongs to litecoin". */
+    /** A rejection whose message can follow the address in a sentence, such as "belongs to litecoin". */
     private static final class Rejection extends IllegalArgumentException {
         private static final long serialVersionUID = 1L;
 

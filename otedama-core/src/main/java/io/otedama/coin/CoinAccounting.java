@@ -353,8 +353,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     }
 
     /**
-     * After a restore, prepares the search for coinbases that have paid the backup's balances; {@link #startPayments} starts it. Only
-     * the coinbases of a pool without a wallet pay older balances. Call this after {@link #splits}.
+     * After a restore, prepares a scan of the chain for coinbases that paid miners after the backup was taken, so that
+     * those balances are not paid twice; {@link #startPayments} starts it. A pool with a wallet needs no scan, because
+     * its coinbases never pay earlier balances. Call this after {@link #splits}.
      */
     public void checkCoinbases(CoinNode node, byte[] poolScript) {
         if (gate.ask(state -> state.restoreStatus().uncheckedSince()) == 0) {

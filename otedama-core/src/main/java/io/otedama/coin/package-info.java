@@ -4,12 +4,12 @@
  * the root package. Not exported.
  *
  * <pre>
- *   PoolBlocks, MergedBlocks -> CoinAccounting        found blocks enter the ledger
+ *   PoolBlocks, MergedBlocks -> CoinAccounting   found blocks enter the ledger
  *
- *   CoinAccounting -> BlockTracker    polls the chain for each block's status -> BlockRecord -> BooksGate
- *             -> PayoutRun       pays miners from the wallet
- *             -> DirectSplits    builds coinbases that pay miners directly
- *             -> LateBlocks      records blocks that the journal missed, weighed with PastLedger
+ *   CoinAccounting -> BlockTracker   polls the chain for each block's status -> BlockRecord -> BooksGate
+ *                  -> PayoutRun      pays miners from the wallet
+ *                  -> DirectSplits   builds coinbases that pay miners directly
+ *                  -> LateBlocks     records blocks that the journal missed, weighed with PastLedger
  *
  *   at start-up     PayoutSchemeChange journals a new payout scheme; LedgerWarnings reports what needs the operator
  *   without a pool  OfflineReplay recomputes the ledger; OfflineLedgerWriter appends to it; UnpaidCredits prepares a reversal

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 record Coinbases(CoinbaseSplitSource splits, @Nullable OwnerScripts ownerScripts) {
     /**
-     * Selects the outputs by the payout scheme and, after a restore, prepares the search for coinbases that the ledger
-     * lacks. The ledger must be open.
+     * Chooses the source of coinbase outputs for the payout scheme. After a restore, also prepares the scan for
+     * coinbase payouts that the backup lacks. The ledger must be open.
      *
      * @throws io.otedama.error.ConfigurationException if the pool needs an address of its own and has none
      */

@@ -172,7 +172,7 @@ final class EngineAssembly {
                 outcomes);
     }
 
-    /** What the steps that start the flow of jobs and shares have in common. */
+    /** The components shared by the startup steps that begin the flow of jobs and shares. */
     private record Mining(
             Network chain,
             ProofOfWork pow,

@@ -76,7 +76,7 @@ final class PoolHealthCheck implements AutoCloseable {
         this.ingress = ingress;
     }
 
-    /** Judges the work by these sources instead of by the node alone. */
+    /** Bases the work check on these sources instead of on the node alone. */
     void attach(SourceSwitch upstreams) {
         sources = upstreams;
     }

@@ -105,7 +105,7 @@ public final class PoolOutcomes implements AutoCloseable {
         Objects.requireNonNull(checks).evaluate();
     }
 
-    /** Returns what the failed checks mean for the accounts of a coin. */
+    /** Returns the issues that failed checks have found for the accounts of a coin. */
     public Map<String, List<AccountIssue>> issuesOf(String ticker) {
         OutcomeChecks running = checks;
         return running == null ? Map.of() : running.report().issuesByTicker().getOrDefault(ticker, Map.of());

@@ -5,7 +5,7 @@ import io.otedama.spi.PoolControl;
 import java.util.List;
 
 /**
- * What a pool offers once it has started.
+ * The coins, statistics and controls of a started pool.
  *
  * @param coins the primary coin, then the merge-mined coins in configuration order
  */

@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports what happens at the upstream pools as metrics, events and alarms. */
+/** Reports upstream pool activity as metrics, events and alarms. */
 final class UpstreamEvents implements SourceObserver {
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamEvents.class);
 

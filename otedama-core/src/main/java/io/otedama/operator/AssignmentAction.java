@@ -11,7 +11,7 @@ import io.otedama.spi.WalletReceipt;
 import java.time.LocalDate;
 import java.util.List;
 
-/** Shares an unassigned upstream payment over a range of days. */
+/** Distributes an unassigned upstream payment according to the work done in a range of days. */
 public record AssignmentAction(Assignment assignment) implements OperatorAction<ReceiptStatement> {
     @Override
     public ReceiptStatement preview(CoinLedger ledger) {

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Books a transaction with which the operator paid miners manually, so that those balances are not paid again. Its
+ * Records a transaction with which the operator paid miners manually, so that those balances are not paid again. Its
  * report is the total that the miners received.
  *
  * @param paid the base units that each account received

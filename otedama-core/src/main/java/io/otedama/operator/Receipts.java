@@ -14,11 +14,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Looks up the payments of upstream pools in a ledger, and explains how they were shared. */
+/** Looks up the payments of upstream pools in a ledger, and explains how they were distributed. */
 public final class Receipts {
     private Receipts() {}
 
-    /** Replays the journal from before the transaction was shared. */
+    /** Replays the journal from before the transaction was distributed. */
     public static List<ReceiptStatement> explain(OfflineReplay replay, Hash256 txid) {
         List<ReceiptStatement> statements = new ArrayList<>();
         OfflineReplay.Observer collect = (accounting, record, entries) -> {
@@ -36,7 +36,7 @@ public final class Receipts {
         return statements;
     }
 
-    /** Returns receipt receipt for each earnings account that the transaction paid. */
+    /** Returns one receipt for each earnings account that the transaction paid. */
     static List<Earnings.Receipt> find(Accounting accounting, Hash256 txid) {
         return accounting.earnings().accounts().stream()
                 .flatMap(account -> Stream.ofNullable(accounting.earnings().find(txid, account.address())))

@@ -8,7 +8,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutBook;
 import io.otedama.spi.WithdrawalRecord;
 
-/** Books money that the operator has taken out of the pool's wallet. */
+/** Records the operator's withdrawal from the pool's wallet. */
 public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<Withdrawal.Report> {
     @Override
     public Withdrawal.Report preview(CoinLedger ledger) {

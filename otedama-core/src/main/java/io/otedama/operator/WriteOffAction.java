@@ -9,7 +9,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Settles days of upstream work without money. */
+/** Writes off days of work that an upstream pool will never pay for. */
 public record WriteOffAction(WriteOff writeOff) implements OperatorAction<WriteOff.Report> {
     @Override
     public WriteOff.Report preview(CoinLedger ledger) {

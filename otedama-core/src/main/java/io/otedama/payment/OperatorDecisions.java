@@ -206,7 +206,7 @@ final class OperatorDecisions {
         return handled.size();
     }
 
-    /** Books a manual payment. The wallet may have sent it, so it is compared with the journal again. */
+    /** Records a manual payment. The wallet may have sent it, so it is compared with the journal again. */
     void bookHandPayment(Hash256 txid, Map<String, Long> paid, long deductedFee) {
         sends.forget(txid);
         new HandPayments(ledger).book(txid, paid, deductedFee);

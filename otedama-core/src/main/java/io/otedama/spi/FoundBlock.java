@@ -23,11 +23,11 @@ import java.util.List;
  *   coinbase with witness = version 4 | 00 01 | inputs, outputs | 01 20 (32 zero bytes) | lock time 4
  * </pre>
  *
- * @param header with the AuxPoW, if there is one
+ * @param header the header, followed by the AuxPoW, if there is one
  * @param coinbase serialised without witness
  * @param witness whether the coinbase carries the witness of a commitment
  * @param transactions all but the coinbase
- * @param mweb Litecoin's extension block; empty without
+ * @param mweb Litecoin's extension block; empty if there is none
  */
 @SuppressWarnings("ArrayRecordComponent") // Blocks are compared by hash, never by content.
 public record FoundBlock(

@@ -20,8 +20,8 @@ import java.nio.ByteBuffer;
  * 32      8       rejected shares
  * </pre>
  *
- * @param difficulty of the last credited share
- * @param lastSeenMillis when that share came, milliseconds since 1970
+ * @param difficulty the difficulty of the last credited share
+ * @param lastSeenMillis the time of that share, in epoch milliseconds
  * @param acceptedShares shares ever credited
  * @param rejectedShares shares ever rejected
  * @param firstLoginSeconds when the worker first logged in, in epoch seconds; 0 if that is not known

@@ -13,11 +13,10 @@ import org.jspecify.annotations.NullMarked;
  * gives shares at intervals exponentially distributed with mean d * 2^32 / H seconds.
  *
  * <pre>
- *   job           every jobInterval: the difficulty last proposed, clamped, is a message if it is new, and holds from
- *                 this job on
- *   flight        the miner hears of a job FLIGHT later and until then finds shares of the old one: these are
- *                 credited by their job's difficulty and not reported to the vardiff
- *   timer         every TIMER the session asks the vardiff, as it does after each share
+ *   job       every job interval, the last proposed difficulty is clamped, is sent if it changed, and applies from that job
+ *   latency   the miner receives a job NETWORK_DELAY_NS later and mines the old one until then; those shares are credited
+ *             at their job's difficulty and are not reported to vardiff
+ *   timer     the session consults vardiff every TIMER_INTERVAL_NS and after each share
  * </pre>
  */
 @NullMarked

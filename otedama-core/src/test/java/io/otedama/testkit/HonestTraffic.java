@@ -10,25 +10,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Simulates a pool of honest miners in ten-second steps, to measure the detectors' false alarm rate. What
- * it assumes of honest miners:
+ * Simulates a pool of honest miners in ten-second steps, to measure the detectors' false alarm rate. It makes these
+ * assumptions:
  *
  * <pre>
- *   who       machines at home, one address each; a farm of many names behind one address; a proxy of many accounts
- * behind one
- *             address; one name that many connections share
- *   shares    Poisson, one in 5 s and connection once vardiff has settled; it starts up to 50 times too easy, and
- * follows a
- *             hashrate that halves or doubles twice a day
- *   stale     a change of block every 10 minutes, exponential; a miner hears of it after 0.15 s (median, log-normal,
- * sigma 1), three
- *             of a hundred after 2 to 6 s; one change of twenty reaches everybody 8 s late (exponential)
- *   duplicate one share in 10,000; one in 500 of the two machines in a hundred whose firmware repeats itself
- *   low       a few after each rise of difficulty
- *   malformed after a reconnect half a share on average for a job that the pool does not know
- *   reconnect twice a day, away for 5 minutes (exponential), groups together; the pool itself starts again every
- * three days
- *   names     one login in 100 fails, for ever
+ *   miners     home miners with one address each; a farm with many workers behind one address; a proxy with many
+ *              accounts behind one address; one worker name shared by many connections
+ *   shares     Poisson, one per 5 s per connection once vardiff has settled; the difficulty starts up to 50 times too
+ *              low, and the hashrate halves or doubles twice a day
+ *   stale      a new block every 10 minutes (exponential), which reaches a miner after 0.15 s (median; log-normal,
+ *              sigma 1), or after 2 to 6 s for 3% of miners; 5% of blocks reach every miner 8 s late (exponential)
+ *   duplicate  one share in 10,000; one in 500 for the 2% of miners whose firmware repeats shares
+ *   low        a few low-difficulty shares after each difficulty increase
+ *   malformed  after a reconnect, on average half a share for a job that the pool does not know
+ *   reconnect  twice a day, offline for 5 minutes (exponential), a farm or proxy as a whole; the pool restarts every
+ *              three days
+ *   logins     1% of miners also keep trying a user name that is rejected
  * </pre>
  */
 @NullMarked

@@ -306,13 +306,14 @@ final class TemplateFeed implements TemplateSource {
     }
 
     /**
-     * Chooses the node that supplies templates. Nodes are preferred in the configured order:
+     * Chooses the node that supplies templates. Nodes are preferred in the configured order.
      *
-     * <pre>
-     *   keep the present one while it is usable and not stuck, and does not offer old work where another has newer,
-     *     unless one that is preferred to it has been good for returnAfter and is not behind;
-     *   otherwise the first usable that is not behind, else not stuck, else any usable; else nobody
-     * </pre>
+     * <p>The active node is kept while it is usable and not stuck, unless it is behind and its latest template was
+     * ignored as stale. A preferred node takes over once it has been healthy for {@code returnAfter} and is not behind.
+     * If the active node cannot be kept, the choice is the first usable node that is not behind, or else the first that
+     * is not stuck, or else any usable node.
+     *
+     * @return null if no node is usable
      */
     private @Nullable CoinDaemon choose() {
         long now = clock.nanoTime();

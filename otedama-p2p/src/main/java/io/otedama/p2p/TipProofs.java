@@ -129,9 +129,8 @@ final class TipProofs {
             Hash256 hash = proofCheck.blockHash(raw);
             height++;
             if (!header.previousBlock().equals(previous)) {
-                totalWork =
-                        null; // Older versions leave a gap after a long outage, so only the headers after the gap
-                              // count.
+                // Older versions leave a gap after a long outage, so only the headers after the gap count.
+                totalWork = null;
                 blocks.clear();
             }
             BigInteger knownWork = workUpTo(session, height, hash);
@@ -234,7 +233,7 @@ final class TipProofs {
             }
         }
 
-        /** Extends the headers down to this height, for a peer that knows no later block. */
+        /** Fetches older headers back to this height, for a peer whose tip is that far behind. */
         void extendTo(int height) {
             if (height < lowestNeeded) {
                 lowestNeeded = height;

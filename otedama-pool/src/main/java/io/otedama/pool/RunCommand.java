@@ -66,12 +66,12 @@ final class RunCommand extends PoolCommand {
      * immediately if it is not in use.
      *
      * <pre>
-     *   that one   serves --------------------------------&gt; SIGTERM, drains, ends
-     *   this one   checks that it could start, is ready -----/              \--&gt; opens the data, serves
+     *   old pool   serves miners -----------------&gt; SIGTERM, drains, exits
+     *   new pool   passes its startup checks -----/                  \--&gt; opens the data directory, serves miners
      * </pre>
      *
-     * @return false when a stop signal came before
-     * @throws PoolException when this one would not start; the other goes on
+     * @return false if a stop signal arrived first
+     * @throws PoolException if the new pool fails its startup checks; the old pool then keeps running
      */
     private boolean takeOverDataDirectory(PoolSettings settings) throws InterruptedException {
         StopSignal stop = stopSignal();

@@ -115,7 +115,7 @@ class ReorgIT {
     }
 
     /**
-     * Orphans blocks for good. Until the new branch is two blocks ahead, a block that the pool has seen in the chain
+     * Orphans blocks permanently. Until the new branch is two blocks ahead, a block that the pool has seen in the chain
      * may return.
      */
     private void orphanBlocks(int depth) {

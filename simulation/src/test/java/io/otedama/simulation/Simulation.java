@@ -223,7 +223,7 @@ final class Simulation {
         }
     }
 
-    /** Goes on for a payout interval after everybody is paid, because a second payment would come that late. */
+    /** Continues for a payout interval after everybody is paid, because a second payment would come that late. */
     private void settle() {
         world.fleet().stop();
         int start = world.step();

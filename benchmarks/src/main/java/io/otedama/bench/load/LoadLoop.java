@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * One event loop of the load generator, with its miners and counters. Confined to that loop's thread.
  *
  * <pre>
- *   paced      due times at even distances -> the next miner with room -> one write per miner and turn
- *              a share that has to wait keeps its due time: that is what its latency counts from
- *   saturating every answer is followed by a submit, sent with all others of the same read
+ *   paced       shares fall due at even intervals and go to the next miner with a free slot, in one write per miner
+ *               and loop iteration; a delayed share keeps its due time, from which its latency is measured
+ *   saturating  every response triggers a new submit; the submits for one read are written together
  * </pre>
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The futures of the timers are not needed.

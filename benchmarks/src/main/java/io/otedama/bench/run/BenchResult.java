@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  *
  * <pre>
- *   {"name": …, "date": "2026-01-31T12:00:00Z", "commit": …, "machine": {…}, "parameters": {…}, "numbers": {…}, "failed": why, if it did}
+ *   {"name": …, "date": "2026-01-31T12:00:00Z", "commit": …, "machine": {…}, "parameters": {…}, "numbers": {…},
+ *    "failed": the reason, only if the run failed}
  * </pre>
  */
 public final class BenchResult {

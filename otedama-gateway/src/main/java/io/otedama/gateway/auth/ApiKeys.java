@@ -99,7 +99,7 @@ public final class ApiKeys {
      * Verifies a key.
      *
      * @param text the complete key, as in {@link CreatedKey#key}
-     * @throws RefusedException if it is not a valid key
+     * @throws InvalidCredentialException if it is not a valid key
      */
     public Caller verify(String text) {
         String id = idOf(text);

@@ -117,7 +117,7 @@ public final class Authenticator {
 
     /**
      * @param credential an API key or a token
-     * @throws RefusedException if it is invalid
+     * @throws InvalidCredentialException if it is invalid
      */
     public Caller verify(String credential) {
         return credential.startsWith(ApiKeys.PREFIX)

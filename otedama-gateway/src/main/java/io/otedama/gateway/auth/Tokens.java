@@ -220,7 +220,7 @@ public final class Tokens {
     /**
      * Verifies a token.
      *
-     * @throws RefusedException if this pool did not issue it, or it is not currently valid
+     * @throws InvalidCredentialException if this pool did not issue it, or it is not currently valid
      */
     public Caller verify(String text) {
         if (text.length() > MAX_CHARS) {

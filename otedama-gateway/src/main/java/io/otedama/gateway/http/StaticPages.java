@@ -29,7 +29,7 @@ public final class StaticPages {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._-]{0,63}");
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
-    /** Of libraries, by the name they are served under. */
+    /** The resource paths of third-party libraries, by the name they are served under. */
     private static final Map<String, String> LIBRARIES =
             Map.of("uplot.min.js", UPLOT + "uPlot.iife.min.js", "uplot.min.css", UPLOT + "uPlot.min.css");
 

@@ -3,11 +3,11 @@
  * call the pool or its store run on a few worker threads with a bounded queue.
  *
  * <pre>
- *   connection --> ConnectionWatch     how many, and how long a request may take to arrive
- *   request    --> RequestLimit        how often from one address                        429
- *              --> OriginRule          whether another site's page sent it               403
- *              --> FailureThrottle     whether that address is guessing                  429
- *              --> RequestPools        bounded; when it is full                          503
+ *   connection --> ConnectionWatch     limits connections, and the time to receive a request
+ *   request    --> RequestLimit        limits the request rate per address               429
+ *              --> OriginRule          rejects cross-origin requests                     403
+ *              --> FailureThrottle     throttles addresses that guess credentials        429
+ *              --> RequestPools        rejects requests when its queue is full           503
  *                    Authenticator --> AccessRule --> ApiRoute's handler --> Reply       401, 403, …
  *              &lt;-- ReplyWriter         JSON, ETag, 304, problem+json, security headers
  * </pre>

@@ -3,8 +3,8 @@
  * real links.
  *
  * <pre>
- *   Simulation       clock, events, latency, loss, partition; the same seed gives the same course
- *     SimulatedPool  the ProtocolContext and the key of one pool; it stops, comes back, moves
+ *   Simulation       clock, events, latency, loss, partition; the same seed gives the same run
+ *     SimulatedPool  the ProtocolContext and the key of one pool; it can stop, restart and change its address
  * </pre>
  */
 @NullMarked

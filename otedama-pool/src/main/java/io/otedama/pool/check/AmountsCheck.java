@@ -36,11 +36,11 @@ final class AmountsCheck {
     }
 
     /**
-     * Whether the deposit of a scheme that bears the risk, such as {@code pps}, is likely to last. A pool with fee f and a reserve that is worth n
-     * blocks loses all of it some day with a probability of exp(-2fn).
+     * Warns if the reserve of a scheme such as {@code pps}, where the pool bears the variance, is likely to run out.
+     * With fee f and a reserve worth n blocks, the probability of ruin is exp(-2fn).
      *
-     * @param network that the daemons are on; null when none has told
-     * @param nextSubsidy as {@link CoinCheck#nextSubsidy}
+     * @param network the nodes' chain; null if no node has reported it
+     * @param nextSubsidy see {@link CoinCheck#nextSubsidy}
      */
     void checkReserve(@Nullable Network network, ToLongFunction<Network> nextSubsidy) {
         PayoutTerms terms = settings.payout();

@@ -178,7 +178,7 @@ final class BitcoinCheck implements CoinCheck {
         try (JsonRpcClient client = new JsonRpcClient(node, RpcLimits.DEFAULT)) {
             return new RpcRights(client).takesFullBlocks(network);
         } catch (NodeException e) {
-            return true; // a node that cannot be asked is named elsewhere
+            return true; // an unreachable node is reported elsewhere
         }
     }
 

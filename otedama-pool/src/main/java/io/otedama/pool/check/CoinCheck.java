@@ -42,7 +42,7 @@ sealed interface CoinCheck permits BitcoinCheck, FamilyCheck {
     /** Returns the subsidy of the chain's next block in base units, or 0 if no node reports the height that it needs. */
     long nextSubsidy(Network chain);
 
-    /** Checks what lies between the pool and its nodes, such as reverse proxies, if the family has any such setting. */
+    /** Checks the connections to the nodes, including reverse proxies, if the family has settings for them. */
     default void checkConnections(@Nullable Network chain) {}
 
     /** Checks that the nodes publish block notifications where the settings expect them, unless they are polled. */

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * never broadcast.
  */
 final class ReplacementCheck {
-    /** The maximum number of mempool transactions to inspect. On most chains one of that many is replaceable. */
+    /**
+     * The maximum number of mempool transactions to inspect. On most chains, a sample of this size includes a
+     * replaceable transaction.
+     */
     private static final int MAX_INSPECTED = 100;
 
     /** {@code MAX_BIP125_RBF_SEQUENCE}. */

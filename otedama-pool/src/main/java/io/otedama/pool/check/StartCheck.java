@@ -115,9 +115,10 @@ public final class StartCheck {
     }
 
     /**
-     * What a pool would stumble over hours after its start: {@code check} refuses because of it, {@code run} warns.
+     * Checks for problems that would surface only hours after the start. They make {@code check} fail, while {@code
+     * run} only warns.
      *
-     * @param network that the daemons are on; null when none has told
+     * @param network the nodes' chain; null if no node has reported it
      */
     public void checkLatentProblems(@Nullable Network network) {
         new ListenCheck(settings).checkLoopbackNames(hints);

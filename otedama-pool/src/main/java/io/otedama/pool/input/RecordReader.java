@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   limits:                     StratumLimits(
- *     idleMillis: 600000   --&gt;      int idleMillis, …)     the type says how the value is written
+ *     idleMillis: 600000   --&gt;      int idleMillis, …)     the Java type determines the syntax
  * </pre>
  */
 final class RecordReader {

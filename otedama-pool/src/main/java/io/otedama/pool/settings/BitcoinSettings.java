@@ -93,7 +93,7 @@ public record BitcoinSettings(
         return new BitcoinSettings(nodes, zmq, templateProvider, emptyBlocks, other);
     }
 
-    /** The address of a plug-in's coin shows that the operator forgot {@code family}. */
+    /** Detects a missing {@code family} key from an address that belongs to a plug-in's coin. */
     @Override
     public void validate(Section root, @Nullable String poolAddress) {
         if (poolAddress != null && root.has("nodes")) {
@@ -106,7 +106,7 @@ public record BitcoinSettings(
         }
     }
 
-    /** Many Bitcoin-like chains share their address formats, so only a node can say. */
+    /** Many Bitcoin-like chains share their address formats, so only a node can identify the chain. */
     @Override
     public Optional<Network> expectedChain(@Nullable String poolAddress) {
         return Optional.empty();

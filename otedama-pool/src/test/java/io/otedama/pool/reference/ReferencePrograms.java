@@ -86,7 +86,7 @@ final class ReferencePrograms implements AutoCloseable {
                 """.formatted(port, mode, pool.sv2PublicKey().orElseThrow(), poolPort, poolPort, user);
         PoolProcess client = startServer("jd_client_sv2", settings, provider, soloAddress);
         // Its second set of constraints follows the pool's first token. An earlier template would be announced twice,
-        // and in coinbase-only mode each tip before the first miner costs the client one of its two tokens for good.
+        // and in coinbase-only mode each tip before the first miner permanently costs the client one of its two tokens.
         provider.awaitConstraints(2);
         provider.announceTip();
         return client;

@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
  * Confined to the swarm's thread.
  *
  * <pre>
- *   open -&gt; onConnected -&gt; onTick … onAnswer/onNotice … -&gt; end, by either side -&gt; after a pause open
- *   when the soak is over: stay() ? no new requests, all open ones must be answered : hang up
+ *   connect -&gt; onConnected -&gt; onTick … onResponse/onNotification … -&gt; either side closes -&gt; pause -&gt; connect
+ *
+ *   at the end: a peer that mustStayConnected() stops sending and awaits its responses; any other disconnects
  * </pre>
  */
 abstract class Peer {

@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
  * Connects, gets work, and disconnects in one of several ways.
  *
  * <pre>
- *   STORMING   leaves as soon as it has work and comes back at once
- *   IN_FLIGHT  submits some shares and leaves at once or a moment later, answers under way
- *   IDLE       gets work and says nothing more; that is its right
+ *   STORMING   disconnects as soon as it has work, and reconnects at once
+ *   IN_FLIGHT  submits some shares and disconnects at once or a moment later, with responses still pending
+ *   IDLE       gets work and then sends nothing, which is allowed
  * </pre>
  */
 final class ShortLivedMiner extends MinerPeer {

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * Runs all peers on one thread with one selector. The thread always stops at its deadline.
  *
  * <pre>
- *   start -&gt; soaking … settle() -&gt; peers stop asking; awaitSettled() -&gt; all is answered -&gt; close()
+ *   start -&gt; soak -&gt; settle(): no new requests -&gt; awaitSettled(): every response has arrived -&gt; close()
  * </pre>
  */
 final class Swarm implements AutoCloseable {

@@ -5,8 +5,8 @@
  * <pre>
  *   SoakIT -&gt; Pool + StratumServer + CoreNode -&gt; RegtestServer &lt;- BlockMaker
  *      \-&gt; Swarm (one selector thread) -&gt; Peer … -&gt; Wire (socket)
- *                                          |-&gt; Requests (each is answered once)
- *                                          \-&gt; Tally (what this peer believes it was credited)
+ *                                          |-&gt; Requests (each gets exactly one response)
+ *                                          \-&gt; Tally (the credited shares, as this peer counted them)
  *   afterwards: Audit compares the tallies with journal and snapshot; Resources looks for leaks
  * </pre>
  */

@@ -7,18 +7,18 @@
  *        | JSON-RPC over loopback HTTP
  *   RegtestServer (auth, limits, faults) -> rpc.RpcMethods -> MiningCalls, ChainCalls, WalletCalls, ...
  *        |
- *   RegtestChain                 the chain's own miner (BlockForge), the one lock, waiting, listeners
+ *   RegtestChain                 the built-in miner (BlockForge), the chain's lock, waiters, listeners
  *        |
  *   ChainState                   everything below is guarded by that lock
  *        |-- BlockTree           known headers; validates a block in Bitcoin Core's order
  *        |     |-- BlockRules, TransactionRules, WitnessCommitment
- *        |     `-- BestChain     most work wins; reorganises; knows where each transaction is
+ *        |     `-- BestChain     follows the most work, reorganises, and indexes transactions
  *        |           `-- CoinSet (unspent outputs, undo)
  *        |-- Mempool             mempool transactions, parents first
- *        |     `-- SyntheticTraffic   makes them, from a seed
+ *        |     `-- SyntheticTraffic   generates them from a seed
  *        |-- BlockPlan           the next block, as a template or for the forge
- *        |-- RegtestWallet       keys, locked coins, what was sent; WalletLock: its passphrase
- *        `-- ChainLog            what must outlive the process; ChainState replays it at the start
+ *        |-- RegtestWallet       keys, locked UTXOs, sent transactions; WalletLock: its passphrase
+ *        `-- ChainLog            the persistent state, which ChainState replays at startup
  * </pre>
  *
  * <p>{@link io.otedama.node.regtest.UncheckedChain} serves the same RPC methods without validation, as the benchmarks'

@@ -4,12 +4,12 @@
  * <p>Each field is given as its byte offset, its name and its size in bytes.
  *
  * <pre>
- *   file    0 "OTEDENCR" 8 | 8 salt 32 | 40 proof of the key 32 | 72 blocks
+ *   file    0 "OTEDENCR" 8 | 8 salt 32 | 40 key check 32 | 72 blocks
  *   block   nonce 12 | 8,192 bytes, AES-256-GCM | tag 16, also over the number of the block, big endian 8
  *   The last block is always shorter than the others, or empty, so a truncated file is detected.
  *
- *   key of the file    HMAC-SHA256(key, "file" salt)
- *   proof of the key   HMAC-SHA256(key, "proof" salt)
+ *   file key    HMAC-SHA256(key, "file" salt)
+ *   key check   HMAC-SHA256(key, "proof" salt)
  * </pre>
  */
 @NullMarked

@@ -12,7 +12,7 @@
  *     texts    length in bytes 2, UTF-8
  *
  *   A save writes and fsyncs guard.bin.new, renames it to guard.bin and fsyncs the directory.
- *   load:    wrong length, magic, CRC or content: renamed to guard.bin.damaged-(time), and the pool begins without it
+ *   load:    wrong length, magic, CRC or content: renamed to guard.bin.damaged-(time), and the store starts empty
  * </pre>
  */
 @NullMarked

@@ -14,17 +14,17 @@ import java.util.Map;
  * reassembles the records. Not thread-safe.
  *
  * <pre>
- *   RUNS         shares before each other record, and those after the last one
- *   RECORDS      all other records, whole
- *   TIME         of each share: difference to the share before
- *   WORKER       lowest byte
- *   WORKER_HIGH  the rest
- *   HASH_LENGTH  bytes of the hash up to the last one that is not 0
- *   HASH         these bytes
- *   CHANGES      which of the following differ from what is expected
- *   CHANGED      JOB: difference to the share before; BITS, if not those of the share before; FLAGS, if any;
- *                TARGET: its index in TARGETS, if not that of the worker's last share
- *   TARGETS      work and difficulty as records have them, each once
+ *   RUNS         the number of shares before each non-share record, and after the last one
+ *   RECORDS      the non-share records, unchanged
+ *   TIME         each share's time, as a delta from the previous share
+ *   WORKER       the lowest byte of the worker id
+ *   WORKER_HIGH  its remaining bytes
+ *   HASH_LENGTH  the length of the hash without its trailing zero bytes
+ *   HASH         the hash without those bytes
+ *   CHANGES      flags for the values that are present in CHANGED
+ *   CHANGED      JOB: a delta from the previous share; BITS, if they differ from the previous share's; FLAGS, if any;
+ *                TARGET: its index in TARGETS, if it differs from that of the worker's last share
+ *   TARGETS      each distinct pair of work and difficulty, encoded as in a record
  * </pre>
  *
  * <p>Offsets are those of {@link ShareRecord} format 1, which never change. A share in any other format is stored

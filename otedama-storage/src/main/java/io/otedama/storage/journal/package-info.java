@@ -6,15 +6,15 @@
  *
  * <pre>
  *   DIRECTORY/  LOCK                        held by the one process that writes
- *               DURABLE                     how far the writer got, for readers (never fsynced, never trusted alone)
+ *               DURABLE                     the writer's progress, for readers (never fsynced, never trusted alone)
  *               RESTORED                    only in a copy: the sequence of the last record that was copied, as text
- *               00000000000000000001.archive    what a closed segment becomes when no start needs it; named by its first sequence
+ *               00000000000000000001.archive    a compressed segment that startup no longer needs; named by its first sequence
  *               00000000000000524288.seg        a segment; the last one grows, every earlier one is complete
  *               ….new                           incomplete; valid once it is renamed
  *
  *   segment   header 64 | frame … | zeros up to the preallocated size
  *   header     0 magic 8 | 8 format version 4 | 12 salt 4 | 16 first sequence 8 | 24 void from 8 (0: nothing)
- *             32 created 8 (ms since 1970) | 40 1: its archive cuts hashes 4 | 44 zero 16 | 60 CRC32C of 0..59
+ *             32 created 8 (ms since 1970) | 40 1: its archive truncates hashes 4 | 44 zero 16 | 60 CRC32C of 0..59
  *             the same in every format version; the frames are what may change
  *   frame      0 CRC32C 4, xor salt, of all that follows | 4 lag 4 | 8 record (length 4, type, …, sequence 8, …) | zeros
  *             up to a multiple of 8
@@ -25,7 +25,7 @@
  *
  * <pre>
  *   archive   header 96 | block …
- *   header     0 magic 8 | 8 format version 4 | 12 1: hashes are cut 4 | 16 first, last sequence 16 | 32 void from 8
+ *   header     0 magic 8 | 8 format version 4 | 12 1: hashes are truncated 4 | 16 first, last sequence 16 | 32 void from 8
  *             40 its segment was created 8 | 48 time of the first, last record 16 | 64 shares, other records 16
  *             80 zero 12 | 92 CRC32C of 0..91
  *   block      0 CRC32C 4 of all that follows | 4 packed length 4 | 8 length 4 | 12 records 4 | 16 first sequence 8
@@ -47,7 +47,7 @@
  *                                                  |
  *                                            SegmentCatalog &lt;- SegmentCursor -> FrameReader or ArchiveReader -> JournalFile
  *   SegmentArchiver, its own thread: N.seg -> ArchiveWriter (ArchiveColumns) -> N.archive
- *   JournalReader (another process, a command) -> the same cursors, over what DURABLE and the files say
+ *   JournalReader (another process, a command) -> the same cursors, up to the position that DURABLE and the files show
  * </pre>
  */
 @NullMarked

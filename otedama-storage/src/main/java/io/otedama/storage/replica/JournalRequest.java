@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Each field is given as its byte offset, its name and its size in bytes.
  *
  * <pre>
- *   request   0 letter of the kind 1 | 1 position 8 | 9 name of a file
- *   response  0 1: as follows, 0: there is no such file | 1 …
- *   FILES      names, one a line
- *   SIZE       8
- *   BYTES      of the file from the position on, up to {@link #MAX_READ_BYTES}
- *   RECORDS    {@link AppliedMark} 24 | {@link BatchEntry} with the records from that sequence on; without any at the end
- *   NOTE       nothing more; the name is the note
- *   REPORT     the {@link ReplicaReport} of the responding node, from byte 0 on; the name is the requester's
+ *   request   0 kind, as a letter 1 | 1 position 8 | 9 file name
+ *   response  0 status 1 (1: found, 0: no such file) | 1 body, depending on the kind:
+ *
+ *   FILES      the file names, one per line
+ *   SIZE       the file's size 8
+ *   BYTES      the file's content from the position on, up to {@link #MAX_READ_BYTES}
+ *   RECORDS    {@link AppliedMark} 24 | {@link BatchEntry} with the records from that sequence on; none at the journal's end
+ *   NOTE       empty; the request's name field holds the note
+ *   REPORT     the responding node's {@link ReplicaReport}, from byte 0 on; the name field holds the requester's name
  * </pre>
  */
 record JournalRequest(Kind kind, long position, String name) {

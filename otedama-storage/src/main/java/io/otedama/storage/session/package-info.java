@@ -10,7 +10,7 @@
  *     worker:  name length 1 | name, ASCII | WorkerState 40
  *
  *   sync:   writes and fsyncs sessions.dat.part, renames it to sessions.dat and fsyncs the directory
- *   open:   wrong length, magic, CRC or content: renamed to sessions.dat.damaged-(time), and the pool begins without
+ *   open:   wrong length, magic, CRC or content: renamed to sessions.dat.damaged-(time), and the store starts empty
  *   LOCK:   sessions.dat.lock, held by the operating system for one store at a time
  * </pre>
  */

@@ -13,7 +13,7 @@
  *     chain: length 4, ASCII | ticker: length 4, ASCII | format of its ledger 4 | its ledger: length 4, bytes
  *
  *   save:   writes and fsyncs snapshot.new, renames it to (sequence).snap and fsyncs the directory
- *   load:   wrong length, magic, CRC, SHA-256 or content: refused with file and reason; the file stays until it is deleted
+ *   load:   wrong length, magic, CRC, SHA-256 or content: rejected with file name and reason; the file stays until it is deleted
  * </pre>
  */
 @NullMarked

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *                                                     slot   {@link DayEvents} | job | 6 shares of each miner, at random
  * </pre>
  *
- * A journal of the product has marks of the books beside, one for each snapshot.
+ * A real journal also has one SNAPSHOT record for each ledger snapshot.
  */
 public final class SteadyJournal implements JournalSource {
     /** The number of slots in a day. */

@@ -18,7 +18,7 @@ import java.util.zip.Deflater;
  *
  * <pre>
  *   lengths, RUNS, RECORDS, first of TIME | TIME … CHANGES | first of CHANGED | CHANGED, TARGETS
- *   anew                                  | once           | anew             | once
+ *   compressed for each day               | reused         | for each day     | reused
  * </pre>
  */
 final class DayBlock {

@@ -37,12 +37,12 @@ import org.jspecify.annotations.Nullable;
  * {@link #currentJob}.
  *
  * <pre>
- *   start: configure, subscribe ---------------- pipelined: authorize at once
- *   subscribe answered: (extranonce.subscribe) (suggest_difficulty) authorize
- *   subscribe and authorize answered: ready; the difficulty and job that came early are delivered now
+ *   on connect            configure, subscribe; also authorize if the handshake is pipelined
+ *   subscribe response    (extranonce.subscribe) (suggest_difficulty) authorize
+ *   both responses        ready; a difficulty and a job that arrived early are delivered now
  *
- *   set_difficulty, set_extranonce   count from the next notify on
- *   set_version_mask                 counts at once: the current job is replaced by one with the new mask
+ *   set_difficulty, set_extranonce   apply from the next notify
+ *   set_version_mask                 applies at once: the current job is replaced by one with the new mask
  * </pre>
  *
  * The response to {@code mining.configure} is processed whenever it arrives and is never waited for, because some

@@ -12,7 +12,7 @@ import org.agrona.collections.IntArrayList;
  * <pre>
  *   token  Long.MIN_VALUE        no id: no response
  *          Long.MIN_VALUE + 1+i  slot i
- *          everything else       the id itself (at most 18 digits, so the ranges cannot meet)
+ *          everything else       the id itself (at most 18 digits, so the ranges cannot overlap)
  * </pre>
  */
 final class IdTable {

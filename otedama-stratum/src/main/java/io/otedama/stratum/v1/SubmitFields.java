@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   worker        as it was authorized
- *   job id        lower-case hex without leading zeros, as it was sent; anything else is no job of ours (-1)
+ *   job id        lower-case hex without leading zeros, as it was sent; anything else is an unknown job (-1)
  *   extranonce2   hex of either case, 1 to 8 whole bytes (the engine checks the exact size); leading blanks are zeros
  *   ntime         exactly 8 hex digits of either case
  *   nonce         the same, or without its leading zeros

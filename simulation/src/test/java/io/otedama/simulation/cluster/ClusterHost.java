@@ -139,7 +139,7 @@ public final class ClusterHost implements Host {
         leader.stop();
     }
 
-    /** Kills the leader. If the others can go on without it, it stays down for a while. */
+    /** Kills the leader. If the other nodes can continue without it, it stays down for a while. */
     @Override
     public synchronized void kill() {
         if (!isUp()) {

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /**
  * A wallet that forgets whom it has paid. That matters once the journal has lost a payment too: the operator then asks
- * the miners what they have received, and books it by hand.
+ * the miners what they have received, and records it manually.
  */
 final class LostPayees implements Feature {
     private static final Pattern BOOKING = Pattern.compile("`payout paid ([0-9a-f]{64})`");

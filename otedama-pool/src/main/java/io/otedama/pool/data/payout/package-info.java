@@ -5,7 +5,7 @@
  * <pre>
  *   plan, status                                LedgerDataCommand: read only
  *   run, cancel, raise, book, ignore            PayingCommand: DIR/journal --OfflinePayouts--&gt; wallet
- *   paid                                        ActionCommand: books a manual payment, on a running pool too
+ *   paid                                        ActionCommand: records a manual payment, on a running pool too
  * </pre>
  */
 @NullMarked

@@ -3,10 +3,10 @@
  * {@code stratum.client}, {@code v2.frame}, {@code v2.message} and {@code v2.noise}.
  *
  * <pre>
- *   ClientLink (opening, time-outs, the end)
+ *   ClientLink (connecting, time-outs, closing)
  *       ^
  *   MessageLink   in    socket -&gt; Handshake, once -&gt; FrameDecoder -&gt; MessageReader -&gt; onMessage
- *                 out   send -&gt; sealed -&gt; socket
+ *                 out   send -&gt; encryption -&gt; socket
  * </pre>
  */
 @NullMarked

@@ -17,7 +17,7 @@ import java.util.List;
  *     | AllocateMiningJobToken             |  -&gt; .Success: token, outputs
  *     | DeclareMiningJob                   |  -&gt; .Success | .Error
  *     |-----------------------------------&gt;|
- *     |    ProvideMissingTransactions      |  -&gt; answered by .Success
+ *     |    ProvideMissingTransactions      |  -&gt; .Success
  *     |&lt;-----------------------------------|
  *     | PushSolution                       |
  *     |-----------------------------------&gt;|

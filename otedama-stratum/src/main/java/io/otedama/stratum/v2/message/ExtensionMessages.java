@@ -5,7 +5,7 @@ package io.otedama.stratum.v2.message;
  *
  * <pre>
  *   client                          server
- *     | RequestExtensions            |  -&gt; .Success | .Error | nothing: not known there
+ *     | RequestExtensions            |  -&gt; .Success | .Error | no response if unsupported
  *     |-----------------------------&gt;|
  * </pre>
  */

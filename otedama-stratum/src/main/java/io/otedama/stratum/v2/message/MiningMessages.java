@@ -22,7 +22,7 @@ import java.util.List;
  *     |   SetExtranoncePrefix, SetGroupChannel    |
  *     |&lt;------------------------------------------|
  *     | SubmitSharesStandard|Extended             |  -&gt; SubmitShares.Success (many) | .Error (one)
- *     | UpdateChannel, SetCustomMiningJob         |  -&gt; their answers
+ *     | UpdateChannel, SetCustomMiningJob         |  -&gt; their responses
  *     |------------------------------------------&gt;|
  *     |   CloseChannel, both ways                 |
  * </pre>

@@ -24,7 +24,7 @@ import org.bouncycastle.crypto.params.ParametersWithIV;
  * messages are shorter.
  *
  * <p>Plaintext and ciphertext may be the same array at the same offset; other overlaps are not allowed. The tag is
- * checked before anything is deciphered, in constant time. Not thread-safe.
+ * checked before anything is decrypted, in constant time. Not thread-safe.
  */
 final class ChaChaPoly {
     static final int KEY_BYTES = 32;
