@@ -126,11 +126,11 @@
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.quick>
     <test.jvm.args />
     <test.day>-Dotedama.lastDay=2026-12-22</test.day> <!-- pins the date, so that ageing chain definitions cannot break the tests -->
-    <!-- how many JVMs share the test classes of a module: many tests wait, for a daemon or a limit of time -->
+    <!-- forked test JVMs per module; many tests spend their time waiting for a daemon or a timeout -->
     <test.forks>2</test.forks>
-    <!-- unit tests do not wait, and other modules are built meanwhile: another JVM would only have to warm up as well -->
+    <!-- unit tests do not wait, and other modules build in parallel, so a second fork would only add warm-up time -->
     <test.unit.forks>1</test.unit.forks>
-    <!-- what tests print goes to target/…-reports/CLASS-output.txt: a build shows what fails -->
+    <!-- test output goes to target/…-reports/CLASS-output.txt, so that failures stand out in the build log -->
     <test.output.file>true</test.output.file>
     <!-- shared test logging and timeouts; not packaged in any jar -->
     <test.settings>${maven.multiModuleProjectDirectory}/otedama-core/src/test/resources</test.settings>
@@ -140,9 +140,9 @@
     <javadoc.classpath>true</javadoc.classpath>
     <!-- further warnings that a module disables, each preceded by a comma -->
     <lint.more />
-    <!-- every warning is an error with the JDK that the project is checked with; later ones know others -->
+    <!-- warnings fail the build only on the JDK that the project is checked with, because later JDKs add new ones -->
     <warnings.fail>false</warnings.fail>
-    <!-- a quarter of the time of all checks: about libraries, annotations and comments that are nowhere in the sources -->
+    <!-- checks for libraries, annotations and comments that the sources never use; they take a quarter of Error Prone's time -->
     <errorprone.absent>
       -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:ChainedAssertionLosesContext:OFF
       -Xep:CheckNotNullMultipleTimes:OFF -Xep:CloseableProvides:OFF -Xep:CompileTimeConstant:OFF
@@ -223,7 +223,7 @@
         <version>${resilience4j.version}</version>
       </dependency>
       <dependency>
-        <!-- a parser of the text format that is not the writer's own; its binary format is not needed -->
+        <!-- an independent parser for the Prometheus text format; its support for the binary format is not needed -->
         <groupId>org.hawkular.agent</groupId>
         <artifactId>prometheus-scraper</artifactId>
         <version>${prometheus.scraper.version}</version>
@@ -557,7 +557,7 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- for every jar. From a copy, or an IDE would take the whole checkout for resources -->
+        <!-- copies the licence for every jar; without the copy, an IDE would treat the whole checkout as a resource directory -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
@@ -622,8 +622,8 @@
             <id>default-testCompile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- all that is surely an error, and of the rest what lets a test pass or fail by mistake: tests are many, and
-                     every check costs time. Null is checked in the main sources only: tests hand over nulls on purpose -->
+                <!-- to save time, tests get only the error-level checks and those that catch a test passing or failing by mistake.
+                     NullAway runs on the main sources only, because tests pass nulls on purpose -->
                 <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF ${errorprone.absent} ${errorprone.tests}</arg>
               </compilerArgs>
             </configuration>
@@ -669,7 +669,7 @@
           </additionalClasspathElements>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>${test.output.file}</redirectTestOutputToFile>
-          <!-- results come over a loopback socket: what a test or a library prints cannot disturb them -->
+          <!-- results come over a loopback socket, so output from a test or a library cannot corrupt them -->
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory" />
         </configuration>
       </plugin>
@@ -688,7 +688,7 @@
           <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>${test.output.file}</redirectTestOutputToFile>
-          <!-- results come over a loopback socket: what a test or a library prints cannot disturb them -->
+          <!-- results come over a loopback socket, so output from a test or a library cannot corrupt them -->
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory" />
         </configuration>
         <executions>
@@ -864,7 +864,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- what goes with the jars; otedama-bom signs it, and says where it goes -->
+      <!-- the artifacts published with the jars; otedama-bom configures their signing and destination -->
       <id>release</id>
       <build>
         <plugins>
@@ -918,7 +918,7 @@
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <legacyMode>${javadoc.classpath}</legacyMode>
-              <detectOfflineLinks>false</detectOfflineLinks> <!-- they would lead to pages below the project's address -->
+              <detectOfflineLinks>false</detectOfflineLinks> <!-- such links would point to pages under the project's URL -->
             </configuration>
             <executions>
               <execution>
@@ -934,7 +934,7 @@
             <version>${cyclonedx.plugin.version}</version>
             <configuration>
               <outputFormat>json</outputFormat>
-              <includeBomSerialNumber>false</includeBomSerialNumber> <!-- it is random -->
+              <includeBomSerialNumber>false</includeBomSerialNumber> <!-- random, so it would differ between builds -->
               <skipNotDeployed>false</skipNotDeployed>
             </configuration>
             <executions>

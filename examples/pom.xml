@@ -14,7 +14,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <!-- where image, Debian package and SBOM are written to -->
+    <!-- output directory for the image, the Debian package and the SBOM -->
     <packages>${project.build.directory}</packages>
     <distribution>${project.build.directory}/otedama</distribution>
     <!-- the JDK's HTTP server reads this once per JVM; without it every response of a test node waits 40 ms -->
@@ -312,7 +312,7 @@
               </extraDirectories>
               <containerizingMode>packaged</containerizingMode>
               <container>
-                <!-- plug-ins come last: what their jars bring along replaces nothing of the pool -->
+                <!-- plug-ins come last on the class path, so that their jars cannot override the pool's classes -->
                 <entrypoint>
                   <arg>java</arg>
                   <arg>--add-exports=java.base/jdk.internal.module=ALL-UNNAMED</arg>
@@ -479,7 +479,7 @@
       </build>
     </profile>
     <profile>
-      <!-- with the modules' jars everything else goes into one directory; the root pom says how -->
+      <!-- writes the packages to the release directory, next to the modules' jars; see the root POM -->
       <id>release</id>
       <properties>
         <packages>${release.directory}</packages>

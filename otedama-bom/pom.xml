@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The parent of otedama-parent, not its child: whoever imports this would get the versions of all libraries, too.
-       So all that is published has its address, its licence and its signature from here. -->
+  <!-- The parent of otedama-parent, not its child: otherwise importing this BOM would also pin every third-party library.
+       All published artifacts therefore inherit their URL, licence and signing configuration from here. -->
   <groupId>io.otedama</groupId>
   <artifactId>otedama-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
@@ -142,7 +142,7 @@
 
   <profiles>
     <profile>
-      <!-- all that is published, in target/release: docs/releasing.md -->
+      <!-- stages all published artifacts in target/release; see docs/releasing.md -->
       <id>release</id>
       <properties>
         <release.directory>${maven.multiModuleProjectDirectory}/target/release</release.directory>
@@ -156,7 +156,7 @@
             <version>${antrun.plugin.version}</version>
             <executions>
               <execution>
-                <!-- before anything is built. A snapshot goes without a signature, a release does not -->
+                <!-- checks for a signing key before anything is built: a release requires one, a snapshot does not -->
                 <id>signing-key</id>
                 <phase>initialize</phase>
                 <goals>
@@ -203,7 +203,7 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- else signatures of an earlier try would lie beside new jars -->
+                <!-- deletes the output of an earlier attempt, whose signatures would not match the new jars -->
                 <id>earlier-try</id>
                 <phase>install</phase>
                 <goals>

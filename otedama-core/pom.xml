@@ -50,7 +50,7 @@
     <testResources>
       <testResource>
         <directory>src/test/resources</directory>
-        <!-- how tests run here; users of the contract tests choose their own runner. The parent has them on the class path of all tests -->
+        <!-- keeps our test configuration out of the test-jar, whose users have their own; the parent POM adds it to all our tests -->
         <excludes>
           <exclude>junit-platform.properties</exclude>
           <exclude>logback-test.xml</exclude>

@@ -11,7 +11,7 @@
   <description>The HTTP gateway: REST, WebSocket, dashboard, metrics, health.</description>
 
   <properties>
-    <!-- Vert.x's classes carry annotations of a generator that nobody needs -->
+    <!-- Vert.x's classes refer to code generator annotations that are not on the class path -->
     <lint.more>,-classfile</lint.more>
   </properties>
 
@@ -24,7 +24,7 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
     </dependency>
-    <!-- what Vert.x brings, named so that a build which embeds the gateway gets the tested version, not that of Vert.x -->
+    <!-- transitive dependencies of Vert.x, declared so that embedding builds get the tested version instead of Vert.x's -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
@@ -42,7 +42,7 @@
       <artifactId>netty-resolver-dns</artifactId>
     </dependency>
     <dependency>
-      <!-- not in the parent's list, like Selenium: a host may have the rest of the family in versions of its own -->
+      <!-- not managed by the parent, like Selenium: an application may use other versions of the remaining Micrometer modules -->
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
       <version>${micrometer.version}</version>

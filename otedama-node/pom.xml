@@ -23,7 +23,7 @@
     <dependency>
       <groupId>io.otedama</groupId>
       <artifactId>otedama-regtest</artifactId>
-      <!-- only tests use it here; applications that name otedama-node alone are promised the chain -->
+      <!-- only tests use it here, but applications that depend on otedama-node alone are promised the regtest chain -->
     </dependency>
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>

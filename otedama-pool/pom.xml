@@ -100,7 +100,7 @@
       <groupId>org.eclipse.angus</groupId>
       <artifactId>jakarta.mail</artifactId>
     </dependency>
-    <!-- for the commands: an application has a log of its own -->
+    <!-- only for the command line: an embedding application has its own logging backend -->
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
@@ -173,8 +173,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- compares the public API with the signatures that were promised; as a library, because its Maven goals cannot read
-           annotations of types. Later ones do not resolve -->
+      <!-- compares the public API with the released signatures. Used as a library, because its Maven goals cannot read
+           type annotations. Later versions do not resolve -->
       <groupId>jakarta.tck</groupId>
       <artifactId>sigtest-maven-plugin</artifactId>
       <version>2.6</version>

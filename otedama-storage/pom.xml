@@ -11,9 +11,9 @@
   <description>Storage: the durable share journal, the query store and persistent worker state.</description>
 
   <properties>
-    <!-- fuzz tests replay their seeds here; fuzzing itself (JAZZER_FUZZ=1) wants jazzer.hooks=true -->
+    <!-- fuzz tests replay their seeds here; fuzzing itself (JAZZER_FUZZ=1) needs jazzer.hooks=true -->
     <test.jvm.args>-Djazzer.hooks=false ${chronicle.jvm.args}</test.jvm.args>
-    <!-- what ChronicleSessionStore asks for -->
+    <!-- the JVM flags that ChronicleSessionStore requires -->
     <chronicle.jvm.args>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</chronicle.jvm.args>
   </properties>
 

@@ -11,7 +11,7 @@
   <description>otedama-stratum without the libraries that only Stratum V2 needs.</description>
 
   <properties>
-    <!-- no classes. A jar all the same, so that a dependency on it needs no type -->
+    <!-- has no classes, but is packaged as a jar so that a dependency on it needs no type element -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
@@ -58,7 +58,7 @@
             <artifactId>maven-jar-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Maven Central wants one beside every jar -->
+                <!-- Maven Central requires a Javadoc jar for every jar -->
                 <id>javadoc-placeholder</id>
                 <goals>
                   <goal>jar</goal>

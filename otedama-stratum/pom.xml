@@ -11,7 +11,7 @@
   <description>Stratum V1 and V2 servers and clients, and an edge proxy.</description>
 
   <properties>
-    <!-- fuzz tests replay their seeds here; fuzzing itself (JAZZER_FUZZ=1) wants jazzer.hooks=true -->
+    <!-- fuzz tests replay their seeds here; fuzzing itself (JAZZER_FUZZ=1) needs jazzer.hooks=true -->
     <test.jvm.args>${test.leaks} -Djazzer.hooks=false</test.jvm.args>
   </properties>
 

@@ -15,11 +15,11 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
     <test.forks>1</test.forks>
-    <!-- what an application with Spring Boot 3 has -->
+    <!-- the version in a Spring Boot 3 application -->
     <netty.old.version>4.1.130.Final</netty.old.version>
-    <!-- what Spring Boot 4.1.0 has: the last version that Vert.x cannot use -->
+    <!-- the version in Spring Boot 4.1.0, which is the last that Vert.x cannot use -->
     <netty.early.version>4.2.15.Final</netty.early.version>
-    <!-- of the line that Quarkus 3 has -->
+    <!-- the Vert.x release line that Quarkus 3 uses -->
     <vertx.old.version>4.5.21</vertx.old.version>
   </properties>
 
@@ -179,7 +179,7 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <!-- what Maven Central's portal takes -->
+                <!-- the bundle to upload to the Maven Central portal -->
                 <id>bundle</id>
                 <phase>install</phase>
                 <goals>
@@ -201,7 +201,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <executions>
               <execution>
-                <!-- also where the other tests are skipped -->
+                <!-- runs even when the other tests are skipped -->
                 <id>release-check</id>
                 <phase>deploy</phase>
                 <goals>

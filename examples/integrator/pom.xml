@@ -33,7 +33,7 @@
 
   <dependencies>
     <dependency>
-      <!-- the runnable pool has it, and the drivers of PostgreSQL and SQLite -->
+      <!-- provided by the runnable pool, as are the PostgreSQL and SQLite drivers -->
       <groupId>io.otedama</groupId>
       <artifactId>otedama-core</artifactId>
       <scope>provided</scope>

@@ -61,7 +61,7 @@ export function about(value, coin) {
   return "≈\u00a0" + amount((all + step / 2n) / step * step, coin);
 }
 
-/** Base units from what somebody typed, such as 1.5; null unless it is an unambiguous positive amount of this coin. */
+/** Parses input such as 1.5 into base units; null unless it is an unambiguous positive amount of this coin. */
 export function parseCoins(text, coin) {
   const [valid, whole, fraction = ""] = /^(\d*)(?:\.(\d+))?$/.exec(text.trim()) ?? [];
   const value = valid && fraction.length <= coin.decimals ? BigInt(whole + fraction.padEnd(coin.decimals, "0")) : 0n;

@@ -20,7 +20,7 @@ export class Problem extends Error {
     return [0, 429, 502, 503, 504].includes(this.status);
   }
 
-  /** The visitor may not see this. A credential that was rejected altogether is another matter. */
+  /** The visitor lacks permission for this, as opposed to having an invalid credential. */
   get isPrivate() {
     return this.status === 403 || (this.status === 401 && !token());
   }

@@ -1,4 +1,4 @@
-// What a miner needs first: the way to their own page, and the settings to copy into a device.
+// Getting started: the address lookup for a miner's page, and the settings to copy into a device.
 import { fill, h, redraw } from "./dom.js";
 import { minerHref, plain, si } from "./format.js";
 import { copyButton, fact, loading, section, sectionWith, switcher } from "./parts.js";

@@ -1,4 +1,4 @@
-// Builds the page. Whatever a miner can name reaches the document as text or as a checked attribute, never as markup.
+// Builds the page. Miner-supplied strings reach the document as text or as a checked attribute, never as markup.
 
 const ATTRIBUTES = /^(aria-[a-z]+|class|colspan|data-[a-z-]+|datetime|dir|disabled|download|for|href|id|inputmode|maxlength|name|open|placeholder|required|role|scope|selected|spellcheck|autocomplete|tabindex|title|type|value)$/;
 

@@ -18,7 +18,7 @@ export function healthPanels(context) {
     redraw(group, parts("replica"), () => list("Cluster nodes", parts("replica"), clusterNode));
     redraw(pools, parts("federation"), () => list("Federated pools", parts("federation"), pool));
     if (!all.querySelector(".well[open]") && !all.contains(document.activeElement)) {
-      redraw(all, items, () => components(items)); // Not while the visitor is reading it.
+      redraw(all, items, () => components(items)); // Skipped while the visitor is reading.
     }
   });
   look();

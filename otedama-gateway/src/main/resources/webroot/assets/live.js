@@ -106,7 +106,7 @@ export class LiveFeed {
     } else if (message.type === "lagged" || (message.type === "resumed" && message.lost > 0)) {
       this.#refreshAll();
     } else if (message.topic) {
-      this.#tries = 0; // Only now: a connection that delivers nothing but errors counts as failed.
+      this.#tries = 0; // Reset only here, so a connection that delivers only errors counts as failed.
       this.#tell(message.topic, message);
     }
   }

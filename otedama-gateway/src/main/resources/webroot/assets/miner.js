@@ -90,7 +90,7 @@ function invalid(account, problem) {
   return [section("This address is mistyped or belongs to another coin", h("p", null, "The pool would reject it as a user name: " + plain(problem))), findMe(account)];
 }
 
-/** A pool without a payout scheme is somebody's own: every block goes to them, as in solo mining. Work for an upstream finds them none. */
+/** Without a payout scheme every block goes to the pool's owner, as in solo mining. Upstream work finds the owner no blocks. */
 function isSolo(miner) {
   return (miner.scheme === "solo" || miner.scheme === "") && !isAllUpstream(miner);
 }

@@ -42,7 +42,7 @@ async function read(context, balances) {
   const wallet = Boolean(balances.nextPayout.state);
   const [payout, open, lost] = await Promise.all([
     wallet ? get(ofCoin("admin/payout", coin), context.signal).catch(context.failed) : null, wallet ? rows("payments", UNCONFIRMED) : [], rows("blocks", ["LOST"])]);
-  // Only what is drawn: the coin's live figures would redraw the buttons under the operator's hand.
+  // Omits the coin's live figures, which would redraw the buttons while the operator uses them.
   return { balances, coin: coin && { ticker: coin.ticker, decimals: coin.decimals, merged: coin.merged, explorer: coin.explorer }, hasScheme: context.pool()?.scheme !== "", payout, open, lost };
 }
 

@@ -13,7 +13,7 @@ function payers({ name, earnings }) {
   return earnings.sources?.length > 0 ? earnings.sources : [name];
 }
 
-/** Hidden in a pool without upstreams, which is asked only once. */
+/** Hidden in a pool without upstreams, which is queried only once. */
 export function upstreams(context) {
   let coin;
   context.onPool((pool) => { coin = pool.coins?.[0]; });
