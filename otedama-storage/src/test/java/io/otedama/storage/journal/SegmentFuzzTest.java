@@ -18,7 +18,7 @@ class SegmentFuzzTest {
     private static final int RECORDS = 12;
 
     @FuzzTest
-    void whatIsReadWasWrittenOrDamageIsReported(byte[] input) throws IOException {
+    void returnsOnlyWrittenRecordsOrReportsCorruption(byte[] input) throws IOException {
         FaultyDisk disk = new FaultyDisk(new Random(1));
         VirtualClock clock = new VirtualClock(1_700_000_000);
         FileJournal journal = disk.openJournal(JournalWorkload.SMALL, clock);

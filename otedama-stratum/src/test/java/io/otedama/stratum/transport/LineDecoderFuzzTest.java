@@ -10,7 +10,7 @@ import java.util.List;
 /** For arbitrary bytes in chunks of any size, the decoded lines must equal those from splitting the whole text. */
 class LineDecoderFuzzTest {
     @FuzzTest
-    void piecesGiveTheSameLines(byte[] input) {
+    void fragmentedInputYieldsTheSameLines(byte[] input) {
         if (input.length == 0) {
             return;
         }

@@ -11,7 +11,7 @@ import java.util.Arrays;
  */
 class ProxyGateFuzzTest {
     @FuzzTest
-    void anyBytesEndInOneWay(byte[] input) {
+    void arbitraryInputHasExactlyOneOutcome(byte[] input) {
         if (input.length == 0) {
             return;
         }
