@@ -15,6 +15,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.history.StoreProjection;
+import io.otedama.internal.JournalEndedException;
 import io.otedama.ledger.Bucket;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.operator.CoinLedger;
@@ -258,13 +259,25 @@ class CorrectionsTest {
     }
 
     @Test
+    void aDeposedLeaderReportsThatTheOutcomeIsUnknown() {
+        try (SharePipeline pipeline = startPipeline()) {
+            OperatorLedger live = operatorLedger(pipeline);
+            journal.failAppend = n -> {
+                throw new JournalEndedException("it is unknown whether the other cluster nodes have the last batch");
+            };
+            assertThatThrownBy(() -> live.apply(new CorrectionAction(correction(RESERVE, BOB, 300L))))
+                    .hasMessageContainingAll("may have stored it", "check the ledger");
+        }
+    }
+
+    @Test
     void failedJournalAppendMovesNothing() {
         try (SharePipeline pipeline = startPipeline()) {
             OperatorLedger live = operatorLedger(pipeline);
             journal.failAppend = n -> true;
             assertThatThrownBy(() -> live.apply(new CorrectionAction(correction(RESERVE, BOB, 300L))))
                     .isInstanceOf(PoolException.class)
-                    .hasMessageContainingAll("journal", "nothing was moved");
+                    .hasMessageContainingAll("journal", "has no effect");
             journal.failAppend = n -> false;
             assertThat(live.preview(new CorrectionAction(correction(RESERVE, BOB, null)))
                             .amount())

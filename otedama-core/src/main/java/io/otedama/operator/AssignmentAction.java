@@ -28,7 +28,7 @@ public record AssignmentAction(Assignment assignment) implements OperatorAction<
                 assignment.from().toEpochDay(),
                 assignment.to().toEpochDay(),
                 assignment.reason());
-        return Receipts.withRecord(plan, ledger.gate().write(assignment.additional() ? record.asAdditional() : record));
+        return Receipts.withRecord(plan, ledger.write(assignment.additional() ? record.asAdditional() : record));
     }
 
     private ReceiptStatement check(Accounting accounting) {

@@ -2,9 +2,15 @@ package io.otedama.operator;
 
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
+import io.otedama.error.JournalException;
+import io.otedama.error.PoolException;
+import io.otedama.internal.FutureResults;
+import io.otedama.internal.JournalEndedException;
 import io.otedama.payment.PayoutRun;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.RecordView;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,4 +25,27 @@ public record CoinLedger(
         BooksGate gate,
         OfflineReplay replay,
         PoolClock clock,
-        @Nullable PayoutRun payouts) {}
+        @Nullable PayoutRun payouts) {
+
+    /**
+     * Writes an action's record, and returns its sequence once it is durable.
+     *
+     * @throws PoolException whose message distinguishes a rejected record from one whose outcome is unknown, which must
+     *     not be repeated blindly
+     */
+    long write(RecordView record) {
+        String name = "the " + record.type().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        try {
+            return FutureResults.await(
+                    gate.publish(record),
+                    "the journal did not confirm " + name
+                            + ", but may have stored it; check the ledger before you try again");
+        } catch (PoolException e) {
+            // A cluster's next leader may commit what a deposed leader could not confirm.
+            if (e.getCause() instanceof JournalException rejection && !JournalEndedException.isCauseOf(rejection)) {
+                throw new PoolException(name + " could not be written to the journal, and has no effect", rejection);
+            }
+            throw e;
+        }
+    }
+}

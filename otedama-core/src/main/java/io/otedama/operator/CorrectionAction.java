@@ -3,11 +3,8 @@ package io.otedama.operator;
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
 import io.otedama.chain.CoinUnit;
-import io.otedama.error.JournalException;
-import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
-import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.CorrectionRecord;
 import java.nio.ByteBuffer;
 import org.slf4j.Logger;
@@ -27,7 +24,7 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
     @Override
     public CorrectionReport apply(CoinLedger ledger) {
         CorrectionReport plan = preview(ledger);
-        long sequence = write(ledger.gate(), record(plan, ledger.clock().epochMillis()));
+        long sequence = ledger.write(record(plan, ledger.clock().epochMillis()));
         if (plan.alreadyPaid() > 0) {
             LOG.warn(
                     "{} of the correction in favour of {} went to pool:fee, because payments booked after a restore"
@@ -45,19 +42,5 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
         ByteBuffer bytes = LittleEndian.bytes(64 + from.length() + to.length() + reason.length());
         CorrectionRecord record = new CorrectionRecord().encode(bytes, epochMillis, plan.amount(), from, to, reason);
         return correction.additional() ? record.asAdditional() : record;
-    }
-
-    /** Distinguishes a rejected record from one whose outcome is unknown, which must not be repeated blindly. */
-    private static long write(BooksGate gate, CorrectionRecord record) {
-        try {
-            return FutureResults.await(
-                    gate.publish(record),
-                    "the journal did not confirm the correction; check the balances before you try again");
-        } catch (PoolException e) {
-            throw e.getCause() instanceof JournalException rejection
-                    ? new PoolException(
-                            "the correction could not be written to the journal; nothing was moved", rejection)
-                    : e;
-        }
     }
 }

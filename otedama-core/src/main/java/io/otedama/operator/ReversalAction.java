@@ -28,7 +28,7 @@ public record ReversalAction(Reversal reversal) implements OperatorAction<Revers
         }
         long last = 0;
         for (ReversalRecord record : plan.records(ledger.clock().epochMillis(), reversal.reason())) {
-            last = ledger.gate().write(record);
+            last = ledger.write(record);
         }
         return report(plan, last);
     }

@@ -18,9 +18,8 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
     @Override
     public Withdrawal.Report apply(CoinLedger ledger) {
         Withdrawal.Report plan = preview(ledger);
-        long record = ledger.gate()
-                .write(WithdrawalRecord.of(
-                        ledger.clock().epochMillis(), plan.amount(), plan.account(), withdrawal.reason()));
+        long record = ledger.write(
+                WithdrawalRecord.of(ledger.clock().epochMillis(), plan.amount(), plan.account(), withdrawal.reason()));
         return new Withdrawal.Report(plan.account(), plan.amount(), plan.before(), plan.after(), record);
     }
 

@@ -19,13 +19,12 @@ public record WriteOffAction(WriteOff writeOff) implements OperatorAction<WriteO
     @Override
     public WriteOff.Report apply(CoinLedger ledger) {
         WriteOff.Report plan = preview(ledger);
-        long record = ledger.gate()
-                .write(WriteOffRecord.of(
-                        ledger.clock().epochMillis(),
-                        plan.address(),
-                        writeOff.from().toEpochDay(),
-                        writeOff.to().toEpochDay(),
-                        writeOff.reason()));
+        long record = ledger.write(WriteOffRecord.of(
+                ledger.clock().epochMillis(),
+                plan.address(),
+                writeOff.from().toEpochDay(),
+                writeOff.to().toEpochDay(),
+                writeOff.reason()));
         return new WriteOff.Report(plan.address(), plan.expected(), plan.days(), record);
     }
 
