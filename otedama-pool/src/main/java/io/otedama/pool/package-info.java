@@ -11,6 +11,7 @@
  *           \-- drill                       tests cluster failover                 drill
  *
  *   these build on, top to bottom:  run       the pool assembled from its settings
+ *                                  request   carries a command's ledger entry to a running pool
  *                                  settings  every key and its default
  *                                  input     parsing of YAML, options and variables
  *                                  console   terminal output, exit codes and logging

@@ -8,6 +8,7 @@ import io.otedama.internal.WholeFile;
 import io.otedama.operator.OperatorAction;
 import io.otedama.pool.request.RequestCodec.Request;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ public final class RequestSender {
     private static final long POLL_NS = 20_000_000;
 
     private final Path directory;
+    private final Path journal;
     private final Duration claimTimeout;
 
     public RequestSender(Path data) {
@@ -32,6 +34,7 @@ public final class RequestSender {
 
     RequestSender(Path data, Duration claimTimeout) {
         this.directory = DataDirectory.REQUESTS.in(data);
+        this.journal = DataDirectory.JOURNAL.in(data);
         this.claimTimeout = claimTimeout;
     }
 
@@ -74,9 +77,12 @@ public final class RequestSender {
                 || !Files.deleteIfExists(files.request());
     }
 
-    private static <R> R awaitResponse(RequestFiles files, Class<R> reportType) throws IOException {
-        // the pool writes the response before it deletes its claim; after a crash, its next start deletes the claim
-        Threads.poll(() -> Files.exists(files.response()) || !Files.exists(files.claimed()), RESPONSE_TIMEOUT, POLL_NS);
+    private <R> R awaitResponse(RequestFiles files, Class<R> reportType) throws IOException {
+        // the pool writes the response before it deletes its claim, and a pool that dies leaves the claim behind
+        Threads.poll(
+                () -> Files.exists(files.response()) || !Files.exists(files.claimed()) || !FileJournal.isInUse(journal),
+                RESPONSE_TIMEOUT,
+                POLL_NS);
         byte[] response = BoundedFile.read(files.response(), RequestCodec.MAX_BYTES);
         Files.deleteIfExists(files.response());
         return RequestCodec.decodeResponse(response, reportType);

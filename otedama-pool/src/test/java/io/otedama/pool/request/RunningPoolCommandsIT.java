@@ -1,12 +1,14 @@
 package io.otedama.pool.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.Withdrawal;
 import io.otedama.chain.Network;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
+import io.otedama.internal.Threads;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.operator.OperatorAction;
@@ -28,9 +30,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -164,5 +169,27 @@ class RunningPoolCommandsIT {
         assertThat(new RequestSender(data, Duration.ZERO).send(CHAIN, WITHDRAWAL, Withdrawal.Report.class))
                 .isEmpty();
         assertThat(inbox).isEmptyDirectory();
+    }
+
+    @Test
+    @Timeout(120)
+    void aCommandStopsWaitingWhenThePoolDiesAfterClaimingItsRequest() throws Exception {
+        Path inbox = Files.createDirectory(DataDirectory.REQUESTS.in(data));
+        CompletableFuture<?> command;
+        try (FileJournal pool = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
+            assertThat(pool.durableSequence()).isPositive();
+            command = CompletableFuture.supplyAsync(
+                    () -> new RequestSender(data).send(CHAIN, WITHDRAWAL, Withdrawal.Report.class));
+            RequestFiles files = awaitRequest(inbox);
+            Files.move(files.request(), files.claimed());
+        }
+
+        assertThatThrownBy(command::get).hasMessageContaining("may or may not have applied it");
+    }
+
+    private static RequestFiles awaitRequest(Path inbox) throws IOException {
+        BooleanSupplier isSent = () -> inbox.toFile().list((parent, name) -> name.endsWith(".request")).length > 0;
+        assertThat(Threads.poll(isSent, Duration.ofMinutes(1), 1_000_000)).isTrue();
+        return RequestFiles.unclaimed(inbox).get(0);
     }
 }
