@@ -24,7 +24,7 @@ public final class RepeatLog {
     private static final String OVERFLOW_KIND = "";
 
     private final Logger log;
-    private final Executor delayedExecutor;
+    private final Executor summaryExecutor;
     private final Map<String, Repeats> repeatsByKind = new HashMap<>();
 
     /** The suppressed repeats of one kind of log message. */
@@ -44,10 +44,10 @@ public final class RepeatLog {
         this(log, Timeouts.after(TimeUnit.MINUTES.toMillis(1)));
     }
 
-    /** @param delayedExecutor an executor that runs each task after a delay of one minute */
-    RepeatLog(Logger log, Executor delayedExecutor) {
+    /** @param summaryExecutor an executor that runs each task after a delay of one minute */
+    RepeatLog(Logger log, Executor summaryExecutor) {
         this.log = log;
-        this.delayedExecutor = delayedExecutor;
+        this.summaryExecutor = summaryExecutor;
     }
 
     /**
@@ -103,7 +103,7 @@ public final class RepeatLog {
                 return;
             }
             repeatsByKind.put(key, new Repeats(level, text));
-            delayedExecutor.execute(() -> logSummary(key));
+            summaryExecutor.execute(() -> logSummary(key));
         }
         log.atLevel(level).setCause(cause).log(text);
     }
@@ -121,7 +121,7 @@ public final class RepeatLog {
                 line = repeats.suppressed + " more occurrences within a minute; latest: " + repeats.latest;
                 repeats.suppressed = 0;
                 repeats.repeated = true;
-                delayedExecutor.execute(() -> logSummary(kind));
+                summaryExecutor.execute(() -> logSummary(kind));
             } else {
                 repeatsByKind.remove(kind);
                 line = repeats.repeated ? "no further occurrences for a minute; last: " + repeats.latest : null;

@@ -158,7 +158,7 @@ public final class TlsIdentity implements Signer {
         KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
         keys.init(store, emptyPassword);
         SSLContext context = SSLContext.getInstance("TLSv1.3");
-        context.init(keys.getKeyManagers(), new TrustManager[] {new AnyKeyTrustManager()}, null);
+        context.init(keys.getKeyManagers(), new TrustManager[] {new TrustAnyKey()}, null);
         return context;
     }
 
@@ -198,7 +198,7 @@ public final class TlsIdentity implements Signer {
     /**
      * Accepts any Ed25519 key; {@link LinkHandler} checks it against the member list once the handshake has proved it.
      */
-    private static final class AnyKeyTrustManager implements X509TrustManager {
+    private static final class TrustAnyKey implements X509TrustManager {
         private static final Set<String> NAMES = Set.of("EdDSA", ED25519);
 
         @Override
