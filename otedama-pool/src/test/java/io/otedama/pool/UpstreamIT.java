@@ -69,6 +69,9 @@ class UpstreamIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /** The source that is ready first can have two turns before the other has its first. */
+    private static final Duration TWO_TURNS = Duration.ofSeconds(60);
+
     /** One hash in 16 is a share, and one in 65,536 a block. */
     private static final Difficulty SHARE = Difficulty.powerOfTwoFor(Target.ofCompact(0x200fffff), 1);
 
@@ -486,7 +489,7 @@ class UpstreamIT {
 
     /** Returns the miner's job once it comes from this source. */
     private static StratumJob awaitJobFrom(Otedama farm, StratumClient miner, int source) {
-        return await().atMost(TIMEOUT).until(miner::currentJob, job -> {
+        return await().atMost(TIMEOUT.plus(TWO_TURNS)).until(miner::currentJob, job -> {
             Job newest = (Job) farm.snapshot().job();
             String from = newest.upstream() == null ? "own" : newest.upstream().source();
             return job != null
