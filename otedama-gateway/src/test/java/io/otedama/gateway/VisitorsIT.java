@@ -337,6 +337,9 @@ class VisitorsIT extends BrowserSession {
         await().until(() -> pool.pool.payouts().orElseThrow().status().state() != PayoutStatus.State.HELD);
         page.awaitText("[data-tile=owed]", "47.5 BTC");
 
+        // A block cannot be reversed while a payment to its miners is pending.
+        wallet.mine(PaymentPolicy.defaults().confirmations());
+        await().until(() -> pool.pool.payouts().orElseThrow().status().openPayments() == 0);
         pool.loseMature();
         await().until(() -> rig.get("/api/v1/blocks").body().contains("LOST"));
         open("operator");
