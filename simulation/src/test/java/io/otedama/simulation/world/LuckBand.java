@@ -7,8 +7,11 @@ import java.util.List;
  * the miner searches for a real hash within it. The same seed therefore finds the same blocks whatever the jobs contain.
  */
 public record LuckBand(long atLeast, long below) {
-    /** Keeps hashes away from a target, which rounding may place on either side of its nominal work. */
-    private static final double MARGIN = 1.01;
+    /**
+     * Keeps hashes away from a target, which rounding may place on either side of its nominal work. It must stay below
+     * half a percent, or the pool rightly takes the missing hashes for a hardware floor.
+     */
+    private static final double MARGIN = 1.001;
 
     /** Returns the band around a drawn luck, between two neighbouring targets. */
     static LuckBand around(double luck, long shareWork, List<Long> targets) {
