@@ -330,8 +330,8 @@ public record PoolConfig(
         Set<String> taken = new HashSet<>();
         for (Merged coin : merged) {
             String ticker = coin.chain.rules().ticker();
-            if (!ticker.equals(
-                    ticker.toUpperCase(Locale.ROOT))) { // a chain without a ticker has a lower-case placeholder
+            // A chain without a ticker has a lower-case placeholder.
+            if (!ticker.equals(ticker.toUpperCase(Locale.ROOT))) {
                 checks.add(
                         coin.key,
                         "has no ticker, which miners need to give their address for this coin",

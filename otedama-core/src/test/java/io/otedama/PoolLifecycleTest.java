@@ -111,8 +111,8 @@ class PoolLifecycleTest {
         assertThat(miner.verdicts).hasSize(2_000);
         assertThat(miner.verdicts.values()).containsOnly(ShareVerdict.ACCEPTED);
         assertThat(journal.durableSequence() - BestSharesTest.countBestShareRecords(journal))
-                .isEqualTo(
-                        2_000 + 4); // The four extra records are the boot, the job, the worker and the snapshot record.
+                // The four extra records are the boot, the job, the worker and the snapshot record.
+                .isEqualTo(2_000 + 4);
     }
 
     @Test

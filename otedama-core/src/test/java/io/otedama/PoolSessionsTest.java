@@ -68,9 +68,8 @@ class PoolSessionsTest {
             assertThat(pool.snapshot().health())
                     .filteredOn(h -> h.status() == Status.DEGRADED)
                     .extracting(ComponentHealth::component)
-                    .containsExactly(
-                            "clock",
-                            "session store"); // The clock is degraded because the fake node's time is in another year.
+                    // The clock is degraded because the fake node's time is in another year.
+                    .containsExactly("clock", "session store");
         }
         assertThat(store.closed).isTrue();
     }

@@ -68,8 +68,8 @@ public final class BenchMain {
     public static int execute(String... args) {
         CommandLine line = new CommandLine(new BenchMain());
         line.getSubcommands().values().stream()
-                .filter(command ->
-                        !(command.getCommand() instanceof JmhCommand)) // The jmh command shows JMH's own help.
+                // The jmh command shows JMH's own help.
+                .filter(command -> !(command.getCommand() instanceof JmhCommand))
                 .forEach(command -> command.getCommandSpec()
                         .mixinStandardHelpOptions(true)
                         .usageMessage()

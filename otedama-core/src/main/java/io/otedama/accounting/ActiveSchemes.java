@@ -214,8 +214,8 @@ public final class ActiveSchemes implements ReserveAccount {
         if (scheme.book().firstShare() != 0 || !scheme.book().isRoundBased()) {
             return scheme.book().firstShare() != 0;
         }
-        byte[] empty = state(SchemeInstance.open(scheme.terms(), 0, source)
-                .book()); // A round may contain shares even if it reports no first share.
+        // A round may contain shares even if it reports no first share.
+        byte[] empty = state(SchemeInstance.open(scheme.terms(), 0, source).book());
         return openRounds.getAsBoolean() || !Arrays.equals(state(scheme.book()), empty);
     }
 

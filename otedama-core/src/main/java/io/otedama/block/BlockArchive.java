@@ -142,8 +142,8 @@ final class BlockArchive {
         return tryChange(dir -> {
             WholeFile.makeDirectory(dir);
             if (saveClaim(dir.resolve(name + CLAIM), claim)) {
-                WholeFile.fsyncDirectory(
-                        dir); // Make the claim durable now, because there may be no room for the block.
+                // Make the claim durable now, because there may be no room for the block.
+                WholeFile.fsyncDirectory(dir);
             }
             if (rawBlock != null && content == Content.PROOFS) {
                 ClaimReserve.write(dir.resolve(name), rawBlock);

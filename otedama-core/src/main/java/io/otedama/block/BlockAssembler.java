@@ -31,9 +31,8 @@ final class BlockAssembler {
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Unsolved(List<TemplateTransaction> transactions, int frontBytes, byte[] block) {
         boolean isFor(@Nullable BlockTemplate template) {
-            return template != null
-                    && template.transactions()
-                            == transactions; // Compare by identity, because comparing the lists would be slow.
+            // Compare by identity, because comparing the lists would be slow.
+            return template != null && template.transactions() == transactions;
         }
     }
 

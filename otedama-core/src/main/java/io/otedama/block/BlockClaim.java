@@ -145,9 +145,8 @@ public record BlockClaim(TrackedBlock block, String workerName, String account, 
      * Parses the date comment, which is the only timestamp in claims of older versions. It is accurate to the second; 0
      * if absent.
      */
-    @SuppressWarnings(
-            "JavaUtilDate") // java.util.Date wrote that line, and its parser resolves an ambiguous zone name to this
-    // host's zone.
+    // java.util.Date wrote that line, and its parser resolves an ambiguous zone name to this host's zone.
+    @SuppressWarnings("JavaUtilDate")
     private static long parseDateComment(String text) {
         try {
             return new SimpleDateFormat(DATE, Locale.US).parse(text).getTime();

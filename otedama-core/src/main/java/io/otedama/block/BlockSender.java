@@ -210,8 +210,8 @@ public final class BlockSender implements AutoCloseable {
 
     private void afterRecord(CompletableFuture<?> recorded, Runnable task) {
         var unused = recorded.thenRun(() -> {
-            if (!archiveExecutor
-                    .isShutdown()) { // If it is shut down, the next start discovers that there is nothing to do.
+            // If it is shut down, the next start discovers that there is nothing to do.
+            if (!archiveExecutor.isShutdown()) {
                 onArchiveThread(task);
             }
         });

@@ -112,9 +112,8 @@ public final class BlockTracker implements AutoCloseable {
         for (WatchedBlock watchedBlock : dueBlocks(recheckAll.getAndSet(false))) {
             try {
                 watchedBlock.roundsSinceCheck = tryCheck(watchedBlock) ? 0 : RECHECK_ROUNDS;
-            } catch (
-                    RuntimeException
-                            e) { // An application's chain view may throw anything; continue with the other blocks.
+            } catch (RuntimeException e) {
+                // An application's chain view may throw anything; continue with the other blocks.
                 failure = e;
             }
         }

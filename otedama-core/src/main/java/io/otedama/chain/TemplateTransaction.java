@@ -9,8 +9,8 @@ package io.otedama.chain;
  * @param fee base units
  * @param weight weight units
  */
-@SuppressWarnings(
-        "ArrayRecordComponent") // The bytes are shared on purpose; transactions are compared by txid, never by content.
+// The bytes are shared on purpose; transactions are compared by txid, never by content.
+@SuppressWarnings("ArrayRecordComponent")
 public record TemplateTransaction(byte[] data, Hash256 txid, Hash256 wtxid, long fee, long weight) {
     /** Returns whether the transaction's serialisation carries witness bytes. */
     public boolean hasWitness() {

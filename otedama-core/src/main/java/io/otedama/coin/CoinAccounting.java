@@ -276,8 +276,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     @Override
     public void onLost(TrackedBlock block) {
         recordAfterMaturity(block, Status.LOST, 0);
-        observer.onBlockEvent(
-                clock.epochMillis(), block, Status.ORPHANED); // Events have no separate status for a lost block.
+        // Events have no separate status for a lost block.
+        observer.onBlockEvent(clock.epochMillis(), block, Status.ORPHANED);
     }
 
     @Override

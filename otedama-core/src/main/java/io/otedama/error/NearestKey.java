@@ -37,9 +37,8 @@ public final class NearestKey {
 
     private static int cheapest(int[][] cost, String a, String b, int i, int j) {
         int substitution = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
-        int best = Math.min(
-                Math.min(cost[i - 1][j] + 1, cost[i][j - 1] + 1), // Deletion or insertion.
-                cost[i - 1][j - 1] + substitution);
+        // Deletion or insertion.
+        int best = Math.min(Math.min(cost[i - 1][j] + 1, cost[i][j - 1] + 1), cost[i - 1][j - 1] + substitution);
         boolean swapped = i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
         return swapped ? Math.min(best, cost[i - 2][j - 2] + 1) : best;
     }

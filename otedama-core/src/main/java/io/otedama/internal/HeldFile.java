@@ -99,8 +99,8 @@ public final class HeldFile implements AutoCloseable {
         return held.matcher(Files.readString(LOCKS))
                 .results()
                 .map(match -> match.group(1))
-                .filter(process ->
-                        hasOpen(process, realFile)) // Another file system may have a file with the same inode number.
+                // Another file system may have a file with the same inode number.
+                .filter(process -> hasOpen(process, realFile))
                 .findFirst()
                 .flatMap(process -> ProcessHandle.of(Long.parseLong(process)));
     }

@@ -158,8 +158,8 @@ public final class CustomJobs {
             return CoinbaseVerdict.INVALID;
         }
         long maxValue = blockSubsidy + (branch.isEmpty() ? 0 : MAX_FEES_FACTOR * expectedFees + blockSubsidy / 10);
-        if (totals.total > maxValue
-                && newest.coinbaseValue() != 0) { // A value of 0 means that the block's value is unknown.
+        // A value of 0 means that the block's value is unknown.
+        if (totals.total > maxValue && newest.coinbaseValue() != 0) {
             return branch.isEmpty() ? CoinbaseVerdict.INVALID : CoinbaseVerdict.HIGHER_FEES;
         }
         long minValue = poolJobValue - poolJobValue / 100 * MAX_SHORTFALL_PERCENT;

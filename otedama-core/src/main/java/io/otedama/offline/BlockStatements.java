@@ -91,8 +91,8 @@ public final class BlockStatements {
                         && !share.isUpstream()
                         && accounting.schemes().isCounted(cursor.record().sequence())) {
                     int account = accounting.workers().account(share.workerId());
-                    boolean isWeighed = explanation.weights().weight(account).signum()
-                            != 0; // otherwise merged into another account
+                    // Otherwise merged into another account.
+                    boolean isWeighed = explanation.weights().weight(account).signum() != 0;
                     shares.merge(isWeighed ? account : accounting.ledger().owner(account), 1L, Long::sum);
                 }
             }

@@ -115,8 +115,8 @@ final class TipCheck {
     private boolean isLate(ChainTip tip, @Nullable Observation settled, Observation now) {
         firstMinedNs.putIfAbsent(tip.block(), now.atNs());
         return settled != null
-                && settled.view().rollbacks()
-                        == now.view().rollbacks() // After a rollback, the earlier best tip may be invalid.
+                // After a rollback, the earlier best tip may be invalid.
+                && settled.view().rollbacks() == now.view().rollbacks()
                 && witnessAhead(tip, settled) != null
                 && witnessAhead(tip, now) != null;
     }

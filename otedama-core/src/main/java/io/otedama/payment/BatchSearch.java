@@ -144,8 +144,8 @@ final class BatchSearch {
      */
     boolean shrinkToFunds(Batch batch, long funds) {
         List<Payee> payees = batch.payees();
-        if (isUnderfunded
-                && payees.size() > 1) { // The funds covered the amounts but not the fee, so drop a few payees.
+        // The funds covered the amounts but not the fee, so drop a few payees.
+        if (isUnderfunded && payees.size() > 1) {
             int keptCount = payees.size() - Math.max(1, payees.size() / 8);
             uncovered.addAll(payees.subList(keptCount, payees.size()));
             waiting.addFirst(new Batch(payees.subList(0, keptCount)));

@@ -59,9 +59,8 @@ final class FinalPayments {
      */
     List<Discrepancy> verify() {
         for (Payment payment : ledger.open()) {
-            if (payment.isByHand()
-                    && payment.status()
-                            == Status.UNDONE) { // A correction was interrupted; the error will be detected again.
+            // A correction was interrupted; the error will be detected again.
+            if (payment.isByHand() && payment.status() == Status.UNDONE) {
                 Hash256 txid = payment.newest().txid();
                 ledger.recordStatus(payment, Status.CONFIRMED, 0, txid);
             }

@@ -166,9 +166,8 @@ final class LaterEarnings implements AutoCloseable {
             }
             case JOB -> {
                 job.wrap(record);
-                if (journal.isPoolPaid()
-                        && job.hasTemplate()) { // A merge-mined coin sees the jobs, and therefore the heights, of the
-                    // parent chain.
+                // A merge-mined coin sees the jobs, and therefore the heights, of the parent chain.
+                if (journal.isPoolPaid() && job.hasTemplate()) {
                     tallies.values().forEach(Tally::onJob);
                 }
             }

@@ -167,9 +167,8 @@ final class OperatorDecisions {
     private void cancelAndUnlock(Payment payment) {
         // The wallet skips inputs that are already spent.
         wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment))));
-        payment.transactions()
-                .forEach(version ->
-                        sends.forget(version.txid())); // If a version reappears, it must be detected as unrecorded.
+        // If a version reappears, it must be detected as unrecorded.
+        payment.transactions().forEach(version -> sends.forget(version.txid()));
         cancelledPayments.add(payment);
         ledger.recordStatus(
                 payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
@@ -493,10 +492,9 @@ final class OperatorDecisions {
                 .mapToLong(i -> owed[i] - sent[i])
                 .toArray();
         long totalShortfall = Arrays.stream(shortfalls).sum();
-        boolean mayBeFee = payer == FeePayer.OUTPUTS
-                ? totalShortfall >= 0 && totalShortfall <= fee
-                : totalShortfall
-                        == fee; // The pool pays for a fee bump, so the payees may have borne less than the whole fee.
+        // The pool pays for a fee bump, so the payees may have borne less than the whole fee.
+        boolean mayBeFee =
+                payer == FeePayer.OUTPUTS ? totalShortfall >= 0 && totalShortfall <= fee : totalShortfall == fee;
         if (mayBeFee && Arrays.equals(shortfalls, Apportionment.divide(totalShortfall, owed))) {
             return shortfalls;
         }

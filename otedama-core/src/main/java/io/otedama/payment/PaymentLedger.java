@@ -461,8 +461,8 @@ final class PaymentLedger {
                     accounts.stream().anyMatch(account -> accounting.ledger().balance(account, Bucket.IMMATURE) > 0);
             return accounting.blocks().list().stream()
                     .filter(block -> block.height() <= height)
-                    .anyMatch(block -> block.status()
-                                    == BlockRecord.Status.FOUND // The block's reward has not been attributed yet.
+                    // The block's reward has not been attributed yet.
+                    .anyMatch(block -> block.status() == BlockRecord.Status.FOUND
                             || (hasImmature && block.status() == BlockRecord.Status.IN_CHAIN));
         });
     }

@@ -208,8 +208,8 @@ final class PaymentSettlement {
     private void rebroadcast(Payment payment, Transaction transaction, List<Payment> open) {
         BroadcastResult result;
         try {
-            BroadcastCheck.Permit pass =
-                    broadcastCheck.openForPending(); // also reveals a manual payment that replaced it
+            // Also reveals a manual payment that replaced it.
+            BroadcastCheck.Permit pass = broadcastCheck.openForPending();
             if (context.hasAbandonedVersion(payment)) {
                 addHold(Obstacle.ABANDONED, explainAbandoned(payment));
                 return;

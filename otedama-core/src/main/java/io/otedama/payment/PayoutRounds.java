@@ -121,13 +121,13 @@ final class PayoutRounds {
             retry(e, paymentProblems);
             if (!paymentProblems.isEmpty()) {
                 report(new PoolException(status.reason()));
-            } else if (!Objects.equals(
-                    e.getMessage(), lastReported)) { // The condition resolves itself, so it is not an error.
+            } else if (!Objects.equals(e.getMessage(), lastReported)) {
+                // The condition resolves itself, so it is not an error.
                 lastReported = e.getMessage();
                 LOG.info("{}: {}", PayoutRun.NAME, lastReported);
             }
-        } catch (RuntimeException
-                | Error e) { // An uncaught exception or error would kill the thread and stop all payouts.
+        } catch (RuntimeException | Error e) {
+            // An uncaught exception or error would kill the thread and stop all payouts.
             if (!closed) {
                 retry(e, paymentProblems);
                 report(paymentProblems.isEmpty() ? e : new PoolException(status.reason(), e));

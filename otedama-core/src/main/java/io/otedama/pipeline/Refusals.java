@@ -67,12 +67,8 @@ public final class Refusals {
                     .because(
                             "the payout reserve is exhausted, so all shares are rejected",
                             "Raise reserve= in payout and restart, or wait for a block.")
-                    .with(
-                            "balance",
-                            Math.min(
-                                    balance,
-                                    0)); // Shares are debited from the reserve later, so the ledger may still show a
-            // positive balance.
+                    // Shares are debited from the reserve later, so the ledger may still show a positive balance.
+                    .with("balance", Math.min(balance, 0));
         }
         ComponentHealth health = balance < book.deposit() / LOW_RESERVE_DIVISOR
                 ? ComponentHealth.degraded(

@@ -32,8 +32,8 @@ public final class AddressAuthenticator implements MinerAuthenticator {
 
     @Override
     public Admission admit(String user, String password) {
-        String name = WorkerNames.withDotSeparator(
-                user.strip()); // A miner's web form keeps spaces that were pasted with the address.
+        // A miner's web form keeps spaces that were pasted with the address.
+        String name = WorkerNames.withDotSeparator(user.strip());
         Matcher addressMatcher = ADDRESS.matcher(name);
         String addressText = addressMatcher.lookingAt() ? addressMatcher.group() : "";
         if (addressText.isEmpty()) {

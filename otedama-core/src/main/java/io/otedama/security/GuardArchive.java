@@ -128,10 +128,8 @@ final class GuardArchive {
                     (text, existing) -> (existing == null ? scoreRecordOf(ban, now) : existing).withBan(ban.toBan()));
         }
         return all.values().stream()
-                .filter(record -> record.subject().length()
-                        <= GuardRecord
-                                .MAX_SUBJECT_CHARS) // A worker name with many merged-mining addresses can exceed the
-                // limit.
+                // A worker name with many merged-mining addresses can exceed the limit.
+                .filter(record -> record.subject().length() <= GuardRecord.MAX_SUBJECT_CHARS)
                 .sorted(Comparator.comparingLong((GuardRecord record) -> record.ban() == null ? 0 : 1)
                         .thenComparingLong(GuardRecord::badMilli)
                         .thenComparingLong(GuardArchive::lastEventMillis)

@@ -44,8 +44,8 @@ public final class GuardedConnection {
         this.addressBytes = from.getAddress();
         boolean exempt = judge.isExempt(addressBytes);
         this.allowListed = exempt || judge.isAllowListed(addressBytes);
-        this.banVersion = judge.bans.version()
-                - 1; // Starts out of date, so that the first tick sees bans issued since the connection was admitted.
+        // Starts out of date, so that the first tick sees bans issued since the connection was admitted.
+        this.banVersion = judge.bans.version() - 1;
         Source source = Source.of(addressBytes);
         this.address = exempt ? null : judge.address(source);
         this.subnet = exempt ? null : judge.subnet(source);

@@ -194,11 +194,8 @@ public final class Worker {
         }
         statistics.recall(lastSeenMillis, state.acceptedShares(), state.rejectedShares());
         long firstLogin = TimeUnit.SECONDS.toMillis(state.firstLoginSeconds());
-        statistics.loggedIn(
-                "",
-                firstLogin == 0
-                        ? lastSeenMillis
-                        : Math.min(firstLogin, lastSeenMillis)); // The user agent is not stored.
+        // The user agent is not stored.
+        statistics.loggedIn("", firstLogin == 0 ? lastSeenMillis : Math.min(firstLogin, lastSeenMillis));
     }
 
     /** Returns the state to persist, or null if the worker has never had a share credited. Thread-safe. */

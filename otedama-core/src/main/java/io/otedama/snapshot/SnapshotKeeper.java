@@ -151,8 +151,8 @@ public final class SnapshotKeeper implements AutoCloseable {
         try {
             takeSnapshot();
             return true;
-        } catch (IllegalStateException
-                | ArithmeticException e) { // The ledger also throws these for an impossible record.
+        } catch (IllegalStateException | ArithmeticException e) {
+            // The ledger also throws these for an impossible record.
             ledgerMismatch = true;
             health = ComponentHealth.down(
                             NAME,
@@ -292,8 +292,8 @@ public final class SnapshotKeeper implements AutoCloseable {
 
     private boolean stopScheduler() {
         closing = true;
-        boolean stopped = Threads.shutdownOrInterrupt(
-                scheduler, STOP_TIMEOUT_MS); // Waits for a round in progress, but not for scheduled ones.
+        // Waits for a round in progress, but not for scheduled ones.
+        boolean stopped = Threads.shutdownOrInterrupt(scheduler, STOP_TIMEOUT_MS);
         if (!stopped) {
             LOG.warn("Interrupted a ledger snapshot at shutdown; the next start replays more of the journal");
         }

@@ -61,9 +61,8 @@ final class HeightLag {
     private static @Nullable ReferenceTip leader(Source.Tip tip, List<ReferenceTip> references) {
         return references.stream()
                 .filter(other -> tip.height() > 0 && other.tip().height() > tip.height())
-                .filter(other -> !other.tip()
-                        .block()
-                        .equals(tip.block())) // With the same previous block, one of the two heights must be wrong.
+                // With the same previous block, one of the two heights must be wrong.
+                .filter(other -> !other.tip().block().equals(tip.block()))
                 .filter(other -> isSameChain(tip, other.tip()))
                 .max(Comparator.comparingInt(other -> other.tip().height()))
                 .orElse(null);

@@ -65,9 +65,8 @@ public final class PortWatch implements AutoCloseable {
                     LOG.warn("No valid work within workTimeout; closing the mining ports so that miners fail over. "
                             + "They reopen when the node supplies work");
                 }
-                frontEnds.forEach(
-                        FrontEnd::suspend); // Repeated on every check, since a connection may have been accepted in the
-                // meantime.
+                // Repeated on every check, since a connection may have been accepted in the meantime.
+                frontEnds.forEach(FrontEnd::suspend);
             } else if (suspended) {
                 frontEnds.forEach(FrontEnd::resume);
                 suspended = false;

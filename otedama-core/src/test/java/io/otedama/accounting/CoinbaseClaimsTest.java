@@ -87,9 +87,8 @@ class CoinbaseClaimsTest {
         rig.share("B", 191);
         rig.share("C", 9);
         addDebt("A", 100_000);
-        addDebt(
-                "C",
-                5_000); // With this debt C has enough for an output, but the pool's output has nothing to pay it from.
+        // With this debt C has enough for an output, but the pool's output has nothing to pay it from.
+        addDebt("C", 5_000);
         addDebt("B", 4_000);
         assertThat(pay(claims(), 9, VALUE)).containsExactly("A 800000+0", "B 191000+4000");
     }

@@ -85,8 +85,8 @@ class OverloadTest {
         assertThat(rig.pipeline.drain(60_000)).isTrue();
         assertThat(submitted).isGreaterThan(32);
         for (int i = 1; i < appended.size(); i++) {
-            assertThat(appended.get(i) - appended.get(i - 1))
-                    .isLessThanOrEqualTo(4 + 1); // The first batch also has the worker record.
+            // The first batch also has the worker record.
+            assertThat(appended.get(i) - appended.get(i - 1)).isLessThanOrEqualTo(4 + 1);
         }
     }
 

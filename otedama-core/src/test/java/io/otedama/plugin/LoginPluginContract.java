@@ -79,8 +79,8 @@ public abstract class LoginPluginContract extends PluginContract<LoginPlugin.Ope
         MinerAuthenticator login = part();
         String knownUser = anotherAccount();
         String password = password(knownUser);
-        tryValidAndInvalidLogins(
-                login, knownUser, password, "first"); // Warm up first, because class loading reads files.
+        // Warm up first, because class loading reads files.
+        tryValidAndInvalidLogins(login, knownUser, password, "first");
         Path file = directory.resolve("waits.jfr");
         try (Recording recording = new Recording()) {
             BLOCKING_EVENTS.forEach(

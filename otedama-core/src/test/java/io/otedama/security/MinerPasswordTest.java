@@ -58,8 +58,8 @@ class MinerPasswordTest {
                 "bob|c0rrect.horse2",
                 "bob.password=|x",
                 "bob.password=c0rrect.horse2|x",
-                "bob|a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,c0rrect.horse", // One login must not be able to test a whole word
-                // list.
+                // One login must not be able to test a whole word list.
+                "bob|a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,c0rrect.horse",
                 "c0rrect.horse|x",
                 ".password=c0rrect.horse|x"
             })

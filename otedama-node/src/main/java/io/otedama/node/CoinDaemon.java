@@ -46,8 +46,8 @@ final class CoinDaemon implements AutoCloseable {
     private volatile boolean fullyIdentified;
 
     private final long longPollCallNs; // the duration of one long poll call
-    private final long
-            failureRetentionNs; // how long a failure is reported; longer than the delay until the next attempt
+    // How long a failure is reported; longer than the delay until the next attempt.
+    private final long failureRetentionNs;
 
     /**
      * Until this time, a long poll that was cancelled by this pool or by the node's previous client may still be

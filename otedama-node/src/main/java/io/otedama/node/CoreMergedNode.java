@@ -238,8 +238,8 @@ public final class CoreMergedNode implements MergedNode {
             }
             return isInChain(creator, block)
                     ? new SubmitResult(Outcome.DUPLICATE, "")
-                    : new SubmitResult(
-                            Outcome.REJECTED, e.nodeMessage()); // An unknown block hash means that the block is stale.
+                    // An unknown block hash means that the block is stale.
+                    : new SubmitResult(Outcome.REJECTED, e.nodeMessage());
         }
     }
 

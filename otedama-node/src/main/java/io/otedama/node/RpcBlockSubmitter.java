@@ -170,9 +170,8 @@ final class RpcBlockSubmitter implements BlockSubmitter {
             case "" -> new SubmitResult(Outcome.ACCEPTED, response);
             case DUPLICATE -> new SubmitResult(Outcome.DUPLICATE, response);
             case "duplicate-inconclusive", "inconclusive", "valid?" -> new SubmitResult(Outcome.INCONCLUSIVE, response);
-            default ->
-                new SubmitResult(
-                        Outcome.REJECTED, response); // "rejected", "duplicate-invalid", or the name of a violated rule
+            // "rejected", "duplicate-invalid", or the name of a violated rule
+            default -> new SubmitResult(Outcome.REJECTED, response);
         };
     }
 

@@ -106,13 +106,11 @@ class Rule10FreshnessIT {
     void rule10_nodeThatCatchesUpDuringQueryIsNotAReorg() {
         start(TestNodes.builder(first));
         Hash256 tip = first.chain().tip();
-        first.fault(
-                "getchaintips",
-                request -> { // By the time of this response the node has caught up.
-                    first.chain().reconsider();
-                    return FakeNode.reply(
-                            request, 200, first.chain().call("getchaintips", request.path("params")), null);
-                });
+        // By the time of this response the node has caught up.
+        first.fault("getchaintips", request -> {
+            first.chain().reconsider();
+            return FakeNode.reply(request, 200, first.chain().call("getchaintips", request.path("params")), null);
+        });
         first.chain().invalidate(2);
         await().atMost(SOON).until(() -> first.chain().tip().equals(tip));
 

@@ -29,10 +29,8 @@ final class MergedExchange implements AutoCloseable {
     MergedExchange(MergedNode node, Network network, Executor executor) {
         this.chain = network.id();
 
-        this.daemons = new OwnDaemons(
-                node::submitters,
-                node.chain(),
-                () -> {}); // No refresh is needed, because the pool polls for work every second.
+        // No refresh is needed, because the pool polls for work every second.
+        this.daemons = new OwnDaemons(node::submitters, node.chain(), () -> {});
         this.context = new FetchContext(daemons, executor, new ProofCheck(network), false);
         this.blocks = new BlockExchange(context, true);
     }

@@ -81,8 +81,8 @@ final class PeerFinder {
     }
 
     private void tick() {
-        context.scheduleAfter(
-                TICK_MS, this::tick); // Scheduled first, so that an exception below does not stop the ticks.
+        // Scheduled first, so that an exception below does not stop the ticks.
+        context.scheduleAfter(TICK_MS, this::tick);
         Set<PeerKey> open = links.openLinks().stream().map(Link::peerKey).collect(Collectors.toSet());
         open.stream().filter(key -> !linked.contains(key)).forEach(key -> dht.onOpen(new Contact(key, "", 0)));
         linked.stream().filter(key -> !open.contains(key)).forEach(dht::onClosed);

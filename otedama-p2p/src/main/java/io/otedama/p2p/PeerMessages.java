@@ -72,9 +72,8 @@ final class PeerMessages implements BlockExchange.Forwarder {
             proofs.onTip(from, tip);
         } else if (message instanceof GossipMessage other) {
             gossip.onMessage(from.peerKey(), other);
-        } else if (message
-                instanceof
-                CompactBlock block) { // Only records the block as received; {@code BlockExchange} validates it.
+        } else if (message instanceof CompactBlock block) {
+            // Only records the block as received; {@code BlockExchange} validates it.
             var unused = gossip.receive(from.peerKey(), Sha256d.of(block.header()));
         }
     }

@@ -210,8 +210,8 @@ final class TipProofs {
 
         void onTip(@Nullable Tip previousTip, Tip newTip) {
             if (previousTip != null) {
-                lowestNeeded = Math.min(
-                        lowestNeeded, previousTip.height()); // Peers already have the headers up to the previous tip.
+                // Peers already have the headers up to the previous tip.
+                lowestNeeded = Math.min(lowestNeeded, previousTip.height());
             }
             failures = 0;
             retainRange(lowest(newTip, 0), newTip.height());

@@ -57,9 +57,8 @@ final class GatewayCommand extends PoolCommand {
                                         + "user");
             }
         } catch (StoreException e) {
-            LOG.debug(
-                    "Cannot check the database user's rights: the store is unreachable",
-                    e); // The code that waits for the store already reports that it is unavailable.
+            // The code that waits for the store already reports that it is unavailable.
+            LOG.debug("Cannot check the database user's rights: the store is unreachable", e);
         }
     }
 }

@@ -92,8 +92,8 @@ class DurablePoolIT {
             miner.mine(blocks);
         }
         mined += blocks;
-        assertThat(chain.awaitHeight(next - 1 + blocks, TIMEOUT))
-                .isTrue(); // The share response is sent before the node has accepted the block.
+        // The share response is sent before the node has accepted the block.
+        assertThat(chain.awaitHeight(next - 1 + blocks, TIMEOUT)).isTrue();
     }
 
     /** Waits until the pool has recorded every mined block with the status that it has on the chain. */

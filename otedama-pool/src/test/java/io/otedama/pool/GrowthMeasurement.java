@@ -140,9 +140,8 @@ class GrowthMeasurement {
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-cp",
                     Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                            .filter(part -> !part.endsWith(
-                                    "test-classes")) // Omits the test logging configuration, so that the pool
-                            // logs as it does for users.
+                            // Omits the test logging configuration, so that the pool logs as it does for users.
+                            .filter(part -> !part.endsWith("test-classes"))
                             .collect(Collectors.joining(File.pathSeparator)),
                     PoolMain.class.getName()));
             line.addAll(Arrays.asList(args));

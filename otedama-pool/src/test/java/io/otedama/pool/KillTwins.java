@@ -47,8 +47,8 @@ final class KillTwins {
         if (line.matches()) {
             return Integer.parseInt(line.group(1));
         }
-        assertThat(run.err())
-                .contains("Start the pool once"); // The last run left a block whose coinbase may pay miners directly.
+        // The last run left a block whose coinbase may pay miners directly.
+        assertThat(run.err()).contains("Start the pool once");
         return 0;
     }
 }

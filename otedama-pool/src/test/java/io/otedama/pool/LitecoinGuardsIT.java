@@ -165,8 +165,8 @@ class LitecoinGuardsIT {
     private static void abandonPayment(PayingDirectory pool) throws Exception {
         String payment = pool.openTransaction();
         expireMempool();
-        await().ignoreExceptionsInstanceOf(
-                        LitecoinRpc.RpcFailure.class) // The wallet learns of the expiry a moment later.
+        // The wallet learns of the expiry a moment later.
+        await().ignoreExceptionsInstanceOf(LitecoinRpc.RpcFailure.class)
                 .untilAsserted(() -> chain.node(0).callWallet(pool.wallet().name(), "abandontransaction", payment));
     }
 

@@ -59,11 +59,8 @@ final class LitecoinNode implements AutoCloseable {
     /** Starts the process; {@link #awaitReady()} waits until it responds. */
     void launch() throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command());
-        builder.environment()
-                .put(
-                        "HOME",
-                        directory.toString()); // Debian's wrapper script creates a directory in HOME, which concurrent
-        // daemons must not share.
+        // Debian's wrapper script creates a directory in HOME, which concurrent daemons must not share.
+        builder.environment().put("HOME", directory.toString());
         builder.redirectErrorStream(true);
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(
                 directory.resolve("console.log").toFile()));

@@ -78,10 +78,8 @@ class MergedPoolIT {
             Pool pool, int port, AuthorityKeyPair authority, MergedChildren children, RegtestChain parent)
             throws Exception {
         int found = 0;
-        for (Kind kind : List.of(
-                Kind.STANDARD,
-                Kind.EXTENDED,
-                Kind.GROUP)) { // A job that the miner declares itself commits to no merged chain.
+        // A job that the miner declares itself commits to no merged chain.
+        for (Kind kind : List.of(Kind.STANDARD, Kind.EXTENDED, Kind.GROUP)) {
             int blocks = found;
             await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(parent.height()).as("before %s", kind).isEqualTo(blocks);

@@ -154,8 +154,8 @@ class PackagingTest {
     void reloadHandsTheServiceOverToTheNewPoolProcess(@TempDir Path directory) throws Exception {
         Path pools = directory.resolve("pools");
         Process service = new ProcessBuilder(
-                        "env", // Otherwise a build that ignores SIGHUP, as under nohup, would pass that on to the
-                        // script.
+                        // Otherwise a build that ignores SIGHUP, as under nohup, would pass that on to the script.
+                        "env",
                         "--default-signal=HUP",
                         "sh",
                         FILES.resolve("serve").toString(),

@@ -324,8 +324,8 @@ class PromisedApiTest {
                 ModuleDescriptor module = ModuleDescriptor.read(in);
                 if (module.name().equals("io.otedama.core")) {
                     return module.exports().stream()
-                            .filter(one ->
-                                    !one.isQualified()) // Qualified exports are only for the project's own modules.
+                            // Qualified exports are only for the project's own modules.
+                            .filter(one -> !one.isQualified())
                             .map(ModuleDescriptor.Exports::source)
                             .sorted()
                             .toList();

@@ -78,9 +78,8 @@ class ReplicaRunIT {
         leader.awaitErr("otk_");
         String key = leader.err().replaceFirst("(?s).*(otk_\\S+).*", "$1");
         String health = await().atMost(Duration.ofMinutes(5))
-                .ignoreExceptionsInstanceOf(
-                        IOException
-                                .class) // The port closes briefly while the pool's HTTP server replaces the follower's.
+                // The port closes briefly while the pool's HTTP server replaces the follower's.
+                .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> health(http, key), text -> text.contains("durableSequence"));
         assertThat(health).contains("journal, " + Durability.OPERATING_SYSTEM);
     }

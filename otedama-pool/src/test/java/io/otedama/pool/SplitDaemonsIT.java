@@ -76,9 +76,8 @@ class SplitDaemonsIT {
         better.stop();
         await().atMost(Duration.ofMinutes(5))
                 .untilAsserted(() -> assertThat(node(pool).detail())
-                        .containsAnyOf(
-                                "offers an outdated template",
-                                "has no peers yet")); // Whether it still has a peer is a matter of timing.
+                        // Whether it still has a peer is a matter of timing.
+                        .containsAnyOf("offers an outdated template", "has no peers yet"));
         chain.mine(1, WALLET, 1);
         await().during(Duration.ofSeconds(5))
                 .atMost(Duration.ofMinutes(5))

@@ -156,9 +156,8 @@ final class SpringSettings {
     private @Nullable String asVariable(String name) {
         String text = placeholder(name);
         String value = text == null ? null : PLACEHOLDERS.replacePlaceholders(text, this::placeholder);
-        if (value == null
-                || value.isEmpty()
-                || value.contains("${")) { // The pool reports a placeholder that has no value.
+        // The pool reports a placeholder that has no value.
+        if (value == null || value.isEmpty() || value.contains("${")) {
             return value;
         }
         String variable = "_PLACEHOLDER" + variables.size();

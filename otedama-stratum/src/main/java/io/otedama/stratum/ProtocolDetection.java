@@ -308,9 +308,8 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         NoiseKeys keys = response.keys();
         try {
             v2.service().serve(channel, address, port.difficulty(), keys.receiving(), keys.sending());
-        } catch (
-                RuntimeException
-                        e) { // This runs in the handshake's task, so the pipeline would not catch the exception.
+        } catch (RuntimeException e) {
+            // This runs in the handshake's task, so the pipeline would not catch the exception.
             exceptionCaught(ctx, e);
             return;
         }

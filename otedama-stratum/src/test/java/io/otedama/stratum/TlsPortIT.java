@@ -183,9 +183,8 @@ class TlsPortIT extends TlsServerTest {
         Awaitility.await().until(() -> started.health().detail().contains("outside its validity period"));
         assertThat(tlsMiner(firstCertificate).request("{\"id\":1,\"method\":\"mining.ping\"}"))
                 .contains("pong");
-        for (String reason : List.of(
-                "without an end",
-                "outside its validity period")) { // The server may also see the new files half written.
+        // The server may also see the new files half written.
+        for (String reason : List.of("without an end", "outside its validity period")) {
             assertThat(List.copyOf(logged.list))
                     .as("said once: %s", reason)
                     .filteredOn(event -> event.getFormattedMessage().contains("the old one stays"))

@@ -138,9 +138,8 @@ final class Attacks {
     static Attacker trickle(AttackConnection connection) {
         String text = switch (connection.number % 3) {
             case 0 -> SUBSCRIBE;
-            case 1 ->
-                new String(NoiseAttacker.key(connection.random()), StandardCharsets.ISO_8859_1)
-                        .substring(1); // One byte short, so the key is never complete.
+            // One byte short, so the key is never complete.
+            case 1 -> new String(NoiseAttacker.key(connection.random()), StandardCharsets.ISO_8859_1).substring(1);
             default -> new String(TLS_HELLO, StandardCharsets.ISO_8859_1);
         };
         return script(connection, "", 1, SECOND_MILLIS, i -> i < text.length() ? text.substring(i, i + 1) : "");

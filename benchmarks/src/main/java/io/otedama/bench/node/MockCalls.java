@@ -65,9 +65,8 @@ final class MockCalls {
         byName.put("getdifficulty", arguments -> difficulty);
         byName.put("getnetworkhashps", arguments -> NETWORK_HASH_RATE);
         byName.put("getaddressinfo", byName.get("validateaddress"));
-        byName.put(
-                "decoderawtransaction",
-                arguments -> Json.object()); // Some pools use this call to validate their coinbase.
+        // Some pools use this call to validate their coinbase.
+        byName.put("decoderawtransaction", arguments -> Json.object());
         byName.put("uptime", arguments -> 3_600);
         this.methods = new RpcMethods(byName);
     }

@@ -47,8 +47,8 @@ import org.slf4j.LoggerFactory;
  * Serves an {@link UncheckedChain} as a coin daemon on loopback. It accepts any user and password, and trusts every
  * block without validation. It serves until {@link #close}. Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // The timer's future is not needed, and a failed write or close ends the
-// connection.
+// The timer's future is not needed, and a failed write or close ends the connection.
+@SuppressWarnings("FutureReturnValueIgnored")
 public final class MockNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MockNode.class);
     private static final int BACKLOG = 1_024;

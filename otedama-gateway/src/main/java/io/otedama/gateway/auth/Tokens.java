@@ -314,11 +314,8 @@ public final class Tokens {
             return generated;
         } catch (ParseException e) {
             throw new PoolException(
-                    "the token key cannot be read: delete gateway-token-key.json to generate a new one"); // The cause
-            // is omitted
-            // because it
-            // may quote
-            // the key.
+                    // The cause is omitted because it may quote the key.
+                    "the token key cannot be read: delete gateway-token-key.json to generate a new one");
         } catch (JOSEException e) {
             throw new PoolException("Failed to generate a token signing key", e);
         }

@@ -50,8 +50,8 @@ final class ApiDispatcher {
         try {
             HttpServerRequest request = context.request();
             InetAddress address = apiContext.addresses().of(request);
-            boolean probe = route.permission()
-                    == Permission.OPEN; // Health probes are never rate-limited or queued behind other requests.
+            // Health probes are never rate-limited or queued behind other requests.
+            boolean probe = route.permission() == Permission.OPEN;
             String credential = credential(request, probe);
             ProblemException rateLimitError = probe ? null : rateLimitError(request, address);
             if (rateLimitError != null

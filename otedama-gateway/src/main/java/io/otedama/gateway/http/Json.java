@@ -30,8 +30,8 @@ public final class Json {
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY) // A duplicate key is ambiguous.
-            .setVisibility(
-                    PropertyAccessor.IS_GETTER, Visibility.NONE) // A view's is-methods are helpers, not JSON fields.
+            // A view's is-methods are helpers, not JSON fields.
+            .setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
             .addMixIn(PoolControl.Ban.class, Moments.class)
             .addMixIn(PoolControl.StandingEvent.class, Moments.class)
             .addMixIn(PoolControl.Alarm.class, Moments.class)

@@ -137,9 +137,8 @@ public final class PrometheusExposition implements AutoCloseable {
         List<MultiGauge.Row<?>> statuses = new ArrayList<>();
         List<MultiGauge.Row<?>> factRows = new ArrayList<>();
         health.components().stream()
-                .sorted(Comparator.comparingInt(component -> component
-                        .parts()
-                        .size())) // Smallest first, so that the largest component cannot crowd out the others.
+                // Smallest first, so that the largest component cannot crowd out the others.
+                .sorted(Comparator.comparingInt(component -> component.parts().size()))
                 .forEach(component -> addComponent(component.component(), component, statuses, factRows));
         status.register(statuses, true);
         facts.register(factRows, true);

@@ -98,8 +98,8 @@ final class HttpDelivery implements Delivery {
 
     /** Posts a digest. Returns the rejection, or empty if the message was accepted. */
     private Optional<HttpRejection> post(Digest digest) throws IOException, InterruptedException {
-        AtomicBoolean accepted =
-                new AtomicBoolean(); // The status line decides, because the body may be cut off or never end.
+        // The status line decides, because the body may be cut off or never end.
+        AtomicBoolean accepted = new AtomicBoolean();
         CompletableFuture<HttpResponse<String>> future = client.sendAsync(request(digest), info -> {
             accepted.set(isSuccess(info.statusCode()));
             return accepted.get() ? discardBody() : bodyPrefix(MAX_RESPONSE_BYTES);
@@ -258,8 +258,8 @@ final class HttpDelivery implements Delivery {
             }
             Scope scope = switch (status) {
                 case 408, 429 -> Scope.EVERYTHING;
-                case 401, 403, 404, 405, 407, 410, 500 ->
-                    Scope.THIS_MESSAGE; // Keep retrying, so that a wrong address or secret loses no notifications.
+                // Keep retrying, so that a wrong address or secret loses no notifications.
+                case 401, 403, 404, 405, 407, 410, 500 -> Scope.THIS_MESSAGE;
                 default -> status / 100 == 4 ? Scope.THIS_MESSAGE_FOR_GOOD : Scope.EVERYTHING;
             };
             double seconds = Math.max(

@@ -107,8 +107,8 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
 
     private void report() {
         if (blocksChanged) {
-            blocksChanged =
-                    false; // Clear the flag before taking the snapshot, so that the snapshot includes the block.
+            // Clear the flag before taking the snapshot, so that the snapshot includes the block.
+            blocksChanged = false;
             secondsUntilLists = 0;
         }
         PoolSnapshot snapshot = snapshot();

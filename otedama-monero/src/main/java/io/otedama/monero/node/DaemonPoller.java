@@ -59,8 +59,8 @@ final class DaemonPoller {
         } catch (NodeException e) {
             work = null;
             report(e);
-        } catch (RuntimeException
-                | OutOfMemoryError e) { // This affects only this daemon, and the next poll may succeed.
+        } catch (RuntimeException | OutOfMemoryError e) {
+            // This affects only this daemon, and the next poll may succeed.
             work = null;
             report(new NodeException(daemon.name() + " could not be polled: " + e, e));
         }

@@ -141,8 +141,8 @@ public final class XmrigDialog implements LineDialog {
     private void onVerdict(JsonNode id, ShareVerdict verdict) {
         if (verdict.isAccepted()) {
             respond(id, status("OK"));
-        } else if (verdict
-                == ShareVerdict.OVERLOADED) { // The verifier's queue is full, regardless of this miner's share rate.
+        } else if (verdict == ShareVerdict.OVERLOADED) {
+            // The verifier's queue is full, regardless of this miner's share rate.
             reject(id, "pool is overloaded, share was not verified");
         } else {
             reject(id, verdict.message());

@@ -106,10 +106,8 @@ public final class MoneroRpc implements AutoCloseable {
         return new ObjectMapper(JsonFactory.builder()
                 .disable(StreamReadFeature.AUTO_CLOSE_SOURCE) // closing would read an oversized response to its end
                 .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS) // Monero's writer does not escape all of them
-                .enable(
-                        JsonReadFeature
-                                .ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER) // It also writes \v, which is not a JSON
-                                                                         // escape.
+                // It also writes \v, which is not a JSON escape.
+                .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxDocumentLength(Math.min(maxBytes, ResponseBudget.MAX_BYTES))
                         .maxTokenCount(Math.min(maxTokens, ResponseBudget.MAX_JSON_TOKENS))

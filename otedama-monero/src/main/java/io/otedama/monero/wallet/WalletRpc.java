@@ -50,9 +50,8 @@ final class WalletRpc implements AutoCloseable {
     void refresh() {
         try {
             call("refresh", Map.of());
-        } catch (
-                MoneroRpcException
-                        e) { // The first call after the wallet's daemon restarts fails on the dead connection.
+        } catch (MoneroRpcException e) {
+            // The first call after the wallet's daemon restarts fails on the dead connection.
             call("refresh", Map.of());
         }
     }

@@ -129,9 +129,8 @@ public final class CallCircuit implements CallGate {
         if (e instanceof NodeException) {
             return Outcome.FAILED;
         }
-        return e.getCause() instanceof NodeException cause
-                ? classify(cause)
-                : Outcome.ANSWERED; // The caller may have wrapped the node's exception.
+        // The caller may have wrapped the node's exception.
+        return e.getCause() instanceof NodeException cause ? classify(cause) : Outcome.ANSWERED;
     }
 
     private void recordResponse() {

@@ -222,9 +222,8 @@ public final class CoinRpc {
     private boolean isPending(JsonNode higher, JsonNode active) {
         return switch (higher.path("status").asText()) {
             case "headers-only", "valid-headers" -> true;
-            case "valid-fork" ->
-                chainWork(higher).compareTo(chainWork(active))
-                        >= 0; // If the node does not report chain work, height decides.
+            // If the node does not report chain work, height decides.
+            case "valid-fork" -> chainWork(higher).compareTo(chainWork(active)) >= 0;
             default -> false; // The node has rejected the branch.
         };
     }

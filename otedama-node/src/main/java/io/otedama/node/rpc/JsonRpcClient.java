@@ -195,8 +195,8 @@ public final class JsonRpcClient implements AutoCloseable {
             try {
                 return attempt(call, authorization);
             } catch (UnauthorizedException e) {
-                if (!credentials.refresh(
-                        authorization)) { // A call is retried only if the node has written a new cookie.
+                // A call is retried only if the node has written a new cookie.
+                if (!credentials.refresh(authorization)) {
                     throw e;
                 }
                 return attempt(call, credentials.authorization());
@@ -263,9 +263,8 @@ public final class JsonRpcClient implements AutoCloseable {
         } catch (SocketException e) {
             boolean staleConnection =
                     call.connections == warmConnections && !post.isCancelled() && !(e instanceof ConnectException);
-            throw staleConnection
-                    ? new NoHttpResponseException(e.getMessage(), e)
-                    : e; // A warm connection is not validated before use, so it may have been stale.
+            // A warm connection is not validated before use, so it may have been stale.
+            throw staleConnection ? new NoHttpResponseException(e.getMessage(), e) : e;
         } catch (IllegalStateException e) {
             throw new IOException("call aborted", e); // The library throws this when it is closed during a call.
         } finally {

@@ -100,10 +100,8 @@ final class Outage {
                     "aborted TLS during " + method + " (" + message + ")", "is it really https://?", TLS_REMEDY);
         }
         String closedMessage = "closed the connection during " + method;
-        if (e instanceof NoHttpResponseException
-                || e
-                        instanceof
-                        SocketException) { // Bitcoin Core 32 also does this to hosts that rpcallowip does not include.
+        // Bitcoin Core 32 also does this to hosts that rpcallowip does not include.
+        if (e instanceof NoHttpResponseException || e instanceof SocketException) {
             return new Diagnosis(
                     closedMessage,
                     "may this host connect (rpcallowip)?",

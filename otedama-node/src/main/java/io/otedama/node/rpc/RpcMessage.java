@@ -132,8 +132,8 @@ final class RpcMessage {
                             + bodyExcerpt(response),
                     ResponseBudget.REMEDY,
                     null);
-        } catch (IOException
-                | NumberFormatException e) { // NumberFormatException is thrown for an exponent beyond 32 bits.
+        } catch (IOException | NumberFormatException e) {
+            // NumberFormatException is thrown for an exponent beyond 32 bits.
             // The cause is omitted because it may quote an unbounded amount of the response.
             malformed = new NodeException(
                     node + " responded to " + method + " with " + response.body().length

@@ -45,8 +45,8 @@ final class CoinLocks {
             coins.stream()
                     .filter(locked::contains)
                     .filter(rpc::isSpent)
-                    .forEach(coin ->
-                            trySetLock(true, List.of(coin))); // An older daemon would keep spent UTXOs locked forever.
+                    // An older daemon would keep spent UTXOs locked forever.
+                    .forEach(coin -> trySetLock(true, List.of(coin)));
             return;
         }
         if (!toLock.isEmpty() && !trySetLock(false, toLock)) {

@@ -23,8 +23,8 @@ final class FeeRules {
     Optional<Long> estimateFee(int targetBlocks) {
         try {
             JsonNode rate = rpc.call("estimatesmartfee", targetBlocks).path("feerate");
-            return rate.isNumber()
-                            && rate.decimalValue().signum() > 0 // Older daemons report -1 when they have no estimate.
+            // Older daemons report -1 when they have no estimate.
+            return rate.isNumber() && rate.decimalValue().signum() > 0
                     ? Optional.of(rpc.units("estimatesmartfee", rate))
                     : Optional.empty();
         } catch (RpcException e) { // a blocksonly node makes no estimates

@@ -112,8 +112,8 @@ class CoreWalletFaultsIT {
             WalletException e = failure(() -> shortTimeout.broadcast(prepared.raw(), prepared.txid()));
             assertThat(e.reason()).isEqualTo(Reason.UNREACHABLE);
         }
-        await().atMost(Duration.ofMinutes(5))
-                .until(() -> state(prepared).status() == Status.IN_MEMPOOL); // The daemon was only slow.
+        // The daemon was only slow.
+        await().atMost(Duration.ofMinutes(5)).until(() -> state(prepared).status() == Status.IN_MEMPOOL);
         assertThat(send(prepared).isSuccess()).isTrue();
     }
 

@@ -268,8 +268,8 @@ public final class Gossip {
         PendingFetch fetch = pendingFetches.remove(id);
         Neighbour initiator = fetch == null ? null : neighbours.get(fetch.initiator);
         if (initiator != null) {
-            initiator.pendingFetches =
-                    Math.max(0, initiator.pendingFetches - 1); // The count may have been reset by a reconnection.
+            // The count may have been reset by a reconnection.
+            initiator.pendingFetches = Math.max(0, initiator.pendingFetches - 1);
         }
     }
 

@@ -239,10 +239,9 @@ public final class DhtLinks {
                     send(new Remark(reason));
                 }
                 close();
-            } else if (!(message
-                    instanceof
-                    Hello)) { // A Hello is tolerated: it comes from a pool that lists this one and learns from our
-                // Visit that the connection is DHT-only.
+            } else if (!(message instanceof Hello)) {
+                // A Hello is tolerated: it comes from a pool that lists this one and learns from our Visit that the
+                // connection is DHT-only.
                 close();
             }
         }

@@ -151,8 +151,8 @@ public final class TlsIdentity implements Signer {
     private static SSLContext context(PrivateKey privateKey, Certificate certificate)
             throws GeneralSecurityException, IOException {
         char[] emptyPassword = new char[0];
-        KeyStore store = KeyStore.getInstance(
-                "JKS"); // JKS, because PKCS12 hashes the password thousands of times even for an in-memory store.
+        // JKS, because PKCS12 hashes the password thousands of times even for an in-memory store.
+        KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setKeyEntry("pool", privateKey, emptyPassword, new Certificate[] {certificate});
         KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");

@@ -116,8 +116,8 @@ public final class OwnOffer {
         return offer.ready() == ready
                 && (urls.isEmpty() || offer.addresses().equals(urls))
                 && offer.untilMillis() - now > VALIDITY_MS - RENEW_INTERVAL_MS
-                && offer.untilMillis() - now
-                        <= VALIDITY_MS; // A longer remaining time means that the clock was set back.
+                // A longer remaining time means that the clock was set back.
+                && offer.untilMillis() - now <= VALIDITY_MS;
     }
 
     private int loadPercent() {

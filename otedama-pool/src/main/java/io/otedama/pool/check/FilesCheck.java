@@ -198,12 +198,8 @@ final class FilesCheck {
         }
         if (Files.exists(directory)) {
             checkDirectory("authorityKey", directory);
-        } else if (data == null
-                || !data.toAbsolutePath()
-                        .normalize()
-                        .startsWith(
-                                directory.normalize())) { // An ancestor of the data directory would be created together
-            // with it.
+        } else if (data == null || !data.toAbsolutePath().normalize().startsWith(directory.normalize())) {
+            // An ancestor of the data directory would be created together with it.
             problems.add(
                     "authorityKey", directory + " does not exist", "Create that directory, or choose another file");
         }

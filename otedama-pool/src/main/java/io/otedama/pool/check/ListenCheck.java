@@ -53,9 +53,9 @@ final class ListenCheck {
                     .ifPresent(self ->
                             listenAddresses.put("replica.members", new InetSocketAddress(self.host(), self.port())));
             listenAddresses.forEach((key, address) -> tryPort(key, address, Set.of(), problems, portsInUse));
-        } else if (settings.replica()
-                == null) { // A cluster node is skipped: it binds its ports, and perhaps gets its address, only when it
-            // becomes the leader.
+        } else if (settings.replica() == null) {
+            // A cluster node is skipped: it binds its ports, and perhaps gets its address, only when it becomes the
+            // leader.
             FileJournal.user(DataDirectory.JOURNAL.in(data))
                     .flatMap(ListenCheck::listeningPorts)
                     .ifPresent(ownPorts -> listenAddresses.forEach(

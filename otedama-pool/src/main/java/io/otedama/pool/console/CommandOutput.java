@@ -50,9 +50,8 @@ public final class CommandOutput {
     }
 
     /** Returns whether standard error is a terminal. Java's own test covers only all three streams together. */
-    @SuppressWarnings(
-            "SystemConsoleNull") // System.console() is only called on Java versions where null means that there is no
-    // terminal.
+    // System.console() is only called on Java versions where null means that there is no terminal.
+    @SuppressWarnings("SystemConsoleNull")
     private static boolean isStderrTerminal() {
         if (Files.isSymbolicLink(STDERR)) {
             try {

@@ -24,11 +24,8 @@ public final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper()
             .setPropertyNamingStrategy(new FieldNaming())
             .registerModule(new SimpleModule()
-                    .addSerializer(
-                            BigInteger.class,
-                            ToStringSerializer
-                                    .instance) // Written as a string, because other JSON parsers keep only 53 bits of a
-                    // number.
+                    // Written as a string, because other JSON parsers keep only 53 bits of a number.
+                    .addSerializer(BigInteger.class, ToStringSerializer.instance)
                     .addSerializer(Instant.class, ToStringSerializer.instance));
 
     @SuppressWarnings("serial") // Never serialised.

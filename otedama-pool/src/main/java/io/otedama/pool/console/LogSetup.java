@@ -64,8 +64,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         context.getLogger("io.netty").setLevel(Level.WARN);
         context.getLogger("org.apache.hc").setLevel(Level.WARN);
         context.getLogger("org.apache.ratis").setLevel(Level.ERROR); // An unreachable cluster node would flood the log.
-        context.getLogger("org.sqlite.SQLiteJDBCLoader")
-                .setLevel(Level.OFF); // The store itself reports why the library cannot be loaded.
+        // The store itself reports why the library cannot be loaded.
+        context.getLogger("org.sqlite.SQLiteJDBCLoader").setLevel(Level.OFF);
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.INFO);
         root.addAppender(standardError(context));

@@ -20,9 +20,8 @@ public final class PaymentAudit {
      */
     public static long unrecorded(OfflineLedger ledger, RegtestChain chain, String account) {
         Balance balance = ledger.balance(account).orElse(new Balance(account, true, 0, 0, 0, 0));
-        long excess = ledger
-                .payments()
-                .stream() // Payments recovered after a restore may have sent more than the restored ledger owed.
+        // Payments recovered after a restore may have sent more than the restored ledger owed.
+        long excess = ledger.payments().stream()
                 .flatMap(payment -> payment.outputs().stream())
                 .mapToLong(output -> output.sent() - output.debited())
                 .sum();

@@ -46,8 +46,8 @@ public final class FlatSettings {
         Map<String, Object> root = new TreeMap<>(RELAXED);
         settings.forEach((key, value) -> {
             String name = repairEncoding(String.valueOf(key));
-            if (!name.startsWith("#")
-                    && !name.startsWith("!")) { // After a byte order mark, Properties mistakes a comment for a key.
+            // After a byte order mark, Properties mistakes a comment for a key.
+            if (!name.startsWith("#") && !name.startsWith("!")) {
                 add(root, name, value, problems);
             }
         });

@@ -180,8 +180,8 @@ public final class YamlFile {
                             "uses a YAML alias (*) for a section or list",
                             "Repeat that section in full where it is needed")
                     : problem(file, "is not valid YAML", "Fix it: " + e.getMessage());
-        } catch (IllegalArgumentException
-                | ClassCastException e) { // The exception's message is not used, because it may contain the value.
+        } catch (IllegalArgumentException | ClassCastException e) {
+            // The exception's message is not used, because it may contain the value.
             throw problem(
                     file, "is not valid YAML", "Fix the value that does not match its !!tag. " + SPECIAL_CHARS_HINT);
         }

@@ -298,9 +298,8 @@ public final class ReplicaCommands extends CommandGroup {
                                     replicaConfig.tls().key(),
                                     replicaConfig.tls().certificates(),
                                     ClusterAuthority.certificate(tempDirectory))
-                            .forEach(file -> file.toFile()
-                                    .deleteOnExit()); // Do not leave the private key behind if a signal ends the
-                    // process.
+                            // Do not leave the private key behind if a signal ends the process.
+                            .forEach(file -> file.toFile().deleteOnExit());
                     return run(new Membership(replicaConfig));
                 } finally {
                     Directories.delete(tempDirectory);

@@ -88,9 +88,8 @@ public final class BlockNotes {
 
     /** Recovers the block in a message. The future completes when the block is in the journal. */
     static CompletableFuture<?> recover(Pool pool, String note) {
-        Matcher merged = MERGED.matcher(
-                note); // For compatibility with released versions, a block of the primary chain is sent as the bare
-        // claim.
+        // For compatibility with released versions, a block of the primary chain is sent as the bare claim.
+        Matcher merged = MERGED.matcher(note);
         if (!merged.matches()) {
             return recover(pool.coins().stream(), note);
         }

@@ -97,9 +97,8 @@ final class FollowerServices implements AutoCloseable {
             waitSeconds = POLL_INTERVAL_S;
             startStoreWhenReplayed();
             var unusedHealth = status.health(); // Polling the health records when each issue first appears.
-            if (status
-                    .isFollowing()) { // Skip this while there is no leader, because this node may have to take over at
-                // once.
+            // Skip this while there is no leader, because this node may have to take over at once.
+            if (status.isFollowing()) {
                 try {
                     var unused = snapshots.take();
                     checkStart();

@@ -250,8 +250,8 @@ public final class GatewayRun implements AutoCloseable {
 
             @Override
             public Iterator<T> iterator() {
-                return current()
-                        .iterator(); // Check the condition only once, because the ports may close during iteration.
+                // Check the condition only once, because the ports may close during iteration.
+                return current().iterator();
             }
         };
     }

@@ -197,10 +197,8 @@ public final class SettingsReader {
             root.rejectWithout("sv2", SV2_REMEDY, "authorityKey");
             return null;
         }
-        InetSocketAddress address = listen.equals(
-                        root.text("listen")) // Reuse the parsed address, so that an error in it is reported only once.
-                ? v1
-                : root.parsed("sv2", ListenAddress::parse);
+        // Reuse the parsed address, so that an error in it is reported only once.
+        InetSocketAddress address = listen.equals(root.text("listen")) ? v1 : root.parsed("sv2", ListenAddress::parse);
         Path file = key == null && data != null ? data.resolve(Sv2Port.KEY_FILE) : key;
         return address == null ? null : new Sv2Port(address, file, acknowledgedShares);
     }

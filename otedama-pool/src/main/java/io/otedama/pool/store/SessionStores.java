@@ -74,9 +74,8 @@ public final class SessionStores {
                 open.invoke(null, Object.class.getModule(), name);
             }
             open.invoke(null, ModuleLayer.boot().findModule(COMPILER).orElseThrow(), "com.sun.tools.javac.file");
-        } catch (
-                ReflectiveOperationException
-                        e) { // Expected in an embedding application, where the store reports any missing JVM flag.
+        } catch (ReflectiveOperationException e) {
+            // Expected in an embedding application, where the store reports any missing JVM flag.
             LOG.debug("Cannot open JDK packages for Chronicle Map: {}", e.toString());
         }
     }

@@ -32,9 +32,9 @@ class StopSignalIT {
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
         try (PoolProcess check = PoolProcess.start(PoolMain.class, "check", "--config", pipe.toString());
-                OutputStream settings = CompletableFuture.supplyAsync(
-                                () -> open(pipe)) // Opening the pipe blocks until the command opens it for reading.
-                        .get(3, TimeUnit.MINUTES)) {
+                // Opening the pipe blocks until the command opens it for reading.
+                OutputStream settings =
+                        CompletableFuture.supplyAsync(() -> open(pipe)).get(3, TimeUnit.MINUTES)) {
             settings.write('#'); // The command keeps waiting for more input.
             check.terminate();
             assertThat(check.awaitExit()).isEqualTo(128 + 15);

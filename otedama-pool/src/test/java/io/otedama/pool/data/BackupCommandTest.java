@@ -248,8 +248,8 @@ class BackupCommandTest {
         assertThat(broken.err()).contains("federation.key is damaged");
         assertThat(DataDirectory.JOURNAL.in(restored)).doesNotExist();
 
-        assertThat(backup(data, keyOptions(true)).exitCode())
-                .isZero(); // The next backup copies the file from the pool again.
+        // The next backup copies the file from the pool again.
+        assertThat(backup(data, keyOptions(true)).exitCode()).isZero();
         assertThat(restore(restored, keyOptions(true)).exitCode()).isZero();
         assertThat(restored.resolve("federation.key")).hasContent("secret");
 

@@ -55,9 +55,8 @@ class RouteMeasurement {
         return EmbeddedPostgres.builder()
                 .setDataDirectory(data.resolve("postgresql"))
                 .setCleanDataDirectory(false)
-                .setServerConfig(
-                        "max_parallel_workers_per_gather",
-                        "0") // The CPU time of parallel workers would not be counted.
+                // The CPU time of parallel workers would not be counted.
+                .setServerConfig("max_parallel_workers_per_gather", "0")
                 .start();
     }
 

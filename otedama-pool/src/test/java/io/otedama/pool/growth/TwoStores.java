@@ -155,10 +155,8 @@ final class TwoStores implements AutoCloseable {
 
     private static String queryString(String path, List<String> parameters, int limit, long now) {
         if (parameters.contains("limit")) {
-            return "?limit=" + limit
-                    + (path.endsWith("/miners")
-                            ? "&sort=account"
-                            : ""); // The hashrate changes constantly, so it is no stable sort key.
+            // The hashrate changes constantly, so it is no stable sort key.
+            return "?limit=" + limit + (path.endsWith("/miners") ? "&sort=account" : "");
         }
         if (path.endsWith("{account}/hashrate")) {
             return "?from=" + (now - Duration.ofDays(30).toMillis()) + "&to=" + now;

@@ -82,8 +82,8 @@ class HttpIT {
             });
             Awaitility.await()
                     .atMost(Duration.ofMinutes(5))
-                    .until(() -> get(baseUrl + "/health/ready").statusCode()
-                            == 200); // The pool is not ready while its disk hangs.
+                    // The pool is not ready while its disk hangs.
+                    .until(() -> get(baseUrl + "/health/ready").statusCode() == 200);
             assertCreditIsExplained(baseUrl);
             assertThat(json(baseUrl + "/api/v1/pool").get("stratum"))
                     .as("the free port that was taken")

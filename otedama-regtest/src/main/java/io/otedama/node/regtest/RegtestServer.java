@@ -91,8 +91,8 @@ public final class RegtestServer implements AutoCloseable {
         this.http = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
         http.createContext("/", this::handle);
         http.setExecutor(executor);
-        Thread starter = Threads.of(
-                "regtest-start", http::start); // The server's own thread inherits daemon status from this one.
+        // The server's own thread inherits daemon status from this one.
+        Thread starter = Threads.of("regtest-start", http::start);
         starter.start();
         Threads.joinUninterruptibly(starter);
     }

@@ -180,8 +180,8 @@ class ChainDirectoryIT {
     @Test
     void rejectedSecondOpenKeepsFirstChainsLock() throws IOException {
         try (RegtestChain chain = builder().build()) {
-            Optional<ProcessHandle> holder = HeldFile.holder(
-                    directory.resolve(ChainLog.FILE)); // The holder is present only if the operating system reports it.
+            // The holder is present only if the operating system reports it.
+            Optional<ProcessHandle> holder = HeldFile.holder(directory.resolve(ChainLog.FILE));
 
             assertThatThrownBy(() -> builder().build()).isInstanceOf(ConfigurationException.class);
 

@@ -163,8 +163,8 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
             Connection connection = listenConnection == null ? listen() : listenConnection;
             int millis = Math.toIntExact(timeout.toMillis());
             if (connection.unwrap(PGConnection.class).getNotifications(millis).length == 0) {
-                new Sql(connection)
-                        .execute("SELECT 1"); // A dead connection delivers no notifications either, so test it.
+                // A dead connection delivers no notifications either, so test it.
+                new Sql(connection).execute("SELECT 1");
             }
         } catch (SQLException e) {
             LOG.debug("{}: LISTEN is unavailable, polling for reports instead", address, e);

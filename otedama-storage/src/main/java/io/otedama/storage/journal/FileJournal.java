@@ -275,9 +275,8 @@ public final class FileJournal implements ShareJournal {
         Runnable guarded = () -> {
             try {
                 force.run();
-            } catch (RuntimeException
-                    | Error e) { // The task must survive, or a power loss could lose hours of shares instead of one
-                // interval.
+            } catch (RuntimeException | Error e) {
+                // The task must survive, or a power loss could lose hours of shares instead of one interval.
                 log.error("force", "Journal fsync failed and will be retried shortly: " + e.getMessage(), e);
             }
         };

@@ -126,9 +126,8 @@ public final class JournalCopy {
         } catch (NoSuchFileException e) {
             return false;
         }
-        return Segment.isArchiveName(
-                        name) // An archive is always complete. There can be thousands, so this avoids listing the
-                // directory for each.
+        // An archive is always complete. There can be thousands, so this avoids listing the directory for each.
+        return Segment.isArchiveName(name)
                 || other.list().stream()
                         .filter(fileName -> Segment.isSegmentName(fileName) || Segment.isArchiveName(fileName))
                         .anyMatch(fileName -> Segment.firstSequenceOf(fileName) > Segment.firstSequenceOf(name));

@@ -124,9 +124,8 @@ final class SegmentCursor implements JournalCursor {
      * acknowledged, unsynced records were rewritten to the next one.
      */
     private RecordFile openRewritten(RecordFile broken) throws IOException {
-        limit =
-                readLimit
-                        .getAsLong(); // The catalog is only guaranteed to be as recent as the last limit that was read.
+        // The catalog is only guaranteed to be as recent as the last limit that was read.
+        limit = readLimit.getAsLong();
         SegmentCatalog catalog = catalogs.get();
         if (catalog.segmentContaining(next).equals(segment)) {
             throw damaged(broken, next);

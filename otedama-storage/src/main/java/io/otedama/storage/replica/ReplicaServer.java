@@ -197,9 +197,8 @@ final class ReplicaServer implements AutoCloseable {
             throw e;
         }
         directory.finishJoin();
-        if (config.localNode().kind()
-                == ReplicaConfig.Kind
-                        .OBSERVER) { // Restarts the server, which started as a voter and would otherwise request votes.
+        // Restarts the server, which started as a voter and would otherwise request votes.
+        if (config.localNode().kind() == ReplicaConfig.Kind.OBSERVER) {
             stopInstance(joining);
             return startInstance(StartMode.GO_ON);
         }

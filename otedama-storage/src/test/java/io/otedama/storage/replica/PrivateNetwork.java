@@ -18,8 +18,8 @@ final class PrivateNetwork implements AutoCloseable {
     PrivateNetwork(int nodeCount) throws Exception {
         for (int i = 0; i <= nodeCount; i++) { // The first namespace holds the switch.
             namespaces.add(new ProcessBuilder("unshare", "-n", "sh", "-c", "echo; exec sleep 3600").start());
-            int unused =
-                    namespaces.get(i).getInputStream().read(); // Once it prints, the process is in its own namespace.
+            // Once it prints, the process is in its own namespace.
+            int unused = namespaces.get(i).getInputStream().read();
         }
         run(0, "ip link add switch type bridge");
         run(0, "ip link set switch up");

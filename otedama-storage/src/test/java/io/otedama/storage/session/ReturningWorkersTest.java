@@ -24,8 +24,8 @@ class ReturningWorkersTest {
 
     /** Returns a difficulty that varies by worker and is always below the network difficulty. */
     private static Difficulty difficulty(int worker) {
-        return Difficulty.of(
-                BigDecimal.valueOf(3L << (worker % 29), 12)); // Adjacent values remain distinct after rounding.
+        // Adjacent values remain distinct after rounding.
+        return Difficulty.of(BigDecimal.valueOf(3L << (worker % 29), 12));
     }
 
     @Test

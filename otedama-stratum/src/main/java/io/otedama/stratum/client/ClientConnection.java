@@ -222,8 +222,8 @@ final class ClientConnection extends ClientLink {
             return Fields.JSON.readTree(in);
         } catch (JsonProcessingException e) {
             throw new ProtocolException("not JSON: " + e.getOriginalMessage(), e);
-        } catch (IOException
-                | NumberFormatException e) { // Jackson throws NumberFormatException for an exponent beyond 32 bits.
+        } catch (IOException | NumberFormatException e) {
+            // Jackson throws NumberFormatException for an exponent beyond 32 bits.
             throw new ProtocolException("cannot read a message from the server: " + e.getMessage(), e);
         }
     }

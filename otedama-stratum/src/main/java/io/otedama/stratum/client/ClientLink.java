@@ -197,8 +197,8 @@ public abstract class ClientLink {
             end(DisconnectReason.HANDSHAKE_TIMEOUT, "timed out waiting for " + awaited());
         } else if (nowNs - lastReceivedNs >= timeouts.idle().toNanos()) {
             end(DisconnectReason.IDLE_TIMEOUT, "idle timeout: the server sent nothing");
-        } else if (nowNs - lastWritableNs
-                >= timeouts.idle().toNanos()) { // Otherwise unsent shares would accumulate without limit.
+        } else if (nowNs - lastWritableNs >= timeouts.idle().toNanos()) {
+            // Otherwise unsent shares would accumulate without limit.
             end(DisconnectReason.IDLE_TIMEOUT, "idle timeout: the server does not read what is sent to it");
         } else {
             probeIfSilent(nowNs);

@@ -213,9 +213,8 @@ final class ChannelJobs {
         return true;
     }
 
-    @SuppressWarnings(
-            "ReferenceEquality") // Each variant is one object; at worst, an equal copy makes the job be sent per
-    // channel.
+    // Each variant is one object; at worst, an equal copy makes the job be sent per channel.
+    @SuppressWarnings("ReferenceEquality")
     private static boolean canShareJob(MiningChannel channel, MiningChannel first, MiningJob job) {
         return isNewBlockFor(channel, job) == isNewBlockFor(first, job)
                 && channel.variantOf(job) == first.variantOf(job);

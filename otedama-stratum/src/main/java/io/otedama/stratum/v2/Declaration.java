@@ -107,9 +107,8 @@ final class Declaration {
             TemplateTransaction transaction = proposed.get(wtxids.get(i));
             if (transaction == null) {
                 transaction = declared.get(wtxids.get(i));
-                providedBytes += transaction == null
-                        ? 0
-                        : transaction.data().length; // Count it again, because this job may outlive the previous one.
+                // Count it again, because this job may outlive the previous one.
+                providedBytes += transaction == null ? 0 : transaction.data().length;
             }
             found[i] = transaction;
         }

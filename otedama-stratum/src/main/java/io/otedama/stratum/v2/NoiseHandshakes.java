@@ -76,8 +76,8 @@ public final class NoiseHandshakes implements AutoCloseable {
                     "Stratum V2 handshakes cannot work: a native library is missing or incompatible with this host",
                     e);
             channel.close();
-        } catch (HandshakeException
-                | RuntimeException e) { // Any 64 bytes are a valid key, so the peer is not at fault.
+        } catch (HandshakeException | RuntimeException e) {
+            // Any 64 bytes are a valid key, so the peer is not at fault.
             log.error("handshake", "a Noise handshake failed unexpectedly", e);
             channel.close();
         }

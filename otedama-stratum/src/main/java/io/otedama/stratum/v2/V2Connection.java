@@ -215,8 +215,8 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         }
         boolean channelsClosed = dialog.closeIncompatibleChannels(job);
         boolean written = super.offer(job);
-        boolean customJobHandled =
-                dialog.onNewJob(); // A deferred custom job must follow the target that its shares have to meet.
+        // A deferred custom job must follow the target that its shares have to meet.
+        boolean customJobHandled = dialog.onNewJob();
         return channelsClosed || written || customJobHandled;
     }
 

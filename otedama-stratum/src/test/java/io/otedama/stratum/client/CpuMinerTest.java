@@ -222,9 +222,8 @@ class CpuMinerTest {
         AtomicBoolean closing = new AtomicBoolean();
         PowHasher hasher = (header, headerOffset, out, outOffset) -> {
             hashing.complete(Thread.currentThread());
-            while (!closing.get()
-                    || closer.getState()
-                            == Thread.State.RUNNABLE) { // A single hash blocks until the closing thread waits for it.
+            // A single hash blocks until the closing thread waits for it.
+            while (!closing.get() || closer.getState() == Thread.State.RUNNABLE) {
                 Thread.onSpinWait();
             }
         };

@@ -82,8 +82,9 @@ class TemplateDialogFuzzTest {
         TemplateIntake intake = new TemplateIntake(new AnnouncedTable(), PoolClock.system(), sink);
         TemplateProviderConfig config = TemplateProviderConfig.plain("127.0.0.1", 8442);
         InetSocketAddress unresolved = InetSocketAddress.createUnresolved(config.host(), config.port());
-        ProviderConnection connection = new ProviderConnection(
-                config, 1, unresolved, NEVER_RUNS, (why, words) -> {}, intake); // The connection is never opened.
+        // The connection is never opened.
+        ProviderConnection connection =
+                new ProviderConnection(config, 1, unresolved, NEVER_RUNS, (why, words) -> {}, intake);
         connection.begin();
         int at = 0;
         while (connection.isReady() && frames.length - at >= FrameHeader.BYTES) {

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** Transactions that only a miner supplied count towards the memory limit for as long as a job references them. */
 class DeclaredMemoryTest {
-    private static final byte[] PREFIX = Hex.decode("0200000001" + "00".repeat(32) + "ffffffff" + "15"
-            + "04ffffff7f"); // The coinbase claims a height far in the future.
+    // The coinbase claims a height far in the future.
+    private static final byte[] PREFIX = Hex.decode("0200000001" + "00".repeat(32) + "ffffffff" + "15" + "04ffffff7f");
     private static final byte[] SUFFIX = Hex.decode("ffffffff" + "01" + "0100000000000000" + "0151" + "00000000");
     private static final TemplateTransaction UNKNOWN_TRANSACTION = RawTransaction.ofTemplate(
             Hex.decode("0200000001" + "01".repeat(36) + "00ffffffff" + "01" + "0100000000000000" + "0151" + "00000000"),

@@ -112,9 +112,8 @@ public enum MessageType {
 
     /** Returns the name as the specification spells it, such as {@code SubmitShares.Success}. */
     public String title() {
-        return this
-                        == REQUEST_TRANSACTION_DATA // The record is named differently because no class name in this
-                                                    // project ends in Data.
+        // The record is named differently because no class name in this project ends in Data.
+        return this == REQUEST_TRANSACTION_DATA
                 ? "RequestTransactionData"
                 : message.getSimpleName().replaceFirst("(Success|Error)$", ".$1");
     }

@@ -51,10 +51,8 @@ final class Curve {
         byte[] secret = new byte[KEY_BYTES];
         do {
             random.nextBytes(secret);
-        } while (!library()
-                .secKeyVerify(
-                        secret)); // Retry if the value is zero or not below the group order, which has probability
-        // 2^-128.
+            // Retry if the value is zero or not below the group order, which has probability 2^-128.
+        } while (!library().secKeyVerify(secret));
         return secret;
     }
 
