@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * each find a block, the blocks mature, and one payout pays them all. The daemon is killed between the broadcast and
  * its response.
  */
-@Timeout(300)
+@Timeout(900)
 class LitecoinPayoutIT {
     private static final Network NETWORK = Network.LITECOIN_REGTEST;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

@@ -84,7 +84,8 @@ public final class JsonRpcClient implements AutoCloseable {
     }
 
     /** Returns the longest time to wait without receiving data. */
-    Duration responseTimeout() {
+    @Internal
+    public Duration responseTimeout() {
         return limits.responseTimeout();
     }
 

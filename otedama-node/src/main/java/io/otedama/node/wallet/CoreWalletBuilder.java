@@ -79,7 +79,10 @@ public final class CoreWalletBuilder {
         return this;
     }
 
-    /** Sets how long to wait for the response to one RPC call. The default is 15 seconds. */
+    /**
+     * Sets how long to wait for the response to one RPC call. The default is 15 seconds. A page of the wallet's history
+     * may take 20 times as long.
+     */
     public CoreWalletBuilder timeout(Duration timeout) {
         this.timeout = timeout;
         return this;

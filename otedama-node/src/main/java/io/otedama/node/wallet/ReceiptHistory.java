@@ -36,7 +36,7 @@ final class ReceiptHistory {
         Map<Key, WalletReceipt> receipts = new LinkedHashMap<>();
         Set<TxOutPoint> seen = new HashSet<>(); // an entry appears twice if a new transaction shifts the pages
         for (int skip = 0; ; skip += SendHistory.PAGE_SIZE) {
-            JsonNode page = rpc.call(METHOD, "*", SendHistory.PAGE_SIZE, skip);
+            JsonNode page = rpc.history(SendHistory.PAGE_SIZE, skip);
             for (JsonNode entry : page) {
                 String address = payee(entry);
                 if (addresses.contains(address) && seen.add(rpc.outPoint(METHOD, entry))) {

@@ -142,7 +142,7 @@ final class SendHistory {
 
     /** Returns whether older pages must be read too. */
     private boolean readPage(int page, Map<Hash256, SendBuilder> sends, Predicate<JsonNode> isLast) {
-        JsonNode entries = rpc.call("listtransactions", "*", PAGE_SIZE, page * PAGE_SIZE);
+        JsonNode entries = rpc.history(PAGE_SIZE, page * PAGE_SIZE);
         boolean isLastPage = entries.size() < PAGE_SIZE;
         for (int i = entries.size() - 1; i >= 0; i--) {
             add(sends, entries.get(i));

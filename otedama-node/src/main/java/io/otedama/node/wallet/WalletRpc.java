@@ -14,6 +14,7 @@ import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.UnauthorizedException;
 import io.otedama.spi.TxOutPoint;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,13 @@ import java.util.function.Supplier;
 final class WalletRpc {
     private static final int ANY_CONFIRMATIONS = 9_999_999;
     private static final int RECENT_ENTRIES = 5_000;
+
+    /**
+     * How many times longer than another call a page of the history may take. For each output of an unconfirmed
+     * payment, the daemon examines all of its inputs. It also finishes a call whose caller has gone, so giving up and
+     * asking again would occupy one RPC thread after another.
+     */
+    private static final int HISTORY_TIMEOUT_FACTOR = 20;
 
     /** The depth at which a block is safe from ordinary reorganisations. */
     static final int SETTLED_DEPTH = 6;
@@ -65,6 +73,12 @@ final class WalletRpc {
 
     JsonNode call(String method, Object... params) {
         return translateErrors(() -> client.call(method, params));
+    }
+
+    /** Returns entries of the wallet's history, oldest first, after skipping the given number of newest ones. */
+    JsonNode history(int count, int skip) {
+        Duration timeout = client.responseTimeout().multipliedBy(HISTORY_TIMEOUT_FACTOR);
+        return translateErrors(() -> client.call(timeout, "listtransactions", List.of("*", count, skip)));
     }
 
     private static JsonNode translateErrors(Supplier<JsonNode> call) {
@@ -306,7 +320,7 @@ final class WalletRpc {
 
     /** Returns the txids of the wallet's latest sends, newest last. */
     List<Hash256> recentSends() {
-        return call("listtransactions", "*", RECENT_ENTRIES)
+        return history(RECENT_ENTRIES, 0)
                 .valueStream()
                 .filter(entry -> entry.path("category").asText().equals("send")
                         && entry.path("txid").isTextual())
