@@ -2,10 +2,12 @@ package io.otedama.payment;
 
 import io.otedama.annotation.Internal;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
 import java.util.List;
+import java.util.Optional;
 
 /** Computes the funds that back the miners' balances. */
 @Internal
@@ -13,24 +15,40 @@ public final class WalletFunds {
     private WalletFunds() {}
 
     /**
-     * Returns the wallet's {@link Wallet#funds funds}, plus the change of payments that are waiting to be broadcast
-     * again. The wallet counts neither their inputs nor their change.
+     * Returns the wallet's {@link Wallet#funds funds}, plus the change of payments that are waiting to be broadcast.
+     * The wallet counts neither their inputs nor their change.
      *
-     * @param open the open payments, whose inputs are spent or locked in the wallet
+     * @param open the open payments
      */
     static long of(Wallet wallet, List<Payment> open) {
+        List<Payment> waiting = awaitingBroadcast(wallet, open);
+        if (!waiting.isEmpty()) {
+            // A daemon that has restarted since the last round has lost its locks, and would count these inputs.
+            wallet.lock(List.copyOf(PaymentTransactions.inputs(waiting)));
+        }
         return wallet.funds()
-                + open.stream()
-                        .filter(payment -> !payment.isByHand() && awaitsBroadcast(wallet, payment))
-                        .mapToLong(payment -> change(wallet, payment))
+                + waiting.stream()
+                        .mapToLong(payment ->
+                                recordedChange(wallet, payment).orElseGet(() -> preparedChange(wallet, payment)))
                         .sum();
     }
 
-    /** Returns the funds of a stopped pool, which cannot lock the inputs of an abandoned payment again. */
+    /**
+     * Returns the funds of a stopped pool. It locks nothing, so it adds the change only of payments whose inputs the
+     * wallet itself treats as spent.
+     */
     public static long ofStoppedPool(Wallet wallet, List<Payment> open) {
-        return of(
-                wallet,
-                open.stream().filter(payment -> !isAbandoned(wallet, payment)).toList());
+        return wallet.funds()
+                + awaitingBroadcast(wallet, open).stream()
+                        .filter(payment -> !isAbandoned(wallet, payment))
+                        .mapToLong(payment -> recordedChange(wallet, payment).orElse(0L))
+                        .sum();
+    }
+
+    private static List<Payment> awaitingBroadcast(Wallet wallet, List<Payment> open) {
+        return open.stream()
+                .filter(payment -> !payment.isByHand() && awaitsBroadcast(wallet, payment))
+                .toList();
     }
 
     private static boolean isAbandoned(Wallet wallet, Payment payment) {
@@ -43,13 +61,18 @@ public final class WalletFunds {
                 .allMatch(state -> state.status() == TransactionState.Status.UNKNOWN);
     }
 
-    /** The change of the newest version that the wallet knows; 0 if there is none, or the chain does not show change. */
-    private static long change(Wallet wallet, Payment payment) {
+    /** The change of the newest version that the wallet knows, if any; 0 if the chain does not show change. */
+    private static Optional<Long> recordedChange(Wallet wallet, Payment payment) {
         return payment.transactions().stream()
                 .flatMap(version -> wallet.find(version.txid()).stream())
                 .reduce((older, newer) -> newer)
-                .map(known -> total(known.outputs()) - total(wallet.sentBy(known.txid())))
-                .orElse(0L);
+                .map(known -> total(known.outputs()) - total(wallet.sentBy(known.txid())));
+    }
+
+    /** The change of a payment that only the journal knows; 0 if the wallet cannot tell. */
+    private static long preparedChange(Wallet wallet, Payment payment) {
+        long sent = payment.outputs().stream().mapToLong(Output::sent).sum();
+        return wallet.totalOutput(payment.newest().raw()).orElse(sent) - sent;
     }
 
     private static long total(List<PaymentOutput> outputs) {

@@ -4,6 +4,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.WalletException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -117,6 +118,15 @@ public interface Wallet {
      */
     default PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
         throw new WalletException(WalletException.Reason.REFUSED, "this wallet does not support fee bumping (RBF)");
+    }
+
+    /**
+     * Returns the sum of all outputs, including the change, of a prepared transaction that may never have been
+     * broadcast. Empty if it does not spend this wallet's UTXOs, or if the wallet cannot tell; the pool then reports its
+     * funds without that change.
+     */
+    default OptionalLong totalOutput(byte[] raw) {
+        return OptionalLong.empty();
     }
 
     /** Looks up a transaction that spends this wallet's UTXOs; empty if there is none or the wallet cannot tell. */

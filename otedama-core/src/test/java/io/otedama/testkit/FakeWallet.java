@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -454,6 +455,13 @@ public final class FakeWallet implements Wallet {
         List<PaymentOutput> outputs = new ArrayList<>(old.outputs());
         outputs.add(new PaymentOutput(CHANGE, utxos.get(utxo)));
         return FakeTransaction.of(inputs, outputs);
+    }
+
+    @Override
+    public OptionalLong totalOutput(byte[] raw) {
+        return OptionalLong.of(FakeTransaction.parse(raw).outputs().stream()
+                .mapToLong(PaymentOutput::amount)
+                .sum());
     }
 
     @Override

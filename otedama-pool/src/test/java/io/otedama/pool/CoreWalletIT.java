@@ -80,6 +80,8 @@ class CoreWalletIT extends WalletContract {
                             FeeRate.fixed(2_000),
                             FeePayer.WALLET,
                             1_000_000));
+            assertThat(fixture.wallet().totalOutput(payment.raw())).hasValue(100_000 + payment.change());
+            assertThat(fixture.wallet().funds()).isEqualTo(before - 100_000 - payment.fee() - payment.change());
             assertThat(fixture.wallet().broadcast(payment.raw(), payment.txid()).isSuccess())
                     .isTrue();
             chain.node(0)

@@ -33,6 +33,7 @@ import io.otedama.spi.WalletTransaction;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -152,6 +153,18 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     @Override
     public PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
         return execute(() -> transactionBuilder.bumpFee(plan, raw, fee));
+    }
+
+    @Override
+    public OptionalLong totalOutput(byte[] raw) {
+        return WalletRpc.tryDecode(() -> PaymentTransaction.parse(raw))
+                // A transaction's inputs all come from one wallet, so the first one decides.
+                .filter(transaction ->
+                        execute(() -> history.owns(transaction.inputs().subList(0, 1))))
+                .map(transaction -> OptionalLong.of(transaction.outputs().stream()
+                        .mapToLong(PaymentOutput::amount)
+                        .sum()))
+                .orElseGet(OptionalLong::empty);
     }
 
     @Override
