@@ -118,6 +118,15 @@ class CoreWalletFaultsIT {
     }
 
     @Test
+    void historyMayTakeLongerThanOtherCalls() {
+        send(wallet().prepare(plan()));
+        daemon.server().delayCalls("listtransactions", 1, Duration.ofSeconds(3));
+        try (CoreWallet shortTimeout = shortTimeoutWallet()) {
+            assertThat(shortTimeout.sentSince(0)).hasSize(1);
+        }
+    }
+
+    @Test
     void broadcastSucceedsAfterDaemonRestart() {
         PreparedTransaction prepared = wallet().prepare(plan());
         daemon.server().close();

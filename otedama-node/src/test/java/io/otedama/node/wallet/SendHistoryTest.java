@@ -13,7 +13,6 @@ import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -69,20 +68,6 @@ class SendHistoryTest {
         List<Map<String, Object>> page = new ArrayList<>(newestFirst.subList(skip, end));
         Collections.reverse(page);
         return FakeNode.reply(request, 200, page, null);
-    }
-
-    @Test
-    void historyMayTakeLongerThanOtherCalls() {
-        Duration timeout = Duration.ofSeconds(2);
-        node.fault("listtransactions", request -> {
-            Thread.sleep(timeout.plusSeconds(1).toMillis());
-            return page(request, List.of(sent(0)));
-        });
-        RpcLimits limits = new RpcLimits(RpcLimits.CONNECT_TIMEOUT, timeout, RpcLimits.MAX_RESPONSE_BYTES);
-        try (JsonRpcClient impatient = new JsonRpcClient(node.endpoint(), limits)) {
-            SendHistory slowHistory = new SendHistory(new WalletRpc(impatient, NETWORK.rules()), NETWORK);
-            assertThat(slowHistory.sentSince(0)).hasSize(1);
-        }
     }
 
     @Test
