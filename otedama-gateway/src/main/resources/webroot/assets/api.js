@@ -2,9 +2,9 @@
 import { parseJson, toJson } from "./amounts.js";
 
 const TIMEOUT_MS = 10_000;
-const BUSY_TRIES = 5;
-const KEY = "token";
-export const NO_STORE = "This history is unavailable because the pool runs without a data directory.";
+const MAX_ATTEMPTS = 5;
+const TOKEN_KEY = "token";
+export const NO_STORE_MESSAGE = "This history is unavailable because the pool runs without a data directory.";
 
 export class Problem extends Error {
   constructor(status, title, detail, type = "") {
@@ -33,8 +33,8 @@ export class Problem extends Error {
 
 export function token() {
   try {
-    return sessionStorage.getItem(KEY);
-  } catch (blocked) {
+    return sessionStorage.getItem(TOKEN_KEY);
+  } catch (storageError) {
     return null;
   }
 }
@@ -42,36 +42,36 @@ export function token() {
 export function setToken(value) {
   try {
     if (value) {
-      sessionStorage.setItem(KEY, value);
+      sessionStorage.setItem(TOKEN_KEY, value);
     } else {
-      sessionStorage.removeItem(KEY);
+      sessionStorage.removeItem(TOKEN_KEY);
     }
-  } catch (blocked) {
+  } catch (storageError) {
     // Without storage, the visitor stays signed out.
   }
 }
 
-export function address(path) {
+export function apiUrl(path) {
   return new URL("api/v1/" + path, document.baseURI);
 }
 
 /** Appends the parameters that are set to a path. */
 export function query(path, parameters) {
-  const set = Object.entries(parameters).filter(([, value]) => value !== null && value !== undefined && value !== "");
-  const text = new URLSearchParams(set).toString();
+  const present = Object.entries(parameters).filter(([, value]) => value !== null && value !== undefined && value !== "");
+  const text = new URLSearchParams(present).toString();
   return text ? path + (path.includes("?") ? "&" : "?") + text : path;
 }
 
 /** Retries after a rate limit, which many tabs from one address can hit together. */
 export async function get(path, signal) {
-  for (let tries = 1; ; tries += 1) {
+  for (let attempt = 1; ; attempt += 1) {
     try {
       return await request(path, signal);
     } catch (problem) {
-      if (problem.status !== 429 || tries === BUSY_TRIES) {
+      if (problem.status !== 429 || attempt === MAX_ATTEMPTS) {
         throw problem;
       }
-      await new Promise((go) => setTimeout(go, tries * 1000 * (1 + Math.random())));
+      await new Promise((resolve) => setTimeout(resolve, attempt * 1000 * (1 + Math.random())));
     }
   }
 }
@@ -81,41 +81,41 @@ export function post(path, body = {}) {
 }
 
 /** Saves a response as a file. */
-export async function download(path, file) {
+export async function download(path, fileName) {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(await request(path, undefined, undefined, (response) => response.blob()));
-  link.download = file;
+  link.download = fileName;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), TIMEOUT_MS);
 }
 
-async function request(path, signal, order, read = async (response) => parseJson(await response.text())) {
+async function request(path, signal, init, readBody = async (response) => parseJson(await response.text())) {
   signal?.throwIfAborted();
-  const headers = { Accept: "application/json", ...(order && { "Content-Type": "application/json" }) };
+  const headers = { Accept: "application/json", ...(init && { "Content-Type": "application/json" }) };
   const credential = token();
   if (credential) {
     headers.Authorization = "Bearer " + credential;
   }
-  const stop = new AbortController();
-  const timer = setTimeout(() => stop.abort(), TIMEOUT_MS);
-  const end = () => stop.abort();
-  signal?.addEventListener("abort", end);
+  const controller = new AbortController();
+  const timer = setTimeout(() => controller.abort(), TIMEOUT_MS);
+  const abort = () => controller.abort();
+  signal?.addEventListener("abort", abort);
   try {
-    const response = await fetch(address(path), { ...order, headers, signal: stop.signal, cache: "no-cache", credentials: "same-origin" });
+    const response = await fetch(apiUrl(path), { ...init, headers, signal: controller.signal, cache: "no-cache", credentials: "same-origin" });
     if (response.ok) {
-      return await read(response);
+      return await readBody(response);
     }
     throw await problemOf(response);
   } catch (failure) {
     if (failure instanceof Problem || signal?.aborted) {
       throw failure;
     }
-    throw stop.signal.aborted
+    throw controller.signal.aborted
       ? new Problem(0, "Timeout", "The pool did not respond within " + TIMEOUT_MS / 1000 + " seconds.")
       : new Problem(0, "Offline", "The pool is unreachable. Retrying…");
   } finally {
     clearTimeout(timer);
-    signal?.removeEventListener("abort", end);
+    signal?.removeEventListener("abort", abort);
   }
 }
 

@@ -1,9 +1,9 @@
 // The application shell: header, footer, routing, the live connection and error messages.
 import { get, Problem, setToken, token } from "./api.js";
-import { remembered } from "./connect.js";
-import { h, fill, outLink, redraw, setText } from "./dom.js";
+import { rememberedAccount } from "./connect.js";
+import { fill, h, outLink, redraw, setText } from "./dom.js";
 import { eventsPage } from "./events.js";
-import { minerHref, plain, refreshTimes } from "./format.js";
+import { minerHref, refreshTimes, sanitize } from "./format.js";
 import { LiveFeed } from "./live.js";
 import { minerPage } from "./miner.js";
 import { operatorPage } from "./operator.js";
@@ -11,18 +11,18 @@ import { overviewPage } from "./overview.js";
 import { blocksPage, paymentsPage } from "./pages.js";
 import { hasNoPayments } from "./payout.js";
 import { statementPage } from "./statement.js";
-import { followTroubles } from "./troubles.js";
+import { watchHealth } from "./troubles.js";
 import { workerPage, workersPage } from "./workers.js";
 
 const PAGES = new Map([["", overviewPage], ["blocks", blocksPage], ["workers", workersPage], ["payments", paymentsPage], ["events", eventsPage], ["operator", operatorPage]]);
 /** Pages about the account or worker that follows in the URL. */
 const SUBJECT_PAGES = new Map([["miner", minerPage], ["worker", workerPage], ["statement", statementPage]]);
-const LIVE_WORDS = { connecting: "Connecting", live: "Live", reconnecting: "Reconnecting", polling: "Polling" };
+const CONNECTION_LABELS = { connecting: "Connecting", live: "Live", reconnecting: "Reconnecting", polling: "Polling" };
 const THEMES = ["auto", "dark", "light"];
-const TIMES_MS = 10_000;
+const TIME_REFRESH_MS = 10_000;
 const MAX_NOTICES = 3;
 /** How long a temporary error stays; longer than the interval at which pages retry. */
-const PASSING_MS = 35_000;
+const TEMPORARY_ERROR_MS = 35_000;
 
 const byId = (id) => document.getElementById(id);
 const main = byId("main");
@@ -35,7 +35,7 @@ const poolListeners = new Set();
 const notices = new Map();
 
 /** Shows a message once, however often it is reported. */
-function notice(text, action) {
+function showNotice(text, action) {
   if (notices.has(text)) {
     return;
   }
@@ -53,10 +53,10 @@ function dismiss(text) {
   notices.delete(text);
 }
 
-const unreachable = new Set();
-const passing = new Map();
+const connectionErrors = new Set();
+const dismissTimers = new Map();
 
-function failed(problem) {
+function showError(problem) {
   if (problem.name === "AbortError" || problem.isNoStore) {
     return;
   }
@@ -64,84 +64,84 @@ function failed(problem) {
     console.error(problem);
   }
   if (problem.status === 401 || problem.status === 403) {
-    const refused = token();
+    const rejectedToken = token();
     if (problem.status === 401) {
       forgetToken();
     }
-    notice(refused ? "Your key or token was not accepted: " + plain(problem.message) : "Sign in to see this.", h("button", { type: "button", class: "primary", click: openToken }, "Sign in"));
+    showNotice(rejectedToken ? "Your key or token was not accepted: " + sanitize(problem.message) : "Sign in to see this.", h("button", { type: "button", class: "primary", click: openTokenDialog }, "Sign in"));
     return;
   }
-  const text = problem.title && problem.title !== problem.message ? plain(problem.title) + ": " + plain(problem.message) : plain(problem.message);
+  const text = problem.title && problem.title !== problem.message ? sanitize(problem.title) + ": " + sanitize(problem.message) : sanitize(problem.message);
   if (problem.status === 0) {
-    unreachable.add(text);
+    connectionErrors.add(text);
   } else if (problem.isTemporary) {
     // Another request's success says nothing about this one, so the message stays until it stops recurring.
-    clearTimeout(passing.get(text));
-    passing.set(text, setTimeout(() => dismiss(text), PASSING_MS));
+    clearTimeout(dismissTimers.get(text));
+    dismissTimers.set(text, setTimeout(() => dismiss(text), TEMPORARY_ERROR_MS));
   }
-  notice(text);
+  showNotice(text);
 }
 
-function reached() {
-  unreachable.forEach(dismiss);
-  unreachable.clear();
+function clearConnectionErrors() {
+  connectionErrors.forEach(dismiss);
+  connectionErrors.clear();
 }
 
 // the pool, in the header and for the pages
 
-const troubles = followTroubles(byId("troubles"), (state) => {
+const healthBanner = watchHealth(byId("troubles"), (state) => {
   byId("pool-sub").dataset.well = String(state === "running");
-  setText(byId("pool-sub"), [pool?.network, state ?? "unreachable"].filter(Boolean).map(plain).join(" · "));
+  setText(byId("pool-sub"), [pool?.network, state ?? "unreachable"].filter(Boolean).map(sanitize).join(" · "));
 });
 
 function showPool(value) {
-  const first = pool === null;
+  const isFirstResponse = pool === null;
   pool = value;
-  setText(byId("pool-name"), plain(pool.name || "Mining pool"));
-  troubles.show(pool);
-  setText(byId("foot-text"), "Powered by Otedama " + plain(pool.version ?? ""));
-  redraw(byId("links"), pool.links ?? [], () => (pool.links ?? []).map((link) => outLink(link.url, plain(link.name))));
-  redraw(byId("contact"), pool.site?.contact, () => contact(pool.site?.contact));
+  setText(byId("pool-name"), sanitize(pool.name || "Mining pool"));
+  healthBanner.show(pool);
+  setText(byId("foot-text"), "Powered by Otedama " + sanitize(pool.version ?? ""));
+  redraw(byId("links"), pool.links ?? [], () => (pool.links ?? []).map((link) => outLink(link.url, sanitize(link.name))));
+  redraw(byId("contact"), pool.site?.contact, () => contactLine(pool.site?.contact));
   byId("nav-workers").hidden = pool.site?.leaderboard === false && !token();
   byId("nav-payments").hidden = hasNoPayments(pool) && pool.coins?.length === 1;
   poolListeners.forEach((listener) => listener(pool));
-  if (first && page) {
+  if (isFirstResponse && page) {
     // The page was built before the pool responded, so it lacks the coins and shows errors.
     [...notices.keys()].forEach(dismiss);
     route(false);
   }
 }
 
-function contact(text) {
+function contactLine(text) {
   const url = /^https?:\/\/\S+$/i.test(text) ? text : /^(mailto:)?[^\s@]+@[^\s@]+$/.test(text) ? "mailto:" + text.replace("mailto:", "") : null;
-  return text && ["Contact: ", url ? outLink(url, plain(text.replace("mailto:", ""))) : plain(text)];
+  return text && ["Contact: ", url ? outLink(url, sanitize(text.replace("mailto:", ""))) : sanitize(text)];
 }
 
 const live = new LiveFeed((state) => {
   byId("live").dataset.state = state;
-  setText(byId("live"), LIVE_WORDS[state]);
+  setText(byId("live"), CONNECTION_LABELS[state]);
   if (state === "live") {
-    reached();
+    clearConnectionErrors();
   }
-}, (text) => notice(plain(text)));
+}, (text) => showNotice(sanitize(text)));
 live.on("pool", (message) => message.data && showPool(message.data));
 live.on("blocks", (message) => {
   if (message.type === "block-found") {
-    byId("live").title = "Newest block: " + plain(message.data?.height ?? "");
+    byId("live").title = "Newest block: " + sanitize(message.data?.height ?? "");
   }
 });
 
 // pages
 
-class Context {
-  #stop = new AbortController();
-  #ends = [];
-  failed = failed;
-  reached = reached;
-  openToken = openToken;
+class PageContext {
+  #controller = new AbortController();
+  #cleanups = [];
+  showError = showError;
+  reached = clearConnectionErrors;
+  openTokenDialog = openTokenDialog;
 
   get signal() {
-    return this.#stop.signal;
+    return this.#controller.signal;
   }
 
   pool() {
@@ -160,45 +160,45 @@ class Context {
   /** Calls the listener with the pool's state now, and whenever it changes. */
   onPool(listener) {
     poolListeners.add(listener);
-    this.#ends.push(() => poolListeners.delete(listener));
+    this.#cleanups.push(() => poolListeners.delete(listener));
     if (pool) {
       listener(pool);
     }
   }
 
   on(topic, listener) {
-    this.#ends.push(live.on(topic, listener));
+    this.#cleanups.push(live.on(topic, listener));
   }
 
   /** Repeats an action while the tab is visible. */
   every(milliseconds, action) {
     const timer = setInterval(() => document.hidden || action(), milliseconds);
-    this.#ends.push(() => clearInterval(timer));
+    this.#cleanups.push(() => clearInterval(timer));
   }
 
-  end() {
-    this.#stop.abort();
-    this.#ends.forEach((end) => end());
+  dispose() {
+    this.#controller.abort();
+    this.#cleanups.forEach((cleanup) => cleanup());
   }
 }
 
-function route(moved) {
+function route(navigated) {
   if (location.hash && !location.hash.startsWith("#/")) {
     return;
   }
   const [kind, ...rest] = location.hash.slice(2).split("/");
-  const make = (rest.length > 0 ? SUBJECT_PAGES : PAGES).get(kind);
-  page?.context.end();
-  const context = new Context();
+  const buildPage = (rest.length > 0 ? SUBJECT_PAGES : PAGES).get(kind);
+  page?.context.dispose();
+  const context = new PageContext();
   const subject = decode(rest.join("/"));
-  const built = make && subject !== null ? make(context, subject) : missing();
+  const view = buildPage && subject !== null ? buildPage(context, subject) : notFoundPage();
   page = { context };
-  const heading = h("h1", { tabindex: "-1" }, built.title);
-  fill(main, h("div", { class: built.untitled ? "hidden" : "title" }, heading, built.subject), built.node);
-  document.title = built.title + " · " + plain(pool?.name || "Mining pool");
-  const mine = remembered();
-  byId("nav-miner").hidden = !mine;
-  byId("nav-miner").setAttribute("href", minerHref(mine));
+  const heading = h("h1", { tabindex: "-1" }, view.title);
+  fill(main, h("div", { class: view.untitled ? "hidden" : "title" }, heading, view.subject), view.node);
+  document.title = view.title + " · " + sanitize(pool?.name || "Mining pool");
+  const account = rememberedAccount();
+  byId("nav-miner").hidden = !account;
+  byId("nav-miner").setAttribute("href", minerHref(account));
   for (const link of byId("nav").children) {
     if (link.getAttribute("href") === (location.hash || "#/")) {
       link.setAttribute("aria-current", "page");
@@ -206,7 +206,7 @@ function route(moved) {
       link.removeAttribute("aria-current");
     }
   }
-  if (moved) {
+  if (navigated) {
     scrollTo(0, 0);
     heading.focus({ preventScroll: true });
   }
@@ -221,7 +221,7 @@ function decode(text) {
   }
 }
 
-function missing() {
+function notFoundPage() {
   return { title: "Page not found", node: [h("p", { class: "empty" }, "There is no such page. ", h("a", { href: "#/" }, "Go to the overview"))] };
 }
 
@@ -239,14 +239,14 @@ function setTheme(next) {
   }
   try {
     localStorage.setItem("theme", next);
-  } catch (blocked) {
+  } catch (storageError) {
     // Without storage, the choice lasts until the page is reloaded.
   }
   setText(byId("theme"), "Theme: " + next);
   document.dispatchEvent(new Event("themechange"));
 }
 
-function openToken() {
+function openTokenDialog() {
   byId("token-input").value = token() ?? "";
   byId("token-dialog").showModal();
 }
@@ -254,7 +254,7 @@ function openToken() {
 function useToken(value) {
   setToken(value);
   byId("token-dialog").close();
-  showToken();
+  showSignInState();
   [...notices.keys()].forEach(dismiss);
   live.reconnect();
   start();
@@ -263,10 +263,10 @@ function useToken(value) {
 /** Drops a rejected token, so that it is not sent again every few seconds. */
 function forgetToken() {
   setToken(null);
-  showToken();
+  showSignInState();
 }
 
-function showToken() {
+function showSignInState() {
   setText(byId("token-open"), token() ? "Signed in" : "Sign in");
   byId("nav-operator").hidden = !token();
 }
@@ -274,18 +274,18 @@ function showToken() {
 async function start() {
   try {
     showPool(await get("pool"));
-    reached();
+    clearConnectionErrors();
   } catch (problem) {
-    failed(problem);
+    showError(problem);
   }
   if (!pool || token()) {
-    troubles.ask();
+    healthBanner.refresh();
   }
   route(false);
 }
 
 byId("theme").addEventListener("click", () => setTheme(THEMES[(THEMES.indexOf(theme()) + 1) % THEMES.length]));
-byId("token-open").addEventListener("click", openToken);
+byId("token-open").addEventListener("click", openTokenDialog);
 byId("token-cancel").addEventListener("click", () => byId("token-dialog").close());
 byId("token-clear").addEventListener("click", () => useToken(null));
 byId("token-form").addEventListener("submit", (event) => {
@@ -298,7 +298,7 @@ byId("skip").addEventListener("click", (event) => {
 });
 addEventListener("hashchange", () => route(true));
 setTheme(theme());
-showToken();
-setInterval(refreshTimes, TIMES_MS);
+showSignInState();
+setInterval(refreshTimes, TIME_REFRESH_MS);
 live.reconnect();
 start();

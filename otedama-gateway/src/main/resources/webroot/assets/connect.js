@@ -1,35 +1,35 @@
 // Getting started: the address lookup for a miner's page, and the settings to copy into a device.
 import { fill, h, redraw } from "./dom.js";
-import { minerHref, plain, si } from "./format.js";
-import { copyButton, fact, loading, section, sectionWith, switcher } from "./parts.js";
+import { minerHref, sanitize, si } from "./format.js";
+import { copyButton, fact, loading, section, sectionWithControls, switcher } from "./parts.js";
 
-const KEY = "address";
+const ACCOUNT_KEY = "address";
 /** A port in `pool.stratum`. It has no host if the pool listens on all interfaces. */
 const PORT = /^(?:stratum\+(tcp|ssl):\/\/)?(?:port |(\S+):)(\d+)( \(TLS\))?$/;
 
 /** The address that was last looked up in this browser. */
-export function remembered() {
+export function rememberedAccount() {
   try {
-    return localStorage.getItem(KEY) ?? "";
-  } catch (blocked) {
+    return localStorage.getItem(ACCOUNT_KEY) ?? "";
+  } catch (storageError) {
     return "";
   }
 }
 
-function remember(account) {
+function rememberAccount(account) {
   try {
-    localStorage.setItem(KEY, account);
-  } catch (blocked) {
+    localStorage.setItem(ACCOUNT_KEY, account);
+  } catch (storageError) {
     // Without storage, the visitor types it again next time.
   }
 }
 
-export function findMe(value = remembered()) {
+export function lookupPanel(value = rememberedAccount()) {
   const input = h("input", { id: "lookup", type: "text", value, autocomplete: "off", spellcheck: "false", placeholder: "Your payout address", maxlength: "128", "aria-label": "Your payout address" });
   const submit = (event) => {
     event.preventDefault();
     const account = input.value.trim();
-    remember(account);
+    rememberAccount(account);
     if (account) {
       location.hash = minerHref(account);
     }
@@ -40,20 +40,20 @@ export function findMe(value = remembered()) {
 /** An embedding application may describe its ports only as text. */
 function endpointsOf({ endpoints = [], stratum = [] }) {
   return endpoints.length > 0 ? endpoints : stratum.map((text) => {
-    const [known, scheme, host, port, tls] = PORT.exec(text) ?? [];
-    return known ? { host, port, tls: Boolean(tls) || scheme === "ssl" } : { url: text };
+    const [match, scheme, host, port, tls] = PORT.exec(text) ?? [];
+    return match ? { host, port, tls: Boolean(tls) || scheme === "ssl" } : { url: text };
   });
 }
 
-function copyLine(text, what) {
-  return h("span", { class: "copy-line" }, h("code", null, plain(text)), copyButton(String(text), what));
+function copyLine(text, label) {
+  return h("span", { class: "copy-line" }, h("code", null, sanitize(text)), copyButton(String(text), label));
 }
 
-function describe({ url, port, tls, authorityKey }) {
-  return url ? plain(url) : (authorityKey ? "V2 " : tls ? "TLS " : "V1 ") + port;
+function endpointLabel({ url, port, tls, authorityKey }) {
+  return url ? sanitize(url) : (authorityKey ? "V2 " : tls ? "TLS " : "V1 ") + port;
 }
 
-function address(endpoint) {
+function endpointFacts(endpoint) {
   if (endpoint.url) {
     return fact("Pool URL", copyLine(endpoint.url, "pool URL"));
   }
@@ -68,26 +68,26 @@ function address(endpoint) {
     difficulty ? fact("Difficulty", vardiff ? "Variable (vardiff), starting at " : "Fixed at ", si(difficulty)) : null];
 }
 
-function login(pool, endpoint, account) {
-  const tickers = (pool.coins ?? []).slice(1).map((coin) => plain(coin.ticker));
-  const secret = pool.site?.passwordRequired;
-  const user = account ?? (pool.scheme === "" ? "name" : "your " + (tickers.length > 0 ? plain(pool.coinUnit) + " " : "") + "address");
+function loginFacts(pool, endpoint, account) {
+  const tickers = (pool.coins ?? []).slice(1).map((coin) => sanitize(coin.ticker));
+  const passwordRequired = pool.site?.passwordRequired;
+  const user = account ?? (pool.scheme === "" ? "name" : "your " + (tickers.length > 0 ? sanitize(pool.coinUnit) + " " : "") + "address");
   const addresses = tickers.map((ticker) => ticker + "=your address");
   const hint = (...text) => h("span", { class: "hint" }, text);
   const notes = [
-    secret ? hint("This pool is private. Ask the operator for the password.") : null,
+    passwordRequired ? hint("This pool is private. Ask the operator for the password.") : null,
     tickers.length > 0 ? hint("Merged mining: without your " + tickers.join(" and ") + " address you earn none of it.") : null];
   if (endpoint.authorityKey) {
     // Stratum V2 has no password field, so everything goes into the user name.
-    return fact("User name", h("code", null, [plain(user), "rig1", ...addresses, ...secret ? ["password=pool password"] : []].join(".")), notes);
+    return fact("User name", h("code", null, [sanitize(user), "rig1", ...addresses, ...passwordRequired ? ["password=pool password"] : []].join(".")), notes);
   }
   return [
     fact("User name", account ? copyLine(account + ".rig1", "user name") : h("code", null, user + ".rig1"), hint("Replace rig1 with a name for the device.")),
-    fact("Password", h("code", null, [...secret ? ["pool password"] : [], ...addresses].join(",") || "x"), notes)];
+    fact("Password", h("code", null, [...passwordRequired ? ["pool password"] : [], ...addresses].join(",") || "x"), notes)];
 }
 
 /** Monero is mined with a program on a computer, not through a device's form. */
-function xmrig(pool, { url, host, port, tls }, account) {
+function xmrigFact(pool, { url, host, port, tls }, account) {
   if (pool.algorithm !== "randomx" || url) {
     return null;
   }
@@ -100,21 +100,21 @@ function xmrig(pool, { url, host, port, tls }, account) {
 }
 
 /** With an account, the user name can be copied too. */
-export function connect(context, account) {
+export function connectPanel(context, account) {
   const body = h("div", null, loading());
   const ports = h("div");
   const settings = h("dl", { class: "facts connect" });
   context.onPool((pool) => redraw(body, [pool.stratum, pool.endpoints, pool.payout, pool.site], () => {
     const endpoints = endpointsOf(pool);
-    const choose = (index) => redraw(settings, [endpoints[index], pool.payout, pool.site], () => [address(endpoints[index]), login(pool, endpoints[index], account),
-      xmrig(pool, endpoints[index], account),
-      fact("Payout", plain(pool.payout || "Rewards go to the pool's own address or account"))]);
-    fill(ports, endpoints.length > 1 && switcher("Port", endpoints.map((endpoint, index) => [index, describe(endpoint)]), 0, choose));
+    const showEndpoint = (index) => redraw(settings, [endpoints[index], pool.payout, pool.site], () => [endpointFacts(endpoints[index]), loginFacts(pool, endpoints[index], account),
+      xmrigFact(pool, endpoints[index], account),
+      fact("Payout", sanitize(pool.payout || "Rewards go to the pool's own address or account"))]);
+    fill(ports, endpoints.length > 1 && switcher("Port", endpoints.map((endpoint, index) => [index, endpointLabel(endpoint)]), 0, showEndpoint));
     if (endpoints.length === 0) {
       return h("p", { class: "empty" }, "The pool is not accepting miners at the moment.");
     }
-    choose(0);
+    showEndpoint(0);
     return settings;
   }));
-  return sectionWith("Connect", ports, body);
+  return sectionWithControls("Connect", ports, body);
 }

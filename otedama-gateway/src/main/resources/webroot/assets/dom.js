@@ -2,7 +2,7 @@
 
 const ATTRIBUTES = /^(aria-[a-z]+|class|colspan|data-[a-z-]+|datetime|dir|disabled|download|for|href|id|inputmode|maxlength|name|open|placeholder|required|role|scope|selected|spellcheck|autocomplete|tabindex|title|type|value)$/;
 
-const drawn = new WeakMap();
+const renderedStates = new WeakMap();
 
 /** Creates an element. A function property becomes an event listener; null and false omit the attribute. */
 export function h(tag, props, ...children) {
@@ -51,7 +51,7 @@ function append(element, children) {
 
 /** Replaces the children of an element. */
 export function fill(element, ...children) {
-  drawn.delete(element);
+  renderedStates.delete(element);
   element.replaceChildren();
   append(element, children);
   return element;
@@ -63,19 +63,19 @@ export function setText(element, text) {
   }
 }
 
-let ids = 0;
+let lastId = 0;
 
 export function uniqueId(prefix) {
-  ids += 1;
-  return prefix + "-" + ids;
+  lastId += 1;
+  return prefix + "-" + lastId;
 }
 
 /** Redraws only when `state` has changed, which preserves focus, selections and open details. */
 export function redraw(element, state, children) {
   const text = JSON.stringify(state ?? null);
-  if (drawn.get(element) !== text) {
+  if (renderedStates.get(element) !== text) {
     fill(element, children());
-    drawn.set(element, text);
+    renderedStates.set(element, text);
   }
 }
 

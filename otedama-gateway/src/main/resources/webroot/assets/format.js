@@ -2,13 +2,13 @@
 import { h } from "./dom.js";
 
 const PREFIXES = ["", "k", "M", "G", "T", "P", "E", "Z", "Y"];
-const WHOLE = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
+const INTEGER = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const THREE_DIGITS = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
-const IN_WORDS = new Intl.NumberFormat("en", { maximumSignificantDigits: 3, notation: "compact", compactDisplay: "long" });
+const COMPACT = new Intl.NumberFormat("en", { maximumSignificantDigits: 3, notation: "compact", compactDisplay: "long" });
 const SMALL_PERCENT = new Intl.NumberFormat("en", { maximumSignificantDigits: 3, style: "percent" });
 const DATE = new Intl.DateTimeFormat("en", { month: "short", day: "numeric" });
-const TIME = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "medium" });
-const CLOCK = new Intl.DateTimeFormat("en", { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
+const DATE_TIME = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "medium" });
+const TIME = new Intl.DateTimeFormat("en", { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
 const RELATIVE = new Intl.RelativeTimeFormat("en", { numeric: "always", style: "short" });
 const YEAR_S = 365.25 * 86_400;
 export const NONE = "–";
@@ -38,8 +38,8 @@ export function hashrate(value) {
   return text === NONE ? NONE : text + (/[a-zA-Z]$/.test(text) ? "" : "\u202f") + "H/s";
 }
 
-export function whole(value) {
-  return isNumber(value) ? WHOLE.format(value) : NONE;
+export function integer(value) {
+  return isNumber(value) ? INTEGER.format(value) : NONE;
 }
 
 export function percent(value, digits = 1) {
@@ -47,13 +47,13 @@ export function percent(value, digits = 1) {
 }
 
 /** A ratio as a percentage with three significant digits. */
-export function fraction(ratio) {
+export function ratioAsPercent(ratio) {
   return !isNumber(ratio) ? NONE : ratio > 0 && ratio < 1e-6 ? "< 0.0001%" : SMALL_PERCENT.format(ratio);
 }
 
 /** A large number to three significant digits: 12,300 or 1.23 million. */
-export function roughly(value) {
-  return value >= 1e15 ? value.toExponential(0) : (value < 1e6 ? THREE_DIGITS : IN_WORDS).format(value);
+export function compactNumber(value) {
+  return value >= 1e15 ? value.toExponential(0) : (value < 1e6 ? THREE_DIGITS : COMPACT).format(value);
 }
 
 /** The chance of at least one block within `seconds`, if blocks take `blockSeconds` on average. */
@@ -65,16 +65,16 @@ export function odds(seconds, blockSeconds) {
   if (chance >= 0.1) {
     return chance > 0.999 ? "> 99.9%" : percent(chance * 100, 1);
   }
-  return "1 in " + roughly(1 / chance);
+  return "1 in " + compactNumber(1 / chance);
 }
 
 /** A number with its noun: 1 worker, 2 workers. */
 export function count(value, noun) {
-  return whole(value) + " " + noun + (value === 1 ? "" : "s");
+  return integer(value) + " " + noun + (value === 1 ? "" : "s");
 }
 
 /** Ends a text with a full stop, unless it has one already, as "in 4 min." does. */
-export function sentence(text) {
+export function withFullStop(text) {
   return text.replace(/[^.!?]$/, "$&.");
 }
 
@@ -87,27 +87,27 @@ export function wait(seconds) {
   if (years >= 1e6) {
     return "over a million years";
   }
-  return years >= 2 ? whole(Number(years.toPrecision(2))) + " years" : duration(Math.max(1, seconds) * 1000);
+  return years >= 2 ? integer(Number(years.toPrecision(2))) + " years" : duration(Math.max(1, seconds) * 1000);
 }
 
 /** A future time on the visitor's clock, and how long it is until then. */
-export function ahead(at) {
-  return at - Date.now() < 5_000 ? "Now" : (at - Date.now() < 86_400_000 ? CLOCK : DATE).format(at) + ", " + relative(at);
+export function futureTime(at) {
+  return at - Date.now() < 5_000 ? "Now" : (at - Date.now() < 86_400_000 ? TIME : DATE).format(at) + ", " + relative(at);
 }
 
 export function relative(at, now = Date.now()) {
   const seconds = Math.round((at - now) / 1000);
-  const size = Math.abs(seconds);
-  if (size < 5) {
+  const magnitude = Math.abs(seconds);
+  if (magnitude < 5) {
     return "just now";
   }
-  if (size < 60) {
+  if (magnitude < 60) {
     return RELATIVE.format(seconds, "second");
   }
-  if (size < 3600) {
+  if (magnitude < 3600) {
     return RELATIVE.format(Math.trunc(seconds / 60), "minute");
   }
-  if (size < 86_400) {
+  if (magnitude < 86_400) {
     return RELATIVE.format(Math.trunc(seconds / 3600), "hour");
   }
   return RELATIVE.format(Math.trunc(seconds / 86_400), "day");
@@ -133,7 +133,7 @@ export function time(at) {
   if (Number.isNaN(date.getTime())) {
     return NONE;
   }
-  return h("time", { datetime: date.toISOString(), title: TIME.format(date), "data-at": at }, relative(at));
+  return h("time", { datetime: date.toISOString(), title: DATE_TIME.format(date), "data-at": at }, relative(at));
 }
 
 export function refreshTimes() {
@@ -146,20 +146,20 @@ export function refreshTimes() {
 }
 
 /** Escapes control and bidirectional characters, so that one name cannot pose as another. */
-export function plain(text) {
+export function sanitize(text) {
   // eslint-disable-next-line no-control-regex
   return String(text ?? "").replace(/[\u0000-\u001f\u007f-\u009f\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\ufeff\ud800-\udfff]/gu,
     (character) => "\\u" + character.codePointAt(0).toString(16).padStart(4, "0"));
 }
 
-/** An untrusted name, isolated from the surrounding text direction. The tooltip has all of it; `shown` may be an abbreviation. */
-export function name(text, href, shown = text) {
-  const inner = h("bdi", { class: "name", title: plain(text) }, plain(shown));
+/** An untrusted name, isolated from the surrounding text direction. The tooltip has all of it; `displayText` may be an abbreviation. */
+export function safeName(text, href, displayText = text) {
+  const inner = h("bdi", { class: "name", title: sanitize(text) }, sanitize(displayText));
   return href ? h("a", { href, class: "name-link" }, inner) : inner;
 }
 
 export function shortHash(hash) {
-  const text = plain(hash);
+  const text = sanitize(hash);
   return text.length > 20 ? text.slice(0, 8) + "…" + text.slice(-8) : text;
 }
 
@@ -172,7 +172,7 @@ export function encode(text) {
   return encodeURIComponent(String(text).replace(/[\ud800-\udfff]/gu, "\ufffd").replace(/^\.\.?$/, (dots) => "\uff0e".repeat(dots.length)));
 }
 
-const WORDS = {
+const STATUS_LABELS = {
   FOUND: "Found", IN_CHAIN: "Immature", MATURE: "Mature", ORPHANED: "Orphaned", LOST: "Lost in a reorg", CREDITED: "Credited",
   INTENDED: "Pending", BROADCAST: "Sent", CONFIRMED: "Confirmed", CONFLICTED: "Conflicted", CANCELLED: "Cancelled",
   UP: "Up", DEGRADED: "Degraded", DOWN: "Down", READY: "Available", AWAY: "Unavailable", MINING: "Mining",
@@ -185,10 +185,10 @@ const TONES = {
   bad: ["ORPHANED", "LOST", "CONFLICTED", "DOWN", "OFFLINE", "REJECTED"],
 };
 
-export function statusWord(status) {
-  return WORDS[status] ?? plain(status ?? "unknown").toLowerCase().replaceAll("_", " ");
+export function statusLabel(status) {
+  return STATUS_LABELS[status] ?? sanitize(status ?? "unknown").toLowerCase().replaceAll("_", " ");
 }
 
 export function badge(status) {
-  return h("span", { class: "badge", "data-tone": Object.keys(TONES).find((tone) => TONES[tone].includes(status)) ?? "busy" }, statusWord(status));
+  return h("span", { class: "badge", "data-tone": Object.keys(TONES).find((tone) => TONES[tone].includes(status)) ?? "busy" }, statusLabel(status));
 }

@@ -1,69 +1,69 @@
 // Health panels: cluster nodes, federated pools, and every component.
 import { h, redraw } from "./dom.js";
-import { badge, NONE, plain, time, whole } from "./format.js";
-import { fact, hash, load, loading, section } from "./parts.js";
+import { badge, integer, NONE, sanitize, time } from "./format.js";
+import { copyableHash, fact, load, loading, section } from "./parts.js";
 
-const AGAIN_MS = 15_000;
-const MOST_FACTS = 24;
-const DEEPEST = 3;
+const REFRESH_MS = 15_000;
+const MAX_FACTS = 24;
+const MAX_DEPTH = 3;
 const ROLES = { leads: "leader", follows: "follower" };
 
 /** Returns `{node}`, which keeps itself current. */
 export function healthPanels(context) {
-  const group = h("div", { class: "group" });
-  const pools = h("div", { class: "federation" });
-  const all = h("div", null, loading());
-  const look = () => load(context, all, "components", ({ items = [] }) => {
-    const parts = (name) => items.find((one) => one.component === name)?.parts ?? [];
-    redraw(group, parts("replica"), () => list("Cluster nodes", parts("replica"), clusterNode));
-    redraw(pools, parts("federation"), () => list("Federated pools", parts("federation"), pool));
-    if (!all.querySelector(".well[open]") && !all.contains(document.activeElement)) {
-      redraw(all, items, () => components(items)); // Skipped while the visitor is reading.
+  const clusterNodes = h("div", { class: "group" });
+  const peerPools = h("div", { class: "federation" });
+  const checks = h("div", null, loading());
+  const refresh = () => load(context, checks, "components", ({ items = [] }) => {
+    const partsOf = (name) => items.find((component) => component.component === name)?.parts ?? [];
+    redraw(clusterNodes, partsOf("replica"), () => statusPanel("Cluster nodes", partsOf("replica"), describeClusterNode));
+    redraw(peerPools, partsOf("federation"), () => statusPanel("Federated pools", partsOf("federation"), describePeerPool));
+    if (!checks.querySelector(".well[open]") && !checks.contains(document.activeElement)) {
+      redraw(checks, items, () => componentList(items)); // Skipped while the visitor is reading.
     }
   });
-  look();
-  context.every(AGAIN_MS, look);
-  return { node: [group, pools, section("Health", all)] };
+  refresh();
+  context.every(REFRESH_MS, refresh);
+  return { node: [clusterNodes, peerPools, section("Health", checks)] };
 }
 
-function list(title, members, more) {
-  return members.length === 0 ? null : section(title, h("ul", { class: "components" }, members.map((one) =>
-    h("li", { "data-status": plain(one.status) }, head(one), h("span", { class: "component-detail" }, more(one.facts ?? {}))))));
+function statusPanel(title, components, describe) {
+  return components.length === 0 ? null : section(title, h("ul", { class: "components" }, components.map((component) =>
+    h("li", { "data-status": sanitize(component.status) }, heading(component), h("span", { class: "component-detail" }, describe(component.facts ?? {}))))));
 }
 
-function clusterNode({ role, kind, lagEntries }) {
-  return [ROLES[role] ?? role, kind === "machine" ? null : kind, Number(lagEntries) > 0 ? whole(Number(lagEntries)) + " entries behind" : null].filter(Boolean).map(plain).join(" · ");
+function describeClusterNode({ role, kind, lagEntries }) {
+  return [ROLES[role] ?? role, kind === "machine" ? null : kind, Number(lagEntries) > 0 ? integer(Number(lagEntries)) + " entries behind" : null].filter(Boolean).map(sanitize).join(" · ");
 }
 
-function pool({ height, block }) {
-  return ["Height " + (Number(height) >= 0 ? plain(height) : NONE), block ? [" · ", hash(block, "block hash")] : null];
+function describePeerPool({ height, block }) {
+  return ["Height " + (Number(height) >= 0 ? sanitize(height) : NONE), block ? [" · ", copyableHash(block, "block hash")] : null];
 }
 
-function head(one) {
+function heading(component) {
   return [
-    h("span", { class: "component-head" }, h("span", { class: "component-name" }, plain(one.component)), badge(one.status)),
-    one.detail ? h("span", { class: "component-detail" }, plain(one.detail)) : null];
+    h("span", { class: "component-head" }, h("span", { class: "component-name" }, sanitize(component.component)), badge(component.status)),
+    component.detail ? h("span", { class: "component-detail" }, sanitize(component.detail)) : null];
 }
 
 /** Healthy components are collapsed. */
-function components(items) {
-  const rows = (some) => h("ul", { class: "components" }, some.map((one) => component(one, 0)));
-  const well = items.filter((one) => one.status === "UP");
+function componentList(items) {
+  const rows = (components) => h("ul", { class: "components" }, components.map((component) => componentItem(component, 0)));
+  const healthy = items.filter((component) => component.status === "UP");
   return items.length === 0 ? h("p", { class: "empty" }, "No health checks are available.") : [
-    well.length < items.length ? rows(items.filter((one) => one.status !== "UP")) : null,
-    well.length > 0 ? h("details", { class: "well" }, h("summary", null, well.length === items.length ? "All " + well.length + " health checks pass" : well.length + " of " + items.length + " health checks pass"), rows(well)) : null];
+    healthy.length < items.length ? rows(items.filter((component) => component.status !== "UP")) : null,
+    healthy.length > 0 ? h("details", { class: "well" }, h("summary", null, healthy.length === items.length ? "All " + healthy.length + " health checks pass" : healthy.length + " of " + items.length + " health checks pass"), rows(healthy)) : null];
 }
 
 /** `templateAgeSeconds` is "template age, seconds". */
-function label(key) {
-  return plain(key).replace(/(Seconds|Millis|Bytes|Percent)$/, ",$1").replace(/(?<=[a-z,])(?=[A-Z])/g, " ").replace(/\b[A-Z](?=[a-z])/g, (first) => first.toLowerCase());
+function factLabel(key) {
+  return sanitize(key).replace(/(Seconds|Millis|Bytes|Percent)$/, ",$1").replace(/(?<=[a-z,])(?=[A-Z])/g, " ").replace(/\b[A-Z](?=[a-z])/g, (initial) => initial.toLowerCase());
 }
 
-function component(one, depth) {
-  const facts = Object.entries(one.facts ?? {}).slice(0, MOST_FACTS);
-  const parts = depth < DEEPEST ? one.parts ?? [] : [];
-  return h("li", { "data-status": plain(one.status) }, facts.length + parts.length === 0 ? head(one)
-    : h("details", { open: one.status !== "UP" && depth === 0 }, h("summary", null, head(one)),
-      facts.length > 0 ? h("dl", { class: "facts" }, facts.map(([key, value]) => key === "sinceMillis" ? fact("since", time(Number(value))) : fact(label(key), plain(value)))) : null,
-      parts.length > 0 ? h("ul", { class: "components" }, parts.map((part) => component(part, depth + 1))) : null));
+function componentItem(component, depth) {
+  const facts = Object.entries(component.facts ?? {}).slice(0, MAX_FACTS);
+  const parts = depth < MAX_DEPTH ? component.parts ?? [] : [];
+  return h("li", { "data-status": sanitize(component.status) }, facts.length + parts.length === 0 ? heading(component)
+    : h("details", { open: component.status !== "UP" && depth === 0 }, h("summary", null, heading(component)),
+      facts.length > 0 ? h("dl", { class: "facts" }, facts.map(([key, value]) => key === "sinceMillis" ? fact("since", time(Number(value))) : fact(factLabel(key), sanitize(value)))) : null,
+      parts.length > 0 ? h("ul", { class: "components" }, parts.map((part) => componentItem(part, depth + 1))) : null));
 }

@@ -1,39 +1,39 @@
 // The WebSocket client. It reconnects with exponential backoff, and falls back to polling after a few failed attempts.
 import { parseJson } from "./amounts.js";
-import { address, get, token } from "./api.js";
+import { apiUrl, get, token } from "./api.js";
 import { encode } from "./format.js";
 
-const FIRST_PAUSE_MS = 500;
-const LONGEST_PAUSE_MS = 30_000;
+const INITIAL_BACKOFF_MS = 500;
+const MAX_BACKOFF_MS = 30_000;
 /** Three heartbeats. */
-const SILENCE_MS = 45_000;
+const IDLE_TIMEOUT_MS = 45_000;
 const POLL_MS = 5_000;
-const TRIES_BEFORE_POLLING = 3;
+const FAILURES_BEFORE_POLLING = 3;
 
-/** Keeps one connection for all topics; `changed(state)` receives live, reconnecting or polling. */
+/** Keeps one connection for all topics; `onStateChange(state)` receives live, reconnecting or polling. */
 export class LiveFeed {
   #topics = new Map();
   #socket = null;
-  #last = null;
-  #tries = 0;
-  #retry = 0;
-  #watchdog = 0;
-  #poll = 0;
-  #changed;
-  #problem;
+  #lastMessageId = null;
+  #failures = 0;
+  #retryTimer = 0;
+  #idleTimer = 0;
+  #pollTimer = 0;
+  #onStateChange;
+  #onError;
 
-  constructor(changed, problem) {
-    this.#changed = changed;
-    this.#problem = problem;
+  constructor(onStateChange, onError) {
+    this.#onStateChange = onStateChange;
+    this.#onError = onError;
     addEventListener("online", () => this.reconnect());
   }
 
   /** Subscribes to a topic and returns a function that unsubscribes. `{type: "refresh"}` means that messages may have been missed. */
   on(topic, listener) {
-    const fresh = !this.#topics.has(topic);
+    const isNewTopic = !this.#topics.has(topic);
     const listeners = this.#topics.get(topic) ?? new Set();
     this.#topics.set(topic, listeners.add(listener));
-    if (fresh) {
+    if (isNewTopic) {
       this.#send({ subscribe: [topic] });
     }
     return () => {
@@ -47,23 +47,23 @@ export class LiveFeed {
 
   /** Reconnects immediately with the current token. */
   reconnect() {
-    this.#drop();
+    this.#disconnect();
     this.#open();
   }
 
   #open() {
-    clearTimeout(this.#retry);
-    const url = address("live");
+    clearTimeout(this.#retryTimer);
+    const url = apiUrl("live");
     url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
     const socket = new WebSocket(url);
     this.#socket = socket;
-    this.#listenFor(SILENCE_MS);
-    socket.addEventListener("open", () => this.#greet(socket));
-    socket.addEventListener("message", (event) => this.#heard(socket, event.data));
-    socket.addEventListener("close", () => this.#lost(socket));
+    this.#resetIdleTimer(IDLE_TIMEOUT_MS);
+    socket.addEventListener("open", () => this.#handleOpen(socket));
+    socket.addEventListener("message", (event) => this.#handleMessage(socket, event.data));
+    socket.addEventListener("close", () => this.#handleClose(socket));
   }
 
-  #greet(socket) {
+  #handleOpen(socket) {
     if (socket !== this.#socket) {
       return;
     }
@@ -71,12 +71,12 @@ export class LiveFeed {
     if (credential) {
       this.#send({ token: credential });
     }
-    this.#send({ subscribe: [...this.#topics.keys()], after: this.#last });
-    const again = this.#tries > 0;
-    clearInterval(this.#poll);
-    this.#poll = 0;
-    this.#changed("live");
-    if (again && this.#last === null) {
+    this.#send({ subscribe: [...this.#topics.keys()], after: this.#lastMessageId });
+    const isReconnect = this.#failures > 0;
+    clearInterval(this.#pollTimer);
+    this.#pollTimer = 0;
+    this.#onStateChange("live");
+    if (isReconnect && this.#lastMessageId === null) {
       this.#refreshAll();
     }
   }
@@ -87,31 +87,31 @@ export class LiveFeed {
     }
   }
 
-  #heard(socket, text) {
+  #handleMessage(socket, text) {
     if (socket !== this.#socket) {
       return;
     }
-    this.#listenFor(SILENCE_MS);
+    this.#resetIdleTimer(IDLE_TIMEOUT_MS);
     let message;
     try {
       message = parseJson(text);
-    } catch (broken) {
+    } catch (notJson) {
       return;
     }
     if (message.id !== undefined && message.id !== null) {
-      this.#last = message.id;
+      this.#lastMessageId = message.id;
     }
     if (message.type === "error") {
-      this.#problem(String(message.detail ?? "The live connection reports an error."));
+      this.#onError(String(message.detail ?? "The live connection reports an error."));
     } else if (message.type === "lagged" || (message.type === "resumed" && message.lost > 0)) {
       this.#refreshAll();
     } else if (message.topic) {
-      this.#tries = 0; // Reset only here, so a connection that delivers only errors counts as failed.
-      this.#tell(message.topic, message);
+      this.#failures = 0; // Reset only here, so a connection that delivers only errors counts as failed.
+      this.#publish(message.topic, message);
     }
   }
 
-  #tell(topic, message) {
+  #publish(topic, message) {
     for (const listener of [...(this.#topics.get(topic) ?? [])]) {
       listener(message);
     }
@@ -119,56 +119,56 @@ export class LiveFeed {
 
   #refreshAll() {
     for (const topic of [...this.#topics.keys()]) {
-      this.#ask(topic);
+      this.#refresh(topic);
     }
   }
 
   /** Fetches by REST what the socket would have delivered. */
-  async #ask(topic) {
+  async #refresh(topic) {
     try {
       if (topic === "pool") {
-        this.#tell(topic, { topic, type: "pool", data: await get("pool") });
+        this.#publish(topic, { topic, type: "pool", data: await get("pool") });
       } else if (topic.startsWith("miner:")) {
-        this.#tell(topic, { topic, type: "miner", data: await get("miners/" + encode(topic.slice(6))) });
+        this.#publish(topic, { topic, type: "miner", data: await get("miners/" + encode(topic.slice(6))) });
       } else {
-        this.#tell(topic, { topic, type: "refresh" });
+        this.#publish(topic, { topic, type: "refresh" });
       }
     } catch (unreachable) {
       // The connection indicator already shows this.
     }
   }
 
-  #listenFor(milliseconds) {
-    clearTimeout(this.#watchdog);
-    this.#watchdog = setTimeout(() => {
-      const silent = this.#socket;
-      silent?.close();
-      if (silent) {
-        this.#lost(silent);
+  #resetIdleTimer(milliseconds) {
+    clearTimeout(this.#idleTimer);
+    this.#idleTimer = setTimeout(() => {
+      const idleSocket = this.#socket;
+      idleSocket?.close();
+      if (idleSocket) {
+        this.#handleClose(idleSocket);
       }
     }, milliseconds);
   }
 
-  #lost(socket) {
+  #handleClose(socket) {
     if (socket !== this.#socket) {
       return;
     }
-    this.#drop();
-    this.#tries += 1;
-    if (this.#tries > TRIES_BEFORE_POLLING && !this.#poll) {
-      this.#poll = setInterval(() => this.#refreshAll(), POLL_MS);
+    this.#disconnect();
+    this.#failures += 1;
+    if (this.#failures > FAILURES_BEFORE_POLLING && !this.#pollTimer) {
+      this.#pollTimer = setInterval(() => this.#refreshAll(), POLL_MS);
       this.#refreshAll();
     }
-    this.#changed(this.#poll ? "polling" : "reconnecting");
-    const pause = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** (this.#tries - 1));
-    this.#retry = setTimeout(() => this.#open(), pause * (0.5 + Math.random() / 2));
+    this.#onStateChange(this.#pollTimer ? "polling" : "reconnecting");
+    const backoff = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** (this.#failures - 1));
+    this.#retryTimer = setTimeout(() => this.#open(), backoff * (0.5 + Math.random() / 2));
   }
 
-  #drop() {
+  #disconnect() {
     const socket = this.#socket;
     this.#socket = null;
-    clearTimeout(this.#watchdog);
-    clearTimeout(this.#retry);
+    clearTimeout(this.#idleTimer);
+    clearTimeout(this.#retryTimer);
     socket?.close();
   }
 }

@@ -1,12 +1,12 @@
 // The operator's page: finances, every payout decision as a button, health, bans and credentials.
-import { amount, coins, isPositive, parseCoins, units } from "./amounts.js";
+import { amount, coins, isPositive, parseCoins, toBaseUnits } from "./amounts.js";
 import { get, post, query, token } from "./api.js";
-import { ask } from "./ask.js";
+import { confirmAction } from "./ask.js";
 import { h, redraw } from "./dom.js";
-import { badge, count, name, NONE, percent, plain, sentence, time, whole } from "./format.js";
+import { badge, count, integer, NONE, percent, safeName, sanitize, time, withFullStop } from "./format.js";
 import { healthPanels } from "./health.js";
-import { ofCoin } from "./lists.js";
-import { figures, hash, load, loading, section } from "./parts.js";
+import { coinPath } from "./lists.js";
+import { copyableHash, figures, load, loading, section } from "./parts.js";
 import { nextRun } from "./payout.js";
 import { DataTable } from "./table.js";
 
@@ -21,40 +21,40 @@ const WITHOUT_WALLET = {
 };
 
 export function operatorPage(context) {
-  const money = h("div", { class: "column" }, token() ? loading() : section("Sign in",
+  const coinPanels = h("div", { class: "column" }, token() ? loading() : section("Sign in",
     h("p", null, "Finances, payouts and the causes of problems need the admin key, which the pool prints at its first start."),
-    h("p", { class: "more" }, h("button", { type: "button", class: "primary", click: context.openToken }, "Enter a key"))));
-  const look = () => load(context, money, "admin/balances", async ({ items }) => {
-    const all = await Promise.all(items.map((balances) => read(context, balances)));
-    redraw(money, all, () => all.map((one) => coinPanel(one, look)));
+    h("p", { class: "more" }, h("button", { type: "button", class: "primary", click: context.openTokenDialog }, "Enter a key"))));
+  const refresh = () => load(context, coinPanels, "admin/balances", async ({ items }) => {
+    const coinStates = await Promise.all(items.map((balances) => fetchCoinState(context, balances)));
+    redraw(coinPanels, coinStates, () => coinStates.map((state) => coinPanel(state, refresh)));
   });
   if (token()) {
-    look();
-    context.every(REFRESH_MS, look);
+    refresh();
+    context.every(REFRESH_MS, refresh);
   }
-  return { title: "Operator", node: [money, healthPanels(context).node, token() ? [bans(context), credentials(context, "keys", "API keys"), credentials(context, "tokens", "Tokens")] : null] };
+  return { title: "Operator", node: [coinPanels, healthPanels(context).node, token() ? [bans(context), credentials(context, "keys", "API keys"), credentials(context, "tokens", "Tokens")] : null] };
 }
 
-async function read(context, balances) {
+async function fetchCoinState(context, balances) {
   const coin = context.coin(balances.ticker);
-  const rows = (path, statuses) => get(query(ofCoin(path, coin), { limit: 500 }), context.signal)
+  const fetchByStatus = (path, statuses) => get(query(coinPath(path, coin), { limit: 500 }), context.signal)
     .then(({ items }) => items.filter((item) => statuses.includes(item.status)), () => []);
-  const wallet = Boolean(balances.nextPayout.state);
-  const [payout, open, lost] = await Promise.all([
-    wallet ? get(ofCoin("admin/payout", coin), context.signal).catch(context.failed) : null, wallet ? rows("payments", UNCONFIRMED) : [], rows("blocks", ["LOST"])]);
+  const hasWallet = Boolean(balances.nextPayout.state);
+  const [payout, unconfirmed, lostBlocks] = await Promise.all([
+    hasWallet ? get(coinPath("admin/payout", coin), context.signal).catch(context.showError) : null, hasWallet ? fetchByStatus("payments", UNCONFIRMED) : [], fetchByStatus("blocks", ["LOST"])]);
   // Omits the coin's live figures, which would redraw the buttons while the operator uses them.
-  return { balances, coin: coin && { ticker: coin.ticker, decimals: coin.decimals, merged: coin.merged, explorer: coin.explorer }, hasScheme: context.pool()?.scheme !== "", payout, open, lost };
+  return { balances, coin: coin && { ticker: coin.ticker, decimals: coin.decimals, merged: coin.merged, explorer: coin.explorer }, hasScheme: context.pool()?.scheme !== "", payout, unconfirmed, lostBlocks };
 }
 
-function coinPanel({ balances, coin, hasScheme, payout, open, lost }, refresh) {
-  const ticker = plain(balances.ticker);
+function coinPanel({ balances, coin, hasScheme, payout, unconfirmed, lostBlocks }, refresh) {
+  const ticker = sanitize(balances.ticker);
   /** A button that asks for confirmation and then posts `body(values)` to an admin route. */
-  const decision = (action, route, text, { fields, body = (values) => values, primary } = {}) => h("button", {
+  const actionButton = (action, route, text, { fields, body = (values) => values, primary } = {}) => h("button", {
     type: "button", class: primary ? "primary" : null, "data-order": route.split("/")[1],
-    click: () => ask({ title: action + " (" + ticker + ")", text, fields, action, run: (values) => post(ofCoin("admin/" + route, coin), body(values)).finally(refresh) }),
+    click: () => confirmAction({ title: action + " (" + ticker + ")", text, fields, action, run: (values) => post(coinPath("admin/" + route, coin), body(values)).finally(refresh) }),
   }, action);
-  const withdrawal = ({ coins: typed, reason }) => {
-    const value = parseCoins(typed ?? "", coin);
+  const withdrawal = ({ coins: input, reason }) => {
+    const value = parseCoins(input ?? "", coin);
     if (value === null) {
       throw new Error("Enter an amount such as 1.5, with at most " + coin.decimals + " decimal places and no thousands separators.");
     }
@@ -62,12 +62,12 @@ function coinPanel({ balances, coin, hasScheme, payout, open, lost }, refresh) {
   };
   return [
     section(ticker + " finances", finances(balances, coin), isPositive(balances.fees) && h("p", { class: "toolbar" },
-      decision("Record a withdrawal", "ledger/withdraw", "Records in the ledger that you took fees out of the wallet. It sends no coins.",
+      actionButton("Record a withdrawal", "ledger/withdraw", "Records in the ledger that you took fees out of the wallet. It sends no coins.",
         { fields: [{ name: "coins", label: "Amount in " + ticker }, REASON], body: withdrawal })),
-    lost.map((block) => h("div", { class: "toolbar trouble" }, "Block " + whole(block.height) + " left the chain after it had matured.",
-      decision("Reverse its credits", "ledger/reverse", "Takes back the credits of block " + whole(block.height) + " that have not been paid yet.",
+    lostBlocks.map((block) => h("div", { class: "toolbar trouble" }, "Block " + integer(block.height) + " left the chain after it had matured.",
+      actionButton("Reverse its credits", "ledger/reverse", "Takes back the credits of block " + integer(block.height) + " that have not been paid yet.",
         { fields: [REASON], body: (values) => ({ ...values, block: block.hash }) })))),
-    section(ticker + " payouts", payout ? [payoutRun(payout, balances.nextPayout, coin, decision), openPayments(open, coin, decision), unknownTransactions(payout, decision)]
+    section(ticker + " payouts", payout ? [payoutRun(payout, balances.nextPayout, coin, actionButton), unconfirmedPayments(unconfirmed, coin, actionButton), unknownTransactions(payout, actionButton)]
       : withoutWallet(balances, coin, hasScheme)),
   ];
 }
@@ -77,7 +77,7 @@ function withoutWallet({ payable, nextPayout: next }, coin, hasScheme) {
     return h("p", null, (!next.state && WITHOUT_WALLET[next.by]) || "The payout status is unavailable.");
   }
   const code = (text) => h("code", null, text);
-  const coinOption = coin?.merged ? " --coin " + plain(coin.ticker) : "";
+  const coinOption = coin?.merged ? " --coin " + sanitize(coin.ticker) : "";
   return h("div", { class: "column" },
     h("p", { class: "trouble" }, h("strong", null, "You must pay miners " + amount(payable, coin) + "."),
       " Their rewards went to the pool's own address, and no wallet is configured to pay them out."),
@@ -87,12 +87,12 @@ function withoutWallet({ payable, nextPayout: next }, coin, hasScheme) {
 }
 
 function finances(balances, coin) {
-  const tiles = figures("Finances of " + plain(balances.ticker), "boxed");
-  const short = units(balances.surplus) < 0n;
+  const tiles = figures("Finances of " + sanitize(balances.ticker), "boxed");
+  const hasShortfall = toBaseUnits(balances.surplus) < 0n;
   tiles.show([
     ["owed", "Owed to miners", amount(balances.payable, coin), isPositive(balances.paying) ? "+ " + amount(balances.paying, coin) + " being sent" : ""],
     ["wallet", "Wallet balance", amount(balances.wallet, coin), balances.wallet !== null ? "including pending change" : balances.nextPayout.state ? "the wallet is unreachable" : "no wallet"],
-    units(balances.surplus) !== null && ["surplus", short ? "Shortfall" : "Surplus", amount(short ? -units(balances.surplus) : balances.surplus, coin), "solvency " + percent(balances.solvency * 100, 0)],
+    toBaseUnits(balances.surplus) !== null && ["surplus", hasShortfall ? "Shortfall" : "Surplus", amount(hasShortfall ? -toBaseUnits(balances.surplus) : balances.surplus, coin), "solvency " + percent(balances.solvency * 100, 0)],
     ["immature", "Immature", amount(balances.immature, coin), "owed once blocks mature"],
     ["fees", "Fees available", amount(balances.fees, coin), amount(balances.feesEarned, coin) + " earned, net of network fees"],
     ["reserve", "Reserve", amount(balances.reserve, coin)],
@@ -100,74 +100,74 @@ function finances(balances, coin) {
   return tiles.node;
 }
 
-function payoutRun({ status, plan }, next, coin, decision) {
+function payoutRun({ status, plan }, next, coin, actionButton) {
   const total = amount(plan.total, coin) + " to " + count(plan.payees, "miner");
   // With held approval, starting a run would only make it wait for approval.
-  const approve = next.needsApproval || status.state === "AWAITING_APPROVAL";
+  const needsApproval = next.needsApproval || status.state === "AWAITING_APPROVAL";
   return [
-    h("p", null, "Next payout: ", h("strong", null, sentence(nextRun(next))), " ",
+    h("p", null, "Next payout: ", h("strong", null, withFullStop(nextRun(next))), " ",
       plan.payees > 0 ? "It would send " + total + "." : "No miner has reached the minimum payout of " + amount(next.threshold, coin) + "."),
-    status.reason ? h("p", { class: "trouble decision" }, plain(status.reason)) : null,
+    status.reason ? h("p", { class: "trouble decision" }, sanitize(status.reason)) : null,
     h("p", { class: "toolbar" }, status.state === "HELD"
-      ? decision("Resume payouts", "payout/release", "Ends a pause that you set. Payouts that the pool itself is holding stay on hold until their cause is resolved.")
-      : [plan.payees > 0 && decision(approve ? "Approve and pay" : "Pay now", approve ? "payout/approve" : "payout/run", "Sends " + total + " now.", { primary: true }),
-        decision("Pause payouts", "payout/hold", "No new payments are made until you resume.", { fields: [{ ...REASON, optional: true }] })]),
+      ? actionButton("Resume payouts", "payout/release", "Ends a pause that you set. Payouts that the pool itself is holding stay on hold until their cause is resolved.")
+      : [plan.payees > 0 && actionButton(needsApproval ? "Approve and pay" : "Pay now", needsApproval ? "payout/approve" : "payout/run", "Sends " + total + " now.", { primary: true }),
+        actionButton("Pause payouts", "payout/hold", "No new payments are made until you resume.", { fields: [{ ...REASON, optional: true }] })]),
   ];
 }
 
-function openPayments(open, coin, decision) {
-  const about = (payment) => ({ body: () => ({ payment: payment.id }) });
+function unconfirmedPayments(unconfirmed, coin, actionButton) {
+  const forPayment = (payment) => ({ body: () => ({ payment: payment.id }) });
   const table = new DataTable({
-    caption: "Unconfirmed " + plain(coin?.ticker) + " payments",
+    caption: "Unconfirmed " + sanitize(coin?.ticker) + " payments",
     columns: [
       { label: "Payment", spot: "a", cell: (payment) => "#" + payment.id },
       { label: "Status", spot: "c", cell: (payment) => badge(payment.status) },
-      { label: "Transaction", cell: (payment) => hash(payment.txid, "transaction ID", coin, "transaction") },
+      { label: "Transaction", cell: (payment) => copyableHash(payment.txid, "transaction ID", coin, "transaction") },
       { label: "Amount", spot: "b", number: true, cell: (payment) => coins(payment.sent, coin) },
       { label: "Time", spot: "d", number: true, cell: (payment) => time(payment.decidedAt) },
       { label: "Actions", spot: "g", number: true, cell: (payment) => [
-        decision("Bump fee", "payout/raise", "Replaces the transaction of payment #" + payment.id + " with one that pays a higher fee (RBF).", about(payment)),
-        decision("Cancel payment", "payout/cancel", "Returns payment #" + payment.id + " to the miners' balances. The pool allows this only if it can no longer confirm.", about(payment))] },
+        actionButton("Bump fee", "payout/raise", "Replaces the transaction of payment #" + payment.id + " with one that pays a higher fee (RBF).", forPayment(payment)),
+        actionButton("Cancel payment", "payout/cancel", "Returns payment #" + payment.id + " to the miners' balances. The pool allows this only if it can no longer confirm.", forPayment(payment))] },
     ],
   });
-  table.show(open);
-  return open.length > 0 && [h("h3", null, "Unconfirmed payments"), table.node];
+  table.show(unconfirmed);
+  return unconfirmed.length > 0 && [h("h3", null, "Unconfirmed payments"), table.node];
 }
 
-function unknownTransactions({ status }, decision) {
+function unknownTransactions({ status }, actionButton) {
   return h("details", { class: "unknown", open: status.state === "HELD" }, h("summary", null, "Wallet transactions missing from the ledger"),
     h("p", { class: "quiet" }, "If the wallet has sent coins that the ledger does not know about, for example after a restore, payouts are held until you decide what they were."),
     h("p", { class: "toolbar" },
-      decision("Record as payments", "payout/book", "Deducts what these transactions paid from the miners' balances.", { fields: [TXID] }),
-      decision("Ignore", "payout/ignore", "Marks these transactions as unrelated to payouts. Balances stay as they are and will be paid.", { fields: [TXID, REASON] })));
+      actionButton("Record as payments", "payout/book", "Deducts what these transactions paid from the miners' balances.", { fields: [TXID] }),
+      actionButton("Ignore", "payout/ignore", "Marks these transactions as unrelated to payouts. Balances stay as they are and will be paid.", { fields: [TXID, REASON] })));
 }
 
 function adminList(context, title, path, empty, columns) {
   const table = new DataTable({ caption: "List of " + title, empty, columns });
-  const look = () => get(path, context.signal).then(({ items }) => table.show(items),
-    (problem) => table.message(problem.status === 403 ? "This needs the admin:read scope." : problem.message));
-  look();
-  context.every(REFRESH_MS, look);
+  const refresh = () => get(path, context.signal).then(({ items }) => table.show(items),
+    (problem) => table.showMessage(problem.status === 403 ? "This needs the admin:read scope." : problem.message));
+  refresh();
+  context.every(REFRESH_MS, refresh);
   return section(title, table.node);
 }
 
 function bans(context) {
   return adminList(context, "Bans", "admin/bans", "No active bans.", [
-    { label: "Network", spot: "a", cell: (ban) => name(ban.network) },
-    { label: "Reason", spot: "g", text: true, cell: (ban) => plain(ban.reason) },
-    { label: "Times banned", spot: "c", hint: true, number: true, cell: (ban) => whole(ban.times) },
+    { label: "Network", spot: "a", cell: (ban) => safeName(ban.network) },
+    { label: "Reason", spot: "g", text: true, cell: (ban) => sanitize(ban.reason) },
+    { label: "Times banned", spot: "c", hint: true, number: true, cell: (ban) => integer(ban.times) },
     { label: "Since", spot: "d", hint: true, number: true, cell: (ban) => time(ban.sinceAt) },
     { label: "Expires", spot: "b", hint: true, number: true, cell: (ban) => time(ban.untilAt) },
   ]);
 }
 
-function credentials(context, what, title) {
-  return adminList(context, title, "admin/" + what, "None.", [
-    { label: "ID", spot: "a", cell: (made) => name(made.id) },
-    what === "keys" && { label: "Name", spot: "b", cell: (made) => plain(made.name) },
-    { label: "Scopes", spot: "g", text: true, cell: (made) => plain(made.scopes.join(", ") + (made.subject ? " for " + made.subject : "")) },
-    { label: "Created by", cell: (made) => (made.maker ? name(made.maker) : NONE) },
-    { label: "Last used", spot: "c", hint: true, number: true, cell: (made) => time(made.lastUsedAt) },
-    { label: "Expires", spot: "d", hint: true, number: true, cell: (made) => time(made.expiresAt) },
+function credentials(context, kind, title) {
+  return adminList(context, title, "admin/" + kind, "None.", [
+    { label: "ID", spot: "a", cell: (credential) => safeName(credential.id) },
+    kind === "keys" && { label: "Name", spot: "b", cell: (credential) => sanitize(credential.name) },
+    { label: "Scopes", spot: "g", text: true, cell: (credential) => sanitize(credential.scopes.join(", ") + (credential.subject ? " for " + credential.subject : "")) },
+    { label: "Created by", cell: (credential) => (credential.maker ? safeName(credential.maker) : NONE) },
+    { label: "Last used", spot: "c", hint: true, number: true, cell: (credential) => time(credential.lastUsedAt) },
+    { label: "Expires", spot: "d", hint: true, number: true, cell: (credential) => time(credential.expiresAt) },
   ].filter(Boolean));
 }

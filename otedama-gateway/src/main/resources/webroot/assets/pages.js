@@ -1,21 +1,21 @@
 // The Blocks and Payments pages.
 import { fill, h } from "./dom.js";
-import { percent, plain, si, time, whole } from "./format.js";
-import { BLOCKS, coinList, everyCoin, ofCoin, payments } from "./lists.js";
+import { integer, percent, sanitize, si, time } from "./format.js";
+import { BLOCKS, coinList, coinPath, coinSources, paymentListOptions } from "./lists.js";
 import { figures, load, loading, section } from "./parts.js";
 
 const REFRESH_MS = 30_000;
 
 const ROUNDS = {
-  when: (round) => round.endedAt ?? Infinity,
+  timeOf: (round) => round.endedAt ?? Infinity,
   empty: "No rounds yet.",
   limit: 10,
   sizes: false,
   columns: [
-    { label: "Round", spot: "a", cell: (round) => plain(round.coin?.ticker) + " " + (round.endedAt ? whole(round.height) : "in progress") },
+    { label: "Round", spot: "a", cell: (round) => sanitize(round.coin?.ticker) + " " + (round.endedAt ? integer(round.height) : "in progress") },
     { label: "Started", spot: "c", hint: true, cell: (round) => time(round.startedAt) },
     { label: "Ended", cell: (round) => time(round.endedAt) },
-    { label: "Shares", spot: "d", hint: true, number: true, cell: (round) => whole(round.shares) },
+    { label: "Shares", spot: "d", hint: true, number: true, cell: (round) => integer(round.shares) },
     { label: "Hashes", number: true, cell: (round) => h("span", { title: String(round.work) }, si(round.work)) },
     { label: "Effort", spot: "b", hint: true, number: true, cell: (round) => percent(round.effortPercent, 0) },
   ],
@@ -25,33 +25,33 @@ export function blocksPage(context) {
   return {
     title: "Blocks",
     node: [
-      coinList(context, "Found blocks", everyCoin(context, "blocks"), BLOCKS),
-      section("Luck", context.coins().map((coin) => luck(context, coin)),
+      coinList(context, "Found blocks", coinSources(context, "blocks"), BLOCKS),
+      section("Luck", context.coins().map((coin) => luckPanel(context, coin)),
         h("p", { class: "quiet" }, "Luck above 100% means that blocks came sooner than expected. Effort is its inverse, for a single round.")),
-      coinList(context, "Rounds", everyCoin(context, "rounds"), ROUNDS),
+      coinList(context, "Rounds", coinSources(context, "rounds"), ROUNDS),
     ],
   };
 }
 
-function luck(context, coin) {
+function luckPanel(context, coin) {
   const node = h("div", { class: "luck" }, loading());
-  const ticker = plain(coin?.ticker);
+  const ticker = sanitize(coin?.ticker);
   const tiles = figures("Luck of " + ticker, "boxed");
-  const look = () => load(context, node, ofCoin("luck", coin), ({ items }) => {
+  const refresh = () => load(context, node, coinPath("luck", coin), ({ items }) => {
     tiles.show(items.map((item) => ["luck", item.blocks === 1 ? "Last " + ticker + " block" : "Last " + item.blocks + " " + ticker + " blocks", percent(item.percent, 0)]));
     fill(node, items.length > 0 ? tiles.node : h("p", { class: "empty" }, "Luck is shown after the first " + ticker + " block."));
   });
-  look();
-  context.on("blocks", look);
-  context.every(REFRESH_MS, look);
+  refresh();
+  context.on("blocks", refresh);
+  context.every(REFRESH_MS, refresh);
   return node;
 }
 
 export function paymentsPage(context) {
-  const direct = context.pool()?.nextPayout?.by === "COINBASE";
+  const paysInCoinbase = context.pool()?.nextPayout?.by === "COINBASE";
   return {
     title: "Payments",
-    node: [coinList(context, "Sent to miners", everyCoin(context, "payments"), payments(false),
-      direct ? h("p", { class: "quiet" }, "Rewards that a block pays directly in its coinbase are not listed here.") : null)],
+    node: [coinList(context, "Sent to miners", coinSources(context, "payments"), paymentListOptions(false),
+      paysInCoinbase ? h("p", { class: "quiet" }, "Rewards that a block pays directly in its coinbase are not listed here.") : null)],
   };
 }

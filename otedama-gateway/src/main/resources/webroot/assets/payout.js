@@ -1,6 +1,6 @@
 // Describes a miner's next payout: when it comes, the minimum, and how much is still missing.
 import { amount, isPositive } from "./amounts.js";
-import { ahead, NONE, whole } from "./format.js";
+import { futureTime, integer, NONE } from "./format.js";
 
 /** When the wallet pays next. */
 export function nextRun({ state, at, needsApproval }) {
@@ -10,7 +10,7 @@ export function nextRun({ state, at, needsApproval }) {
   if (needsApproval || state === "AWAITING_APPROVAL") {
     return "After operator approval";
   }
-  return at ? ahead(at) : "When the operator starts it";
+  return at ? futureTime(at) : "When the operator starts it";
 }
 
 /** Whether all work goes to upstream pools, so that the pool finds no blocks. Takes the pool or an account. */
@@ -24,7 +24,7 @@ export function hasNoPayments({ scheme, nextPayout: next }) {
 }
 
 /** Who pays what a coinbase has no room for. */
-function payerOfTheRest(next, balance, scheme, minimum) {
+function remainderNote(next, balance, scheme, minimum) {
   if (next.threshold) {
     return isPositive(balance?.payable) ? ". " + minimum + " for the rest" : "";
   }
@@ -39,7 +39,7 @@ export function nextPayout({ nextPayout: next, balance, scheme, maturity }, coin
       return [isPositive(next.missing) ? amount(next.missing, coin) + " to go" : nextRun(next), minimum];
     case "COINBASE":
       return [scheme === "solo" ? "When you find a block" : "With the next block",
-        "Paid in the block itself, spendable after " + whole(maturity) + " confirmations" + payerOfTheRest(next, balance, scheme, minimum)];
+        "Paid in the block itself, spendable after " + integer(maturity) + " confirmations" + remainderNote(next, balance, scheme, minimum)];
     case "OPERATOR":
       return ["By the operator", "Manually, at no fixed time"];
     case "NOBODY":

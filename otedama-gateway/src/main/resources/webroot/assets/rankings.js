@@ -1,19 +1,19 @@
 // The overview's leaderboard, top miners and device statistics. The operator can turn them off.
 import { get } from "./api.js";
 import { h } from "./dom.js";
-import { hashrate, name, NONE, si, time, whole } from "./format.js";
-import { account, section } from "./parts.js";
+import { hashrate, integer, NONE, safeName, si, time } from "./format.js";
+import { accountLink, section } from "./parts.js";
 import { DataTable } from "./table.js";
 
 const REFRESH_MS = 30_000;
 const RANK = { label: "#", cell: (row) => row.rank };
 
-/** A panel that stays hidden until it has rows. `look()` resolves to them. */
+/** A panel that stays hidden until it has rows. `refresh()` resolves to them. */
 function ranking(context, title, path, columns) {
   const table = new DataTable({ caption: title, columns });
   const node = section(title, table.node);
   node.hidden = true;
-  const look = async () => {
+  const refresh = async () => {
     const { items } = await get(path, context.signal).catch(() => ({}));
     if (items && !table.inUse) {
       node.hidden = items.length === 0;
@@ -21,35 +21,35 @@ function ranking(context, title, path, columns) {
     }
     return items ?? [];
   };
-  return { node, look };
+  return { node, refresh };
 }
 
-export function rankings(context) {
+export function rankingPanels(context) {
   const site = context.pool()?.site ?? {};
   const best = ranking(context, "Best shares", "leaderboard", [RANK,
-    { label: "Miner", spot: "a", cell: (leader) => account(leader.account) },
-    { label: "Device", spot: "c", cell: (leader) => h("span", { class: "device" }, leader.device ? name(leader.device) : NONE) },
+    { label: "Miner", spot: "a", cell: (leader) => accountLink(leader.account) },
+    { label: "Device", spot: "c", cell: (leader) => h("span", { class: "device" }, leader.device ? safeName(leader.device) : NONE) },
     { label: "Difficulty", spot: "b", number: true, cell: (leader) => si(leader.difficulty) },
     { label: "When", spot: "d", number: true, cell: (leader) => time(leader.at) }]);
   const top = ranking(context, "Top miners", "miners?limit=10", [RANK,
-    { label: "Miner", spot: "a", cell: (miner) => account(miner.account) },
-    { label: "Workers", number: true, cell: (miner) => whole(miner.connected) },
+    { label: "Miner", spot: "a", cell: (miner) => accountLink(miner.account) },
+    { label: "Workers", number: true, cell: (miner) => integer(miner.connected) },
     { label: "Hashrate", spot: "b", number: true, cell: (miner) => hashrate(miner.hashrate) }]);
   const devices = ranking(context, "Devices", "devices", [
-    { label: "Device", spot: "a", wide: true, cell: (device) => name(device.name) },
-    { label: "Workers", spot: "c", hint: true, number: true, cell: (device) => whole(device.workers) },
+    { label: "Device", spot: "a", wide: true, cell: (device) => safeName(device.name) },
+    { label: "Workers", spot: "c", hint: true, number: true, cell: (device) => integer(device.workers) },
     { label: "Best share", spot: "d", hint: "Best", number: true, cell: (device) => si(device.bestShare || null) },
     { label: "Hashrate", spot: "b", number: true, cell: (device) => hashrate(device.hashrate) }]);
-  const look = async () => {
+  const refresh = async () => {
     if (site.devices) {
-      devices.look();
+      devices.refresh();
     }
     // The leaderboard shows whether this visitor may see account names.
-    if (site.leaderboard && (await best.look()).some((leader) => leader.account)) {
-      top.look();
+    if (site.leaderboard && (await best.refresh()).some((leader) => leader.account)) {
+      top.refresh();
     }
   };
-  look();
-  context.every(REFRESH_MS, look);
+  refresh();
+  context.every(REFRESH_MS, refresh);
   return [best.node, top.node, devices.node];
 }

@@ -1,39 +1,39 @@
 // A miner's account statement for one coin and period, with a CSV download.
 import { amount, coins } from "./amounts.js";
-import { address, download, query, token } from "./api.js";
+import { apiUrl, download, query, token } from "./api.js";
 import { fill, h } from "./dom.js";
-import { encode, minerHref, name, plain, shortHash, whole } from "./format.js";
-import { explore, figures, load, loading, section, sectionWith } from "./parts.js";
+import { encode, integer, minerHref, safeName, sanitize, shortHash } from "./format.js";
+import { explorerLink, figures, load, loading, section, sectionWithControls } from "./parts.js";
 import { PagedTable } from "./table.js";
 
 const DAY_MS = 86_400_000;
 const DEFAULT_DAYS = 30;
-const ON_CHAIN = { PAYMENT: "transaction", RECEIPT: "transaction", NETWORK_FEE: "transaction", BLOCK: "block", COINBASE: "block", ORPHAN: "block", REVERSAL: "block" };
+const EXPLORER_LINK_KINDS = { PAYMENT: "transaction", RECEIPT: "transaction", NETWORK_FEE: "transaction", BLOCK: "block", COINBASE: "block", ORPHAN: "block", REVERSAL: "block" };
 
-function utc(at, length) {
+function formatUtc(at, length) {
   return new Date(at).toISOString().slice(0, length).replace("T", " ");
 }
 
-export function statementPage(context, place) {
-  const [ticker, ...rest] = place.split("/");
+export function statementPage(context, subject) {
+  const [ticker, ...rest] = subject.split("/");
   const account = rest.join("/");
   const coin = context.coin(ticker);
-  const from = h("input", { type: "date", required: true, value: utc(Date.now() - DEFAULT_DAYS * DAY_MS, 10) });
-  const to = h("input", { type: "date", required: true, value: utc(Date.now(), 10) });
+  const from = h("input", { type: "date", required: true, value: formatUtc(Date.now() - DEFAULT_DAYS * DAY_MS, 10) });
+  const to = h("input", { type: "date", required: true, value: formatUtc(Date.now(), 10) });
   const body = h("div", { class: "column" }, loading());
-  const look = () => {
+  const refresh = () => {
     const path = query("miners/" + encode(account) + "/statement", { coin: coin?.merged === false ? null : ticker, from: from.value, to: to.value });
-    const file = ["statement", ticker, from.value, to.value].join("-") + ".csv";
-    load(context, body, path, (statement) => fill(body, show(context, statement, coin, csvLink(context, query(path, { format: "csv" }), file))));
+    const fileName = ["statement", ticker, from.value, to.value].join("-") + ".csv";
+    load(context, body, path, (statement) => fill(body, statementPanels(context, statement, coin, csvLink(context, query(path, { format: "csv" }), fileName))));
   };
   const submit = (event) => {
     event.preventDefault();
-    look();
+    refresh();
   };
-  look();
+  refresh();
   return {
-    title: plain(ticker) + " statement",
-    subject: h("p", { class: "subject" }, name(account, minerHref(account), shortHash(account))),
+    title: sanitize(ticker) + " statement",
+    subject: h("p", { class: "subject" }, safeName(account, minerHref(account), shortHash(account))),
     node: [h("form", { class: "panel toolbar", "aria-label": "Period", submit },
       h("label", null, "From ", from), h("label", null, "To ", to), h("button", { type: "submit", class: "primary" }, "Show"),
       h("span", { class: "quiet" }, "Both days are included, in UTC.")), body],
@@ -41,18 +41,18 @@ export function statementPage(context, place) {
 }
 
 /** A plain link cannot carry the visitor's token, so with one the file is fetched by script. */
-function csvLink(context, path, file) {
-  const link = h("a", { class: "csv", download: file, click: (event) => {
+function csvLink(context, path, fileName) {
+  const link = h("a", { class: "csv", download: fileName, click: (event) => {
     if (token()) {
       event.preventDefault();
-      download(path, file).catch(context.failed);
+      download(path, fileName).catch(context.showError);
     }
   } }, "Download CSV");
-  link.href = address(path);
+  link.href = apiUrl(path);
   return link;
 }
 
-function show(context, statement, coin, csv) {
+function statementPanels(context, statement, coin, csv) {
   const totals = figures("Totals", "boxed");
   totals.show([["opening", "Opening balance"], ["credits", "Credits"], ["corrections", "Corrections"], ["payments", "Payments"], ["closing", "Closing balance"]]
     .map(([key, label]) => [key, label, amount(statement[key], coin)]));
@@ -63,9 +63,9 @@ function show(context, statement, coin, csv) {
       return { items: statement.items.slice(cursor ?? 0, end), next: end < statement.items.length ? end : null };
     },
     columns: [
-      { label: "Time (UTC)", spot: "a", cell: (entry) => utc(entry.at, 16) },
+      { label: "Time (UTC)", spot: "a", cell: (entry) => formatUtc(entry.at, 16) },
       { label: "Description", spot: "g", text: true, cell: (entry) => h("span", null,
-        entry.reference ? explore(coin, ON_CHAIN[entry.kind], entry.reference, plain(entry.description)) : plain(entry.description), entry.reason ? ": " + plain(entry.reason) : null) },
+        entry.reference ? explorerLink(coin, EXPLORER_LINK_KINDS[entry.kind], entry.reference, sanitize(entry.description)) : sanitize(entry.description), entry.reason ? ": " + sanitize(entry.reason) : null) },
       { label: "Amount", spot: "b", number: true, cell: (entry) => coins(entry.amount, coin) },
       { label: "Balance", spot: "d", hint: true, number: true, cell: (entry) => coins(entry.balance, coin) },
     ],
@@ -74,5 +74,5 @@ function show(context, statement, coin, csv) {
   return [
     statement.complete ? null : h("p", { class: "trouble" }, "The pool no longer has every entry of this period. Earlier ones are included in the opening balance."),
     section("Summary", totals.node, h("p", { class: "quiet" }, "The balance is what the pool owes you. Immature rewards are added when their block matures.")),
-    sectionWith("Entries (" + whole(statement.items.length) + ")", csv, entries.node)];
+    sectionWithControls("Entries (" + integer(statement.items.length) + ")", csv, entries.node)];
 }

@@ -1,14 +1,14 @@
 // Accessible tables that become compact rows on a phone, and paging through the API's lists.
-import { get, NO_STORE, query } from "./api.js";
+import { get, NO_STORE_MESSAGE, query } from "./api.js";
 import { fill, h, setText, uniqueId } from "./dom.js";
-import { whyPrivate } from "./parts.js";
+import { signInPrompt } from "./parts.js";
 
 export const PAGE_SIZES = [25, 50, 100];
 
 /**
  * A table with a caption. A column is `{label, cell(row)}` and optionally:
  * - `number`, `wide` or `text`: right-aligned, truncated, or wrapping.
- * - `sort` and `first`: the API's name for sorting by it, and the initial direction.
+ * - `sort` and `initialOrder`: the API's name for sorting by it, and the initial direction.
  * - `question(row)` and `explain(row)`: a "Why?" button, and the text that it opens below the row.
  * - `spot`: its place in a phone's row. a|b, c|d and e|f are lines with a left and a right half, and g is a full line; a column without a
  *   spot is hidden there. `hint` shows the label, or a shorter one, before the value.
@@ -16,7 +16,7 @@ export const PAGE_SIZES = [25, 50, 100];
 export class DataTable {
   #columns;
   #body;
-  #heads = new Map();
+  #sortableHeaders = new Map();
   #empty;
 
   constructor({ caption, columns, empty, onSort }) {
@@ -26,43 +26,43 @@ export class DataTable {
     this.#body = h("tbody", { role: "rowgroup" });
     this.table = h("table", { class: "data cards", role: "table", "aria-labelledby": captionId },
       h("caption", { id: captionId, class: "hidden" }, caption),
-      h("thead", { role: "rowgroup" }, h("tr", { role: "row" }, columns.map((column) => this.#head(column, onSort)))),
+      h("thead", { role: "rowgroup" }, h("tr", { role: "row" }, columns.map((column) => this.#header(column, onSort)))),
       this.#body);
     this.node = h("div", { class: "table-scroll", role: "group", tabindex: "0", "aria-labelledby": captionId }, this.table);
-    this.message("Loading…");
+    this.showMessage("Loading…");
   }
 
-  #head(column, onSort) {
+  #header(column, onSort) {
     const label = column.sort && onSort
       ? h("button", { type: "button", class: "sort", click: () => onSort(column) }, column.label)
       : column.label;
-    const head = h("th", { scope: "col", role: "columnheader", class: this.#class(column), "data-spot": column.spot }, label);
+    const header = h("th", { scope: "col", role: "columnheader", class: this.#className(column), "data-spot": column.spot }, label);
     if (column.sort && onSort) {
-      this.#heads.set(column.sort, head);
-      head.setAttribute("aria-sort", "none");
+      this.#sortableHeaders.set(column.sort, header);
+      header.setAttribute("aria-sort", "none");
     }
-    return head;
+    return header;
   }
 
-  #class(column) {
+  #className(column) {
     return (column.number ? "number" : "") + (column.wide ? " wide" : "") + (column.text ? " text" : "") + (column.sort ? " sortable" : "");
   }
 
-  sorted(sort, order) {
-    for (const [key, head] of this.#heads) {
-      head.setAttribute("aria-sort", key !== sort ? "none" : order === "asc" ? "ascending" : "descending");
+  markSorted(sort, order) {
+    for (const [key, header] of this.#sortableHeaders) {
+      header.setAttribute("aria-sort", key !== sort ? "none" : order === "asc" ? "ascending" : "descending");
     }
   }
 
-  message(text, ...more) {
+  showMessage(text, ...extra) {
     this.table.toggleAttribute("data-empty", true);
     fill(this.#body, h("tr", { role: "row" },
-      h("td", { role: "cell", class: "empty", colspan: this.#columns.length }, text, more)));
+      h("td", { role: "cell", class: "empty", colspan: this.#columns.length }, text, extra)));
   }
 
   show(items, empty = this.#empty) {
     if (items.length === 0) {
-      this.message(empty);
+      this.showMessage(empty);
       return;
     }
     this.table.toggleAttribute("data-empty", false);
@@ -76,19 +76,19 @@ export class DataTable {
 
   #row(item) {
     const row = h("tr", { role: "row" });
-    row.append(...this.#columns.map((column) => h("td", { role: "cell", class: this.#class(column), "data-label": column.label, "data-spot": column.spot },
-      h("div", { class: "cell", "data-hint": column.hint === true ? column.label : column.hint }, column.cell(item), column.explain ? this.#why(column, item, row) : null))));
+    row.append(...this.#columns.map((column) => h("td", { role: "cell", class: this.#className(column), "data-label": column.label, "data-spot": column.spot },
+      h("div", { class: "cell", "data-hint": column.hint === true ? column.label : column.hint }, column.cell(item), column.explain ? this.#explainButton(column, item, row) : null))));
     return row;
   }
 
-  #why(column, item, row) {
+  #explainButton(column, item, row) {
     const id = uniqueId("why");
     const question = column.question(item);
     const button = h("button", { type: "button", class: "why", "aria-expanded": "false", "aria-label": question, title: question }, "Why?");
     button.addEventListener("click", async () => {
-      const open = document.getElementById(id);
-      if (open) {
-        open.remove();
+      const openRow = document.getElementById(id);
+      if (openRow) {
+        openRow.remove();
         button.setAttribute("aria-expanded", "false");
         button.removeAttribute("aria-controls");
         return;
@@ -115,18 +115,18 @@ export class PagedTable {
   #context;
   #table;
   #cursors = [null];
-  #next = null;
-  #asked = 0;
-  #busy = false;
-  #outdated = false;
+  #nextCursor = null;
+  #latestRequest = 0;
+  #loading = false;
+  #refreshPending = false;
   #items = [];
-  #refused = false;
+  #rejected = false;
   #empty;
   #pager;
-  #page;
-  #back;
-  #forth;
-  #size;
+  #pageLabel;
+  #previousButton;
+  #nextButton;
+  #sizeSelect;
   parameters;
 
   constructor(context, { path, read, caption, columns, empty, sort, order, limit = PAGE_SIZES[0], sizes = true, paged = true }) {
@@ -136,95 +136,95 @@ export class PagedTable {
     this.#empty = empty;
     this.parameters = { limit, sort, order };
     this.#table = new DataTable({ caption, columns, empty, onSort: sort ? (column) => this.#sortBy(column) : null });
-    this.#table.sorted(sort, order);
-    this.#page = h("span", { class: "page", role: "status" }, "Page 1");
-    this.#back = h("button", { type: "button", disabled: true, click: () => this.#turn(-1) }, "Previous");
-    this.#forth = h("button", { type: "button", disabled: true, click: () => this.#turn(1) }, "Next");
-    this.#size = h("select", { change: (event) => this.set({ limit: Number(event.target.value) }) },
+    this.#table.markSorted(sort, order);
+    this.#pageLabel = h("span", { class: "page", role: "status" }, "Page 1");
+    this.#previousButton = h("button", { type: "button", disabled: true, click: () => this.#turnPage(-1) }, "Previous");
+    this.#nextButton = h("button", { type: "button", disabled: true, click: () => this.#turnPage(1) }, "Next");
+    this.#sizeSelect = h("select", { change: (event) => this.setParameters({ limit: Number(event.target.value) }) },
       PAGE_SIZES.map((size) => h("option", { value: size, selected: size === limit }, String(size))));
     this.#pager = h("div", { class: "pager", role: "group", "aria-label": caption + ": pages" },
-      sizes ? h("label", null, "Rows ", this.#size) : null, this.#page, this.#back, this.#forth);
+      sizes ? h("label", null, "Rows ", this.#sizeSelect) : null, this.#pageLabel, this.#previousButton, this.#nextButton);
     this.node = h("div", { class: "paged" }, this.#table.node, this.#pager);
-    this.#controls();
+    this.#updateControls();
   }
 
   /** Changes parameters and returns to the first page. */
-  set(parameters) {
+  setParameters(parameters) {
     Object.assign(this.parameters, parameters);
     this.#cursors = [null];
     return this.load();
   }
 
   async #sortBy(column) {
-    const { sort, order: before } = this.parameters;
-    const turned = this.parameters.order === "asc" ? "desc" : "asc";
-    const order = this.parameters.sort === column.sort ? turned : column.first ?? "asc";
-    this.#table.sorted(column.sort, order);
-    await this.set({ sort: column.sort, order });
-    if (this.#refused) {
+    const { sort, order: previousOrder } = this.parameters;
+    const reversed = this.parameters.order === "asc" ? "desc" : "asc";
+    const order = this.parameters.sort === column.sort ? reversed : column.initialOrder ?? "asc";
+    this.#table.markSorted(column.sort, order);
+    await this.setParameters({ sort: column.sort, order });
+    if (this.#rejected) {
       // An older server may not support this sort order.
-      this.#table.sorted(sort, before);
-      await this.set({ sort, order: before });
+      this.#table.markSorted(sort, previousOrder);
+      await this.setParameters({ sort, order: previousOrder });
     }
   }
 
-  #turn(step) {
+  #turnPage(step) {
     if (step > 0) {
-      this.#cursors.push(this.#next);
+      this.#cursors.push(this.#nextCursor);
     } else {
       this.#cursors.pop();
     }
     this.load().then(() => {
-      const button = step > 0 ? this.#forth : this.#back;
+      const button = step > 0 ? this.#nextButton : this.#previousButton;
       (button.disabled ? this.#table.node : button).focus({ preventScroll: true });
       this.node.scrollIntoView({ block: "nearest" });
     });
   }
 
-  /** `unasked` marks a background refresh, which leaves rows alone while the visitor is using them. */
-  async load(unasked = false) {
-    this.#asked += 1;
-    const mine = this.#asked;
-    this.#refused = false;
-    this.#busy = true;
-    this.#outdated = false;
+  /** A `background` refresh leaves rows alone while the visitor is using them. */
+  async load(background = false) {
+    this.#latestRequest += 1;
+    const request = this.#latestRequest;
+    this.#rejected = false;
+    this.#loading = true;
+    this.#refreshPending = false;
     this.#table.node.setAttribute("aria-busy", "true");
     try {
-      const answer = await this.#read(this.parameters, this.#cursors.at(-1), this.#context.signal);
-      if (mine === this.#asked) {
+      const response = await this.#read(this.parameters, this.#cursors.at(-1), this.#context.signal);
+      if (request === this.#latestRequest) {
         this.#context.reached();
       }
-      if (mine === this.#asked && !(unasked && this.#table.inUse)) {
-        this.#items = answer.items ?? [];
-        this.#next = answer.next ?? null;
+      if (request === this.#latestRequest && !(background && this.#table.inUse)) {
+        this.#items = response.items ?? [];
+        this.#nextCursor = response.next ?? null;
         this.#table.show(this.#items, this.parameters.search ? "Nothing matches this search." : this.#empty);
       }
     } catch (problem) {
-      if (mine === this.#asked && !this.#context.signal.aborted) {
+      if (request === this.#latestRequest && !this.#context.signal.aborted) {
         this.#items = [];
-        this.#next = null;
-        this.#refused = problem.status === 400;
-        this.#fail(problem);
+        this.#nextCursor = null;
+        this.#rejected = problem.status === 400;
+        this.#showError(problem);
       }
     }
-    if (mine === this.#asked) {
+    if (request === this.#latestRequest) {
       this.#table.node.setAttribute("aria-busy", "false");
-      this.#controls();
-      this.#busy = false;
-      if (this.#outdated) {
+      this.#updateControls();
+      this.#loading = false;
+      if (this.#refreshPending) {
         this.refresh();
       }
     }
   }
 
-  #fail(problem) {
+  #showError(problem) {
     if (problem.isNoStore) {
-      this.#table.message(NO_STORE);
+      this.#table.showMessage(NO_STORE_MESSAGE);
     } else if (problem.isPrivate) {
-      this.#table.message(...whyPrivate(this.#context, problem));
+      this.#table.showMessage(...signInPrompt(this.#context, problem));
     } else {
-      this.#context.failed(problem);
-      this.#table.message(problem.message + " ", h("button", { type: "button", click: () => this.load() }, "Try again"));
+      this.#context.showError(problem);
+      this.#table.showMessage(problem.message + " ", h("button", { type: "button", click: () => this.load() }, "Try again"));
     }
   }
 
@@ -236,18 +236,18 @@ export class PagedTable {
     if (!this.node.isConnected) {
       return Promise.resolve();
     }
-    if (this.#busy) {
-      this.#outdated = true;
+    if (this.#loading) {
+      this.#refreshPending = true;
       return Promise.resolve();
     }
     return this.#table.inUse ? Promise.resolve() : this.load(true);
   }
 
-  #controls() {
-    const first = this.#cursors.length === 1;
-    this.#back.disabled = first;
-    this.#forth.disabled = this.#next === null;
-    this.#pager.hidden = !this.#paged || (first && this.#next === null && this.#items.length <= PAGE_SIZES[0]);
-    setText(this.#page, "Page " + this.#cursors.length);
+  #updateControls() {
+    const isFirstPage = this.#cursors.length === 1;
+    this.#previousButton.disabled = isFirstPage;
+    this.#nextButton.disabled = this.#nextCursor === null;
+    this.#pager.hidden = !this.#paged || (isFirstPage && this.#nextCursor === null && this.#items.length <= PAGE_SIZES[0]);
+    setText(this.#pageLabel, "Page " + this.#cursors.length);
   }
 }

@@ -3,7 +3,7 @@
   let theme = null;
   try {
     theme = localStorage.getItem("theme");
-  } catch (blocked) {
+  } catch (storageError) {
     // Without storage, the system theme applies.
   }
   if (theme === "dark" || theme === "light") {

@@ -2,65 +2,65 @@
 // The health probe is the fallback source, because it responds when nothing else does.
 import { get, token } from "./api.js";
 import { h, redraw } from "./dom.js";
-import { plain, sentence, time } from "./format.js";
+import { sanitize, time, withFullStop } from "./format.js";
 
-const AGAIN_MS = 10_000;
-const HEALTH = "../../health/live";
-const STATES = { NEW: "standby", STARTING: "starting", DRAINING: "stopping", STOPPED: "stopped", FAILED: "failed" };
+const POLL_MS = 10_000;
+const HEALTH_PATH = "../../health/live";
+const STATE_LABELS = { NEW: "standby", STARTING: "starting", DRAINING: "stopping", STOPPED: "stopped", FAILED: "failed" };
 
-function stateWord({ state, hasWork }) {
-  return STATES[state] ?? (hasWork === false ? "no work" : "running");
+function stateLabel({ state, hasWork }) {
+  return STATE_LABELS[state] ?? (hasWork === false ? "no work" : "running");
 }
 
-/** Keeps `node` current. `told(state)` receives the pool's state as a word, or null when the pool does not respond. */
-export function followTroubles(node, told) {
-  let heardAt = 0;
+/** Keeps `node` current. `onState(state)` receives the pool's state as a word, or null when the pool does not respond. */
+export function watchHealth(node, onState) {
+  let lastUpdateAt = 0;
   let details = new Map();
-  const key = (one) => one.component + "\n" + one.cause;
-  const show = (health) => {
+  const key = (issue) => issue.component + "\n" + issue.cause;
+  const render = (health) => {
     // The API sends details only to an operator's credential, so they tell the two audiences apart.
-    const troubles = token() ? (health.troubles ?? []).map((one) => ({ ...one, detail: details.get(key(one)) })).filter((one) => one.detail) : [];
-    const notices = troubles.length > 0 ? [] : health.notices ?? [];
-    told(stateWord(health));
-    redraw(node, [troubles, notices], () => [troubles.map(forOperator), notices.map(forMiners)]);
+    const issues = token() ? (health.troubles ?? []).map((issue) => ({ ...issue, detail: details.get(key(issue)) })).filter((issue) => issue.detail) : [];
+    const notices = issues.length > 0 ? [] : health.notices ?? [];
+    onState(stateLabel(health));
+    redraw(node, [issues, notices], () => [issues.map(operatorIssue), notices.map(minerNotice)]);
   };
-  const ask = async () => {
+  const refresh = async () => {
     try {
-      const health = await get(HEALTH);
-      details = new Map((health.troubles ?? []).map((one) => [key(one), one.detail]));
-      show(health);
+      const health = await get(HEALTH_PATH);
+      details = new Map((health.troubles ?? []).map((issue) => [key(issue), issue.detail]));
+      render(health);
     } catch (problem) {
       if (problem.isTemporary) {
-        told(null);
+        onState(null);
       }
     }
   };
   // Without a token there are no details to fetch, so live updates are enough while they arrive.
-  setInterval(() => document.hidden || (!token() && Date.now() - heardAt < AGAIN_MS) || ask(), AGAIN_MS);
+  setInterval(() => document.hidden || (!token() && Date.now() - lastUpdateAt < POLL_MS) || refresh(), POLL_MS);
   return {
-    ask,
+    refresh,
     show(pool) {
-      heardAt = Date.now();
-      const unseen = token() ? (pool.troubles ?? []).filter((one) => !details.has(key(one))) : [];
-      unseen.forEach((one) => details.set(key(one), ""));
-      show(pool);
-      if (unseen.length > 0) {
-        ask();
+      lastUpdateAt = Date.now();
+      const newIssues = token() ? (pool.troubles ?? []).filter((issue) => !details.has(key(issue))) : [];
+      newIssues.forEach((issue) => details.set(key(issue), ""));
+      render(pool);
+      if (newIssues.length > 0) {
+        refresh();
       }
     },
   };
 }
 
-function since(one) {
-  return one.sinceAt ? ["Started ", time(one.sinceAt), "."] : null;
+function startTime(issue) {
+  return issue.sinceAt ? ["Started ", time(issue.sinceAt), "."] : null;
 }
 
-function forMiners(notice) {
-  return h("p", { class: "trouble", "data-status": plain(notice.status) }, h("strong", null, plain(notice.text)), " ", since(notice));
+function minerNotice(notice) {
+  return h("p", { class: "trouble", "data-status": sanitize(notice.status) }, h("strong", null, sanitize(notice.text)), " ", startTime(notice));
 }
 
-function forOperator(one) {
-  return h("div", { class: "trouble", "data-status": plain(one.status) },
-    h("p", null, h("strong", null, one.status === "DOWN" ? "Down: " : "Warning: ", sentence(plain(one.cause))), " ", plain(one.remedy)),
-    h("p", { class: "trouble-more" }, sentence(plain(one.detail)), " ", since(one)));
+function operatorIssue(issue) {
+  return h("div", { class: "trouble", "data-status": sanitize(issue.status) },
+    h("p", null, h("strong", null, issue.status === "DOWN" ? "Down: " : "Warning: ", withFullStop(sanitize(issue.cause))), " ", sanitize(issue.remedy)),
+    h("p", { class: "trouble-more" }, withFullStop(sanitize(issue.detail)), " ", startTime(issue)));
 }

@@ -2,54 +2,54 @@
 import { about } from "./amounts.js";
 import { get } from "./api.js";
 import { h } from "./dom.js";
-import { badge, NONE, percent, plain, si, whole } from "./format.js";
+import { badge, integer, NONE, percent, sanitize, si } from "./format.js";
 import { section } from "./parts.js";
 import { DataTable } from "./table.js";
 
 const REFRESH_MS = 5_000;
 
 /** The upstreams that pay to the same earnings account as this one, and therefore share a row. */
-function payers({ name, earnings }) {
+function earningsSources({ name, earnings }) {
   return earnings.sources?.length > 0 ? earnings.sources : [name];
 }
 
 /** Hidden in a pool without upstreams, which is queried only once. */
-export function upstreams(context) {
+export function upstreamsPanel(context) {
   let coin;
   context.onPool((pool) => { coin = pool.coins?.[0]; });
-  const earnings = new DataTable({
+  const earningsTable = new DataTable({
     caption: "Upstream earnings", empty: "No earnings.",
     columns: [
-      { label: "Earnings from", spot: "a", cell: (one) => plain(payers(one).join(", ")) },
-      { label: "Unsettled value", spot: "c", hint: true, number: true, cell: (one) => about(one.earnings.unsettled, coin) },
-      { label: "Yield", spot: "d", hint: true, number: true, cell: (one) => one.earnings.yieldPercent === null ? NONE : percent(one.earnings.yieldPercent, 1) },
+      { label: "Earnings from", spot: "a", cell: (upstream) => sanitize(earningsSources(upstream).join(", ")) },
+      { label: "Unsettled value", spot: "c", hint: true, number: true, cell: (upstream) => about(upstream.earnings.unsettled, coin) },
+      { label: "Yield", spot: "d", hint: true, number: true, cell: (upstream) => upstream.earnings.yieldPercent === null ? NONE : percent(upstream.earnings.yieldPercent, 1) },
     ],
   });
   const table = new DataTable({
     caption: "Work sources", empty: "No work sources.",
     columns: [
-      { label: "Source", spot: "a", cell: (one) => [plain(one.name), h("span", { class: "quiet" }, plain(one.problem ?? ""))] },
-      { label: "Status", spot: "b", cell: (one) => badge(one.state) },
-      { label: "Priority", number: true, cell: (one) => whole(one.priority) },
-      { label: "Weight", number: true, cell: (one) => whole(one.weight) },
-      { label: "Hashrate share", spot: "c", hint: true, number: true, cell: (one) => percent(one.hashratePercent, 0) },
-      { label: "Difficulty", number: true, cell: (one) => si(one.difficulty) },
-      { label: "Accepted", spot: "d", hint: true, number: true, cell: (one) => one.shares ? whole(one.shares.accepted) : NONE },
-      { label: "Rejected", spot: "g", hint: true, number: true, cell: (one) => one.shares ? whole(one.shares.rejected) : NONE },
+      { label: "Source", spot: "a", cell: (upstream) => [sanitize(upstream.name), h("span", { class: "quiet" }, sanitize(upstream.problem ?? ""))] },
+      { label: "Status", spot: "b", cell: (upstream) => badge(upstream.state) },
+      { label: "Priority", number: true, cell: (upstream) => integer(upstream.priority) },
+      { label: "Weight", number: true, cell: (upstream) => integer(upstream.weight) },
+      { label: "Hashrate share", spot: "c", hint: true, number: true, cell: (upstream) => percent(upstream.hashratePercent, 0) },
+      { label: "Difficulty", number: true, cell: (upstream) => si(upstream.difficulty) },
+      { label: "Accepted", spot: "d", hint: true, number: true, cell: (upstream) => upstream.shares ? integer(upstream.shares.accepted) : NONE },
+      { label: "Rejected", spot: "g", hint: true, number: true, cell: (upstream) => upstream.shares ? integer(upstream.shares.rejected) : NONE },
     ],
   });
-  const node = section("Upstream pools", h("div", {}, table.node, earnings.node));
+  const node = section("Upstream pools", h("div", {}, table.node, earningsTable.node));
   node.hidden = true;
-  let absent = false;
-  const look = () => absent || get("upstreams", context.signal).then(({ items }) => {
-    absent = items.length === 0;
-    node.hidden = absent;
+  let hasNoUpstreams = false;
+  const refresh = () => hasNoUpstreams || get("upstreams", context.signal).then(({ items }) => {
+    hasNoUpstreams = items.length === 0;
+    node.hidden = hasNoUpstreams;
     table.show(items);
-    const shared = items.filter((one) => one.earnings && payers(one)[0] === one.name);
-    earnings.node.hidden = shared.length === 0;
-    earnings.show(shared);
-  }).catch((problem) => problem.status === 404 || context.failed(problem));
-  look();
-  context.every(REFRESH_MS, look);
+    const earningsRows = items.filter((upstream) => upstream.earnings && earningsSources(upstream)[0] === upstream.name);
+    earningsTable.node.hidden = earningsRows.length === 0;
+    earningsTable.show(earningsRows);
+  }).catch((problem) => problem.status === 404 || context.showError(problem));
+  refresh();
+  context.every(REFRESH_MS, refresh);
   return node;
 }

@@ -2,7 +2,7 @@
 import { h } from "./dom.js";
 import { fact } from "./parts.js";
 
-const WORDS = {
+const GLOSSARY = {
   Hashrate: "Hashes per second over the last five minutes, estimated from accepted shares. It fluctuates around what the device reports.",
   Share: "A hash that meets the pool's difficulty. Shares prove your work and determine your rewards.",
   "Best share": "The highest difficulty that a share has reached. A share that reaches the network difficulty is a block. Days start at midnight UTC.",
@@ -15,7 +15,7 @@ const WORDS = {
   Orphaned: "The network chose another block at the same height, so this one pays nothing.",
 };
 
-export function words() {
+export function glossary() {
   return h("details", { class: "panel words" }, h("summary", null, "Glossary"),
-    h("dl", { class: "facts wide-facts" }, Object.entries(WORDS).map(([word, meaning]) => fact(word, meaning))));
+    h("dl", { class: "facts wide-facts" }, Object.entries(GLOSSARY).map(([term, definition]) => fact(term, definition))));
 }
