@@ -20,7 +20,7 @@ export class Problem extends Error {
     return [0, 429, 502, 503, 504].includes(this.status);
   }
 
-  /** The visitor lacks permission for this, as opposed to having an invalid credential. */
+  /** The resource is private: the visitor is signed out or lacks the scope. False if the token itself was rejected. */
   get isPrivate() {
     return this.status === 403 || (this.status === 401 && !token());
   }
@@ -55,7 +55,7 @@ export function apiUrl(path) {
   return new URL("api/v1/" + path, document.baseURI);
 }
 
-/** Appends the parameters that are set to a path. */
+/** Appends query parameters to a path, omitting those that are null, undefined or empty. */
 export function query(path, parameters) {
   const present = Object.entries(parameters).filter(([, value]) => value !== null && value !== undefined && value !== "");
   const text = new URLSearchParams(present).toString();

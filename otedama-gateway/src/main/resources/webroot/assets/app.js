@@ -21,7 +21,7 @@ const CONNECTION_LABELS = { connecting: "Connecting", live: "Live", reconnecting
 const THEMES = ["auto", "dark", "light"];
 const TIME_REFRESH_MS = 10_000;
 const MAX_NOTICES = 3;
-/** How long a temporary error stays; longer than the interval at which pages retry. */
+/** How long a temporary error is displayed; longer than the interval at which pages retry. */
 const TEMPORARY_ERROR_MS = 35_000;
 
 const byId = (id) => document.getElementById(id);
@@ -75,7 +75,7 @@ function showError(problem) {
   if (problem.status === 0) {
     connectionErrors.add(text);
   } else if (problem.isTemporary) {
-    // Another request's success says nothing about this one, so the message stays until it stops recurring.
+    // Other requests may succeed while this one still fails, so the message is dismissed only once the error stops recurring.
     clearTimeout(dismissTimers.get(text));
     dismissTimers.set(text, setTimeout(() => dismiss(text), TEMPORARY_ERROR_MS));
   }
@@ -87,7 +87,7 @@ function clearConnectionErrors() {
   connectionErrors.clear();
 }
 
-// the pool, in the header and for the pages
+// pool state, shown in the header and published to the pages
 
 const healthBanner = watchHealth(byId("troubles"), (state) => {
   byId("pool-sub").dataset.well = String(state === "running");
@@ -133,10 +133,12 @@ live.on("blocks", (message) => {
 
 // pages
 
+/** What the shell provides to one page. Leaving the page cancels its requests, subscriptions and timers. */
 class PageContext {
   #controller = new AbortController();
   #cleanups = [];
   showError = showError;
+  /** Pages call this after a successful request. */
   reached = clearConnectionErrors;
   openTokenDialog = openTokenDialog;
 
@@ -148,7 +150,7 @@ class PageContext {
     return pool;
   }
 
-  /** The pool's own coin, followed by the merged ones. Until the pool has responded, that is one unknown coin. */
+  /** The pool's own coin, followed by the merge-mined ones. Returns `[undefined]` until the pool has responded. */
   coins() {
     return pool?.coins?.map((coin, index) => ({ ...coin, merged: index > 0 })) ?? [undefined];
   }

@@ -1,7 +1,7 @@
-// The confirmation dialog in front of an operator's decision. An error is shown in the dialog, so nothing that was typed is lost.
+// The confirmation dialog for an operator action. An error is shown in the dialog, so nothing that was typed is lost.
 import { h, uniqueId } from "./dom.js";
 
-/** `fields` are `{name, label, optional}`; `run(values)` carries the decision out, and the dialog closes when it succeeds. */
+/** `fields` are `{name, label, optional}`; `run(values)` performs the action, and the dialog closes when it succeeds. */
 export function confirmAction({ title, text, fields = [], action, run }) {
   const titleId = uniqueId("ask");
   const inputs = fields.map((field) => h("input", { type: "text", name: field.name, required: !field.optional, maxlength: "200", autocomplete: "off", spellcheck: "false" }));

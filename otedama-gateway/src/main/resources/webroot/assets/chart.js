@@ -127,7 +127,7 @@ export class HashrateChart {
     this.#draw();
   }
 
-  /** The newest bucket is incomplete, so a short one shows the live estimate instead. */
+  /** Plots the live estimate in place of the newest, incomplete bucket. Buckets of an hour or more keep their stored value if they have one. */
   setLiveRate(at, value) {
     if (Number.isFinite(value)) {
       this.#latest = { at, value };
@@ -176,7 +176,7 @@ export class HashrateChart {
       return;
     }
     const height = width < 560 ? NARROW_HEIGHT : HEIGHT;
-    // uPlot picks axis steps only for small numbers.
+    // uPlot cannot choose axis steps for very large values, so rates are plotted in multiples of a power of 1,000.
     this.#unit = 1000 ** Math.floor(Math.log10(maxRate) / 3);
     data[1] = data[1].map((rate) => rate / this.#unit);
     if (!this.#plot) {

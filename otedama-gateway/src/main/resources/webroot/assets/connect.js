@@ -86,7 +86,7 @@ function loginFacts(pool, endpoint, account) {
     fact("Password", h("code", null, [...passwordRequired ? ["pool password"] : [], ...addresses].join(",") || "x"), notes)];
 }
 
-/** Monero is mined with a program on a computer, not through a device's form. */
+/** Monero miners run xmrig, so they need a command line rather than the fields of an ASIC's settings page. */
 function xmrigFact(pool, { url, host, port, tls }, account) {
   if (pool.algorithm !== "randomx" || url) {
     return null;
@@ -99,7 +99,7 @@ function xmrigFact(pool, { url, host, port, tls }, account) {
   return fact("Command line", copyLine("xmrig " + options.join(" "), "xmrig command line"));
 }
 
-/** With an account, the user name can be copied too. */
+/** The connection settings for each port. Given an account, it shows a complete user name with a copy button. */
 export function connectPanel(context, account) {
   const body = h("div", null, loading());
   const ports = h("div");

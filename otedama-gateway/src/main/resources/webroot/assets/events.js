@@ -1,4 +1,4 @@
-// The Status page: health checks and the event feed. An event of an unknown type is shown as it arrived.
+// The Status page: health checks and the event feed. An event of an unknown type is shown as a list of its fields.
 import { amount } from "./amounts.js";
 import { get, query } from "./api.js";
 import { fill, h } from "./dom.js";

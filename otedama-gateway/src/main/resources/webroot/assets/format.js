@@ -152,7 +152,7 @@ export function sanitize(text) {
     (character) => "\\u" + character.codePointAt(0).toString(16).padStart(4, "0"));
 }
 
-/** An untrusted name, isolated from the surrounding text direction. The tooltip has all of it; `displayText` may be an abbreviation. */
+/** Renders an untrusted name, isolated from the surrounding text direction. The tooltip has the full name; `displayText` may be an abbreviation. */
 export function safeName(text, href, displayText = text) {
   const inner = h("bdi", { class: "name", title: sanitize(text) }, sanitize(displayText));
   return href ? h("a", { href, class: "name-link" }, inner) : inner;
@@ -167,7 +167,10 @@ export function minerHref(account) {
   return "#/miner/" + encode(account);
 }
 
-/** Encodes one path segment. Browsers remove the segments . and .., so the API takes fullwidth dots for them; a lone surrogate would throw. */
+/**
+ * Encodes one path segment. Browsers remove the segments . and .., so the API accepts fullwidth dots instead.
+ * Lone surrogates are replaced because `encodeURIComponent` throws on them.
+ */
 export function encode(text) {
   return encodeURIComponent(String(text).replace(/[\ud800-\udfff]/gu, "\ufffd").replace(/^\.\.?$/, (dots) => "\uff0e".repeat(dots.length)));
 }

@@ -8,7 +8,7 @@ const MAX_FACTS = 24;
 const MAX_DEPTH = 3;
 const ROLES = { leads: "leader", follows: "follower" };
 
-/** Returns `{node}`, which keeps itself current. */
+/** Returns `{node}`; the panels refresh periodically. */
 export function healthPanels(context) {
   const clusterNodes = h("div", { class: "group" });
   const peerPools = h("div", { class: "federation" });
@@ -54,7 +54,7 @@ function componentList(items) {
     healthy.length > 0 ? h("details", { class: "well" }, h("summary", null, healthy.length === items.length ? "All " + healthy.length + " health checks pass" : healthy.length + " of " + items.length + " health checks pass"), rows(healthy)) : null];
 }
 
-/** `templateAgeSeconds` is "template age, seconds". */
+/** Turns a key such as `templateAgeSeconds` into the label "template age, seconds". */
 function factLabel(key) {
   return sanitize(key).replace(/(Seconds|Millis|Bytes|Percent)$/, ",$1").replace(/(?<=[a-z,])(?=[A-Z])/g, " ").replace(/\b[A-Z](?=[a-z])/g, (initial) => initial.toLowerCase());
 }

@@ -8,7 +8,7 @@ import { PagedTable } from "./table.js";
 
 const REFRESH_MS = 30_000;
 
-/** A path for one coin. The pool's own coin needs no parameter. */
+/** Adds the `coin` parameter to an API path. The pool's own coin needs none. */
 export function coinPath(path, coin) {
   return query(path, { coin: coin?.merged ? coin.ticker : null });
 }
@@ -32,7 +32,7 @@ async function readAhead({ path, coin }, position, limit, signal) {
   return { rows, positionAfter };
 }
 
-/** One page of several lists that are each sorted newest first. Its cursor is the position in every list. */
+/** Merges several lists, each sorted newest first, into one page. The page's cursor holds the position in every list. */
 export async function interleave(sources, timeOf, positions, limit, signal) {
   const lists = await Promise.all(sources.map((source, index) => readAhead(source, positions ? positions[index] : { skip: 0 }, limit, signal)));
   const consumed = lists.map(() => 0);
@@ -50,7 +50,7 @@ export async function interleave(sources, timeOf, positions, limit, signal) {
   return { items, next: next.some(Boolean) ? next : null };
 }
 
-/** A panel with such a list, which keeps itself current. `sources` are `{path, coin}`; every row gets its `coin`. */
+/** A panel with an interleaved list, refreshed periodically and on block events. `sources` are `{path, coin}`; every row gets its `coin`. */
 export function coinList(context, title, sources, { timeOf, ...options }, ...footer) {
   let selectedSources = sources;
   const table = new PagedTable(context, { caption: title, ...options, read: ({ limit }, cursor, signal) => interleave(selectedSources, timeOf, cursor, limit, signal) });
@@ -88,7 +88,7 @@ export const BLOCKS = {
   ],
 };
 
-/** Payments of the whole pool or, with `forMiner`, to one miner. */
+/** The `coinList` options for the whole pool's payments or, with `forMiner`, for the payments to one miner. */
 export function paymentListOptions(forMiner) {
   return {
     timeOf: (payment) => payment.decidedAt,
@@ -105,7 +105,7 @@ export function paymentListOptions(forMiner) {
   };
 }
 
-/** Adds where the rest of the block went, if the visitor may see that. */
+/** Explains a credit and, if the visitor may see it, how the rest of the block reward was distributed. */
 async function explainCredit(credit) {
   const block = credit.block && await get(coinPath("blocks/" + credit.block + "/credits", credit.coin)).catch(() => null);
   return [credit.explanation, block?.explanation].filter(Boolean).join(" ");

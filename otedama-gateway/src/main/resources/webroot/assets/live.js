@@ -5,7 +5,7 @@ import { encode } from "./format.js";
 
 const INITIAL_BACKOFF_MS = 500;
 const MAX_BACKOFF_MS = 30_000;
-/** Three heartbeats. */
+/** Three heartbeat intervals. */
 const IDLE_TIMEOUT_MS = 45_000;
 const POLL_MS = 5_000;
 const FAILURES_BEFORE_POLLING = 3;

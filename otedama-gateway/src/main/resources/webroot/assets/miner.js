@@ -1,4 +1,4 @@
-// A miner's page. What it leads with depends on the payout scheme: odds for solo, the share window and balance for shared pools.
+// A miner's page. Its headline figures depend on the payout scheme: odds for solo, the share window and balance for shared pools.
 import { about, amount, isPositive, sum } from "./amounts.js";
 import { get } from "./api.js";
 import { chartPanel } from "./chart.js";
@@ -42,7 +42,7 @@ export function minerPage(context, account) {
       location.replace(minerHref(login.account));
       return;
     }
-    // It may be a miner's address for a merged coin, as the finder of a merged block is.
+    // The address may belong to a merge-mined coin, for example when the link came from the finder of that coin's block.
     for (const mergedCoin of login.account ? [] : context.coins().slice(1)) {
       const miner = await get(coinPath(path, mergedCoin), context.signal).catch(() => null);
       if (miner) {
@@ -54,7 +54,7 @@ export function minerPage(context, account) {
       redraw(body, login, () => (login.account ? welcomePanels(context, account) : invalidAddressPanels(account, login.problem)));
     }
   };
-  // Subscribing to an account that the visitor may not see would only raise a second error.
+  // Subscribes only after a successful request: for a private account, subscribing would raise a second error.
   const onLoaded = () => {
     context.reached();
     if (!isSubscribed && !context.signal.aborted) {
@@ -90,12 +90,12 @@ function invalidAddressPanels(account, problem) {
   return [section("This address is mistyped or belongs to another coin", h("p", null, "The pool would reject it as a user name: " + sanitize(problem))), lookupPanel(account)];
 }
 
-/** Without a payout scheme every block goes to the pool's owner, as in solo mining. Upstream work finds the owner no blocks. */
+/** Without a payout scheme every block goes to the pool's owner, as in solo mining. Work for an upstream pool is not solo: its blocks belong to that pool. */
 function isSolo(miner) {
   return (miner.scheme === "solo" || miner.scheme === "") && !isAllUpstream(miner);
 }
 
-/** Without a scheme nothing is credited, but an account may have a balance from the time when there was one. */
+/** Without a scheme nothing is credited, but an account may have a balance from a scheme that was configured earlier. */
 function hasLedger({ scheme, balance }) {
   return scheme !== "" || isPositive(sum(balance?.immature, balance?.payable, balance?.paying, balance?.paid));
 }
@@ -257,7 +257,7 @@ function earningsNote({ nextBlock: next, nextPayout: payout, balance, upstreamPe
   ].filter(Boolean).join(" ");
 }
 
-/** What the pool's outcome checks have found for this account. */
+/** Shows the issues that the pool's outcome checks have found for this account. */
 function showNotices(node, notices) {
   redraw(node, notices, () => notices.map((notice) => h("p", { class: "trouble" }, sanitize(notice.text))));
 }

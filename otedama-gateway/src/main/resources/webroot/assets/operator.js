@@ -1,4 +1,4 @@
-// The operator's page: finances, every payout decision as a button, health, bans and credentials.
+// The operator's page: finances, payout actions, health, bans and credentials.
 import { amount, coins, isPositive, parseCoins, toBaseUnits } from "./amounts.js";
 import { get, post, query, token } from "./api.js";
 import { confirmAction } from "./ask.js";
@@ -102,7 +102,7 @@ function finances(balances, coin) {
 
 function payoutRun({ status, plan }, next, coin, actionButton) {
   const total = amount(plan.total, coin) + " to " + count(plan.payees, "miner");
-  // With held approval, starting a run would only make it wait for approval.
+  // With `approval: held`, a run started by "Pay now" would only wait for approval, so the button approves it instead.
   const needsApproval = next.needsApproval || status.state === "AWAITING_APPROVAL";
   return [
     h("p", null, "Next payout: ", h("strong", null, withFullStop(nextRun(next))), " ",

@@ -124,7 +124,7 @@ export async function load(context, element, path, render) {
   }
 }
 
-/** Explains a problem that `isPrivate`, and offers to sign in. */
+/** Explains why access was denied (see `Problem.isPrivate`), and offers to sign in. */
 export function signInPrompt(context, problem) {
   const text = problem.type.endsWith(":cross-origin") ? sanitize(problem.message) + "."
     : token() ? "Your key or token does not cover this." : "This pool does not publish this information. Ask its operator for a token.";

@@ -2,7 +2,7 @@
 import { amount, isPositive } from "./amounts.js";
 import { futureTime, integer, NONE } from "./format.js";
 
-/** When the wallet pays next. */
+/** Describes when the next payout run takes place. */
 export function nextRun({ state, at, needsApproval }) {
   if (state === "HELD" || state === "RETRYING") {
     return "Delayed";
@@ -23,7 +23,7 @@ export function hasNoPayments({ scheme, nextPayout: next }) {
   return !next?.state && (next?.by === "NOBODY" || (next?.by === "COINBASE" && scheme === "solo"));
 }
 
-/** Who pays what a coinbase has no room for. */
+/** The note on how a reward is paid if the coinbase has no room for its output. */
 function remainderNote(next, balance, scheme, minimum) {
   if (next.threshold) {
     return isPositive(balance?.payable) ? ". " + minimum + " for the rest" : "";

@@ -8,7 +8,7 @@ import { DataTable } from "./table.js";
 const REFRESH_MS = 30_000;
 const RANK = { label: "#", cell: (row) => row.rank };
 
-/** A panel that stays hidden until it has rows. `refresh()` resolves to them. */
+/** A panel that stays hidden until it has rows. `refresh()` resolves to the fetched rows. */
 function ranking(context, title, path, columns) {
   const table = new DataTable({ caption: title, columns });
   const node = section(title, table.node);
@@ -44,7 +44,7 @@ export function rankingPanels(context) {
     if (site.devices) {
       devices.refresh();
     }
-    // The leaderboard shows whether this visitor may see account names.
+    // Top miners are requested only if the leaderboard includes account names, which means that this visitor may see them.
     if (site.leaderboard && (await best.refresh()).some((leader) => leader.account)) {
       top.refresh();
     }

@@ -10,7 +10,7 @@ export const PAGE_SIZES = [25, 50, 100];
  * - `number`, `wide` or `text`: right-aligned, truncated, or wrapping.
  * - `sort` and `initialOrder`: the API's name for sorting by it, and the initial direction.
  * - `question(row)` and `explain(row)`: a "Why?" button, and the text that it opens below the row.
- * - `spot`: its place in a phone's row. a|b, c|d and e|f are lines with a left and a right half, and g is a full line; a column without a
+ * - `spot`: its grid area in the phone layout. a|b, c|d and e|f are lines with a left and a right half, and g is a full line; a column without a
  *   spot is hidden there. `hint` shows the label, or a shorter one, before the value.
  */
 export class DataTable {
@@ -69,7 +69,7 @@ export class DataTable {
     fill(this.#body, items.map((item) => this.#row(item)));
   }
 
-  /** True while the visitor has the focus or an explanation in it; rows must not be replaced then. */
+  /** True while a row has the focus or an explanation is open; rows must not be replaced then. */
   get inUse() {
     return this.#body.contains(document.activeElement) || this.#body.querySelector(".explain") !== null;
   }
@@ -181,7 +181,7 @@ export class PagedTable {
     });
   }
 
-  /** A `background` refresh leaves rows alone while the visitor is using them. */
+  /** Loads the current page. A `background` load does not replace rows while the visitor is using them. */
   async load(background = false) {
     this.#latestRequest += 1;
     const request = this.#latestRequest;

@@ -1,4 +1,4 @@
-// Shows current problems above every page. Miners read the effect on them; the operator reads cause, remedy and details.
+// Shows current health issues above every page. Miners see how they are affected; the operator sees the cause, remedy and details.
 // The health probe is the fallback source, because it responds when nothing else does.
 import { get, token } from "./api.js";
 import { h, redraw } from "./dom.js";
@@ -12,13 +12,13 @@ function stateLabel({ state, hasWork }) {
   return STATE_LABELS[state] ?? (hasWork === false ? "no work" : "running");
 }
 
-/** Keeps `node` current. `onState(state)` receives the pool's state as a word, or null when the pool does not respond. */
+/** Renders the issues into `node` and keeps them current. `onState(state)` receives a label for the pool's state, or null when the pool does not respond. */
 export function watchHealth(node, onState) {
   let lastUpdateAt = 0;
   let details = new Map();
   const key = (issue) => issue.component + "\n" + issue.cause;
   const render = (health) => {
-    // The API sends details only to an operator's credential, so they tell the two audiences apart.
+    // The API sends details only to an operator's credential, so their presence selects the operator's view.
     const issues = token() ? (health.troubles ?? []).map((issue) => ({ ...issue, detail: details.get(key(issue)) })).filter((issue) => issue.detail) : [];
     const notices = issues.length > 0 ? [] : health.notices ?? [];
     onState(stateLabel(health));

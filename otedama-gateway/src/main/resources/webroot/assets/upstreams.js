@@ -13,7 +13,7 @@ function earningsSources({ name, earnings }) {
   return earnings.sources?.length > 0 ? earnings.sources : [name];
 }
 
-/** Hidden in a pool without upstreams, which is queried only once. */
+/** If the pool reports no upstreams, the panel stays hidden and stops polling. */
 export function upstreamsPanel(context) {
   let coin;
   context.onPool((pool) => { coin = pool.coins?.[0]; });

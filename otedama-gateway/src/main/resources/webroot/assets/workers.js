@@ -10,7 +10,7 @@ const REFRESH_MS = 15_000;
 /** The pool appends a worker's addresses for merged coins to its name. */
 const MERGED_ADDRESSES = /(\.[A-Z0-9]+=[\w:]+)+$/;
 
-/** What the miner called the worker: the part after the address. */
+/** The worker's name without the account: the part after the address. */
 function shortName(fullName, owner) {
   const withoutAddresses = fullName.replace(MERGED_ADDRESSES, "");
   return withoutAddresses.startsWith(owner + ".") && withoutAddresses.length > owner.length + 1 ? withoutAddresses.slice(owner.length + 1) : shortHash(withoutAddresses);
@@ -41,7 +41,7 @@ function columns(withAccount) {
   ];
 }
 
-/** A table of workers that keeps itself current. */
+/** A table of workers that refreshes periodically. */
 export function workerTable(context, path, withAccount) {
   const order = withAccount ? { sort: "hashrate", order: "desc" } : { sort: "status", order: "asc" };
   const table = new PagedTable(context, { path, caption: "Workers", columns: columns(withAccount), empty: "No workers yet.", ...order });
