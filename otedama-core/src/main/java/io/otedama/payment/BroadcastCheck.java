@@ -3,6 +3,7 @@ package io.otedama.payment;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
+import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.BroadcastResult;
@@ -79,14 +80,30 @@ final class BroadcastCheck {
 
         /** @throws PaymentsWaitException if the permission has expired */
         BroadcastResult send(byte[] raw, Hash256 txid) {
-            if (context.clock().nanoTime() - issuedNs > PERMIT_VALIDITY.toNanos()) {
+            if (hasExpired()) {
                 throw new PaymentsWaitException(
                         Obstacle.WALLET_BUSY,
-                        "journaling transaction " + txid
+                        "checking the wallet and journaling transaction " + txid
                                 + " took too long to broadcast it safely; it will be broadcast after the next check of the"
                                 + " wallet");
             }
             return context.wallet().broadcast(raw.clone(), txid);
+        }
+
+        /**
+         * Like {@link #send}, for a replacement of this payment. It is exempt from the time limit while another version
+         * is in the mempool: only one of them can confirm, so nobody is paid who would not be paid anyway. Without the
+         * exemption a large payment could never be bumped, because Litecoin Core lists its history too slowly for as
+         * long as that payment is in the mempool.
+         */
+        BroadcastResult sendReplacement(Payment payment, byte[] raw, Hash256 txid) {
+            return hasExpired() && context.isInMempool(payment)
+                    ? context.wallet().broadcast(raw.clone(), txid)
+                    : send(raw, txid);
+        }
+
+        private boolean hasExpired() {
+            return context.clock().nanoTime() - issuedNs > PERMIT_VALIDITY.toNanos();
         }
     }
 

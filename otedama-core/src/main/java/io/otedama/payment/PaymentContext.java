@@ -148,6 +148,13 @@ final class PaymentContext {
                 .toList();
     }
 
+    /** Whether a version of the payment is in the mempool. If so, no wallet call follows the one that found it. */
+    boolean isInMempool(Payment payment) {
+        return payment.transactions().stream()
+                .map(t -> wallet.state(t.txid(), PaymentTransactions.inputs(t)))
+                .anyMatch(state -> state.status() == TransactionState.Status.IN_MEMPOOL);
+    }
+
     /** Whether the operator has abandoned at least one version of the payment, and so does not want it rebroadcast. */
     boolean hasAbandonedVersion(Payment payment) {
         return payment.transactions().stream().anyMatch(t -> wallet.isAbandoned(t.txid()));

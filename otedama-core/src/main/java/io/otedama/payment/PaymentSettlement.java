@@ -179,7 +179,7 @@ final class PaymentSettlement {
         } else if (!isNewestInMempool
                 && !rebroadcastReplacements.contains(newest.txid())
                 && !wallet.isAbandoned(newest.txid())) {
-            rebroadcastReplacement(newest);
+            rebroadcastReplacement(payment);
         } else if (versions.isBumpDue(payment)) {
             versions.bumpAutomatically(payment, open)
                     .ifPresent(reason -> addProblem(
@@ -196,9 +196,10 @@ final class PaymentSettlement {
                 .findFirst();
     }
 
-    private void rebroadcastReplacement(Transaction newest) {
+    private void rebroadcastReplacement(Payment payment) {
+        Transaction newest = payment.newest();
         try {
-            var unused = broadcastCheck.openForPending().send(newest.raw(), newest.txid());
+            var unused = broadcastCheck.openForPending().sendReplacement(payment, newest.raw(), newest.txid());
             rebroadcastReplacements.add(newest.txid());
         } catch (PaymentsHeldException | PaymentsWaitException e) {
             // No harm is done: the older version in the mempool pays the same miners.

@@ -161,7 +161,7 @@ final class PaymentVersions {
                 throw new JournalException("the journal did not store the replacement of payment " + payment.id()
                         + "; check the journal's health");
             }
-            result = permit.send(replacement.raw(), replacement.txid());
+            result = permit.sendReplacement(payment, replacement.raw(), replacement.txid());
         }
         if (!result.isSuccess()) {
             throw new PoolException("the node rejected the replacement of payment " + payment.id()

@@ -66,6 +66,61 @@ class PaymentVersionsTest {
         assertThat(rig.received(1)).isEqualTo(120_000);
     }
 
+    /** Litecoin Core lists its history slowly for as long as a large payment is in the mempool. */
+    @Test
+    void stuckPaymentIsBumpedAlthoughHistoryIsSlow() throws Exception {
+        rig.credit(1, 50_000);
+        rig.dueRound();
+        Hash256 original = newestTxid();
+        rig.wallet.onRead = this::outlastPermit;
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
+        rig.round();
+        assertThat(newestTxid())
+                .isNotEqualTo(original)
+                .isEqualTo(openPayments().get(0).newest().txid());
+        settle(1);
+    }
+
+    @Test
+    void journaledReplacementIsBroadcastAlthoughHistoryIsSlow() throws Exception {
+        rig.credit(1, 50_000);
+        rig.dueRound();
+        Hash256 original = newestTxid();
+        rig.wallet.onRead = () -> rig.wallet.allowsReplacement = false;
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
+        rig.round();
+        assertThat(newestTxid()).isEqualTo(original);
+
+        rig.wallet.allowsReplacement = true;
+        rig.wallet.onRead = this::outlastPermit;
+        rig.round();
+        assertThat(newestTxid())
+                .isNotEqualTo(original)
+                .isEqualTo(openPayments().get(0).newest().txid());
+        settle(1);
+    }
+
+    /** With no version in the mempool, somebody else may have paid the miners while the check was running. */
+    @Test
+    void replacementOfEvictedPaymentIsNotBroadcastAfterSlowCheck() throws Exception {
+        rig.credit(1, 50_000);
+        rig.dueRound();
+        Hash256 original = newestTxid();
+        rig.wallet.onRead = () -> {
+            outlastPermit();
+            rig.wallet.restart();
+        };
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
+        rig.round();
+        Hash256 replacement = openPayments().get(0).newest().txid();
+        assertThat(replacement).isNotEqualTo(original);
+        assertThat(rig.wallet.find(replacement)).isEmpty();
+    }
+
+    private void outlastPermit() {
+        rig.clock.advance(BroadcastCheck.PERMIT_VALIDITY.plusSeconds(1));
+    }
+
     @Test
     void repeatedOrLateFeeBumpsAreRecognised() throws Exception {
         rig.credit(1, 50_000);
