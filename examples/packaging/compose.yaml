@@ -34,7 +34,7 @@ services:
     image: ${NODE_IMAGE:?an image with litecoind 0.21.5.7 or newer}
     # The RPC port is not published. Docker's network lies in one of these private ranges.
     command: >-
-      litecoind -datadir=/data -server -mempoolreplacement=1 -rpcbind=0.0.0.0
+      litecoind -datadir=/data -server -mempoolreplacement=1 -spendzeroconfchange=0 -rpcbind=0.0.0.0
       -rpcallowip=172.16.0.0/12 -rpcallowip=192.168.0.0/16 -rpcallowip=10.0.0.0/8
       -rpcuser=otedama -rpcpassword=${RPC_PASSWORD}
     volumes: ["node:/data"]
