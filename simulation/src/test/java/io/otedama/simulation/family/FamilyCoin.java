@@ -197,6 +197,11 @@ final class FamilyCoin implements Coin {
     }
 
     @Override
+    public boolean coinbasePays(String block, String miner) {
+        return false;
+    }
+
+    @Override
     public long reward(String block) {
         return subsidy();
     }

@@ -145,11 +145,17 @@ final class CoinEarnings {
         RewardSplit split = new RewardSplit(primaryBlockWork, termsOnCoin, this::endsRound, hasAddress);
         long reward = chain.reward(block.id);
         List<Map<String, Long>> outcomes = new ArrayList<>();
-        outcomes.add(split.divide(reward, block.finder, block.finder));
+        Map<String, Long> whenFound = split.divide(reward, block.finder, block.finder);
+        outcomes.add(whenFound);
         if (termsOnCoin.apply(block.finder.terms).direct()) {
+            Map<String, Boolean> hasOutput = new HashMap<>();
+            Predicate<String> isInCoinbase =
+                    miner -> hasOutput.computeIfAbsent(miner, name -> chain.coinbasePays(block.id, name));
             for (Share newest = block.finder; newest != null && !newest.equals(block.beforeJob); ) {
                 newest = newest.previous;
-                outcomes.add(split.divide(reward, block.finder, newest));
+                Map<String, Long> inJob = split.divide(reward, block.finder, newest);
+                outcomes.add(inJob);
+                outcomes.add(RewardSplit.withLaterRemainder(inJob, isInCoinbase, whenFound));
             }
         }
         return boundsOf(outcomes);

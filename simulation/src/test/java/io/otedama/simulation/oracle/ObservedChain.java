@@ -18,6 +18,9 @@ public interface ObservedChain {
     /** Returns the subsidy and fees of a block that is or was in the best chain. */
     long reward(String block);
 
+    /** Returns whether the coinbase of a block that is or was in the best chain has an output for a miner. */
+    boolean coinbasePays(String block, String miner);
+
     /** Returns all that the best chain has paid to a miner. */
     long received(String miner);
 

@@ -62,6 +62,20 @@ record RewardSplit(
         return amongMinersWithAddress(parts);
     }
 
+    /**
+     * Returns the parts of a block whose coinbase has room for only some miners. Their outputs were fixed in the job,
+     * and the others divide the remainder by their parts when the block was found.
+     */
+    static Map<String, Long> withLaterRemainder(
+            Map<String, Long> inJob, Predicate<String> isInCoinbase, Map<String, Long> whenFound) {
+        Map<String, Long> parts = new HashMap<>(inJob);
+        parts.keySet().removeIf(isInCoinbase.negate());
+        Map<String, Long> others = new HashMap<>(whenFound);
+        others.keySet().removeAll(parts.keySet());
+        parts.putAll(apportion(sum(inJob) - sum(parts), others));
+        return parts;
+    }
+
     /** Oldest first. */
     private List<Share> recentShares(Share newest) {
         List<Share> shares = new ArrayList<>();

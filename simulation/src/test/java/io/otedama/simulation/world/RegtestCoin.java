@@ -203,6 +203,12 @@ public final class RegtestCoin implements Coin {
         return coinbaseOf(block).outputValue();
     }
 
+    @Override
+    public boolean coinbasePays(String block, String miner) {
+        byte[] script = scriptOf(miner);
+        return coinbaseOf(block).outputs().stream().anyMatch(output -> Arrays.equals(output.script(), script));
+    }
+
     private RegtestTransaction coinbaseOf(String block) {
         return chain.block(Hash256.ofDisplay(block)).orElseThrow().coinbase();
     }
