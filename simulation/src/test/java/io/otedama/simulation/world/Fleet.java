@@ -71,6 +71,10 @@ public final class Fleet {
         sources.removeIf(OwnWork.class::isInstance);
     }
 
+    boolean hasWorkingSource() {
+        return sources.stream().anyMatch(WorkSource::isWorking);
+    }
+
     public void setHashratePercent(int percent) {
         hashratePercent = percent;
     }
@@ -93,7 +97,7 @@ public final class Fleet {
 
     /** Returns whether every active miner has a job on the best tip, after giving the pool time to send one. */
     public boolean awaitWork() {
-        boolean isExpected = sources.stream().anyMatch(WorkSource::isWorking);
+        boolean isExpected = hasWorkingSource();
         long endNs = System.nanoTime() + LONGEST_WAIT.toNanos();
         for (int attempt = 0; world.host().isUp(); attempt++) {
             active().forEach(this::connect);

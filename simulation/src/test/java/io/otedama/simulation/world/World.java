@@ -153,9 +153,9 @@ public final class World implements AutoCloseable {
         downUntilStep = step + steps;
     }
 
-    /** Starts the pool if it is not running and can start. Without its node it would only give up again. */
+    /** Starts the pool if it is not running and can start. Without its node or any work it would only give up. */
     public void supervise() {
-        if (!host.isUp() && step >= downUntilStep && isReachable(coin())) {
+        if (!host.isUp() && step >= downUntilStep && isReachable(coin()) && fleet.hasWorkingSource()) {
             host.start();
             awaitFirstPayoutCheck();
         }
