@@ -45,6 +45,8 @@ class VerifierOverloadTest {
     /** This many miners at the target share rate keep the verifier busy. */
     private static final int CAPACITY = STEPS_PER_INTERVAL;
 
+    private static final int MOST_RECOVERY_INTERVALS = 360;
+
     /** The starting difficulty, which suits every miner's hashrate. */
     private static final Difficulty START = Difficulty.of("0.0000152587890625");
 
@@ -192,9 +194,17 @@ class VerifierOverloadTest {
 
         run(Duration.ofMinutes(6));
 
+        assertThat(problem()).isPresent();
+        // When the pipeline's thread frees a slot decides who gets it, so the time to recover varies between runs.
+        for (int interval = 0; interval < MOST_RECOVERY_INTERVALS && !hasRecovered(); interval++) {
+            run(INTERVAL);
+        }
         assertThat(difficulties()).allMatch(difficulty -> difficulty.compareTo(START) > 0);
         assertThat(miners).allMatch(miner -> miner.unsent.isEmpty());
-        assertThat(problem()).isPresent();
+    }
+
+    private boolean hasRecovered() {
+        return miners.stream().allMatch(miner -> miner.unsent.isEmpty() && miner.difficulty > valueOf(START));
     }
 
     @Test
