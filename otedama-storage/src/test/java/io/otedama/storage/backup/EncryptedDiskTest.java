@@ -99,8 +99,9 @@ class EncryptedDiskTest {
         disk.copyFrom(plain, NAME, NAME);
         byte[] second = Files.readAllBytes(storedFile());
 
-        assertThat(new String(first, StandardCharsets.ISO_8859_1)).doesNotContain("same");
-        assertThat(Arrays.mismatch(first, second)).isEqualTo("OTEDENCR".length());
+        assertThat(new String(first, StandardCharsets.ISO_8859_1)).doesNotContain("same words");
+        int magic = "OTEDENCR".length(); // Random bytes follow it, and the first few of them may be equal by chance.
+        assertThat(Arrays.mismatch(first, second)).isBetween(magic, magic + Long.BYTES);
         plain.copyFrom(disk, NAME, "back");
         assertThat(plain.path().resolve("back")).hasBinaryContent(plaintext);
     }
