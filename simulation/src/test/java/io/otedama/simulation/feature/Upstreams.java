@@ -1,10 +1,12 @@
 package io.otedama.simulation.feature;
 
 import io.otedama.Assignment;
+import io.otedama.Correction;
 import io.otedama.EarningsReport;
 import io.otedama.Treasury;
 import io.otedama.WriteOff;
 import io.otedama.chain.Hash256;
+import io.otedama.error.PoolException;
 import io.otedama.simulation.feature.UpstreamServer.Behaviour;
 import io.otedama.simulation.world.Excuses;
 import io.otedama.simulation.world.Feature;
@@ -154,8 +156,23 @@ public final class Upstreams implements Feature {
             world.note("the operator assigns " + receipt.amount() + " to " + day);
             Assignment assignment =
                     new Assignment(Hash256.ofDisplay(receipt.txid()), receipt.address(), day, day, "statement");
-            treasury().assign(assignment);
+            try {
+                treasury().assign(assignment);
+            } catch (PoolException rejected) {
+                followAdvice(rejected, receipt);
+            }
         });
+    }
+
+    /** A restore can lose the work that a receipt pays for. The rejected assignment then names another remedy. */
+    private void followAdvice(PoolException rejected, EarningsReport.Receipt receipt) {
+        if (!String.valueOf(rejected.getMessage()).contains("move the money to pool:fee")) {
+            throw rejected;
+        }
+        world.note("the operator moves " + receipt.amount() + " to pool:fee");
+        Correction correction =
+                new Correction("pool:unassigned", "pool:fee", receipt.amount(), "work lost in a restore");
+        world.host().pool().corrections().orElseThrow().write(correction);
     }
 
     private void writeOffOverdueDays() {
