@@ -12,6 +12,7 @@ module io.otedama.core {
     requires jdk.jfr;
 
     exports io.otedama;
+    exports io.otedama.account;
     exports io.otedama.annotation;
     exports io.otedama.block;
     exports io.otedama.chain;

@@ -89,8 +89,8 @@ public final class Pool implements AutoCloseable {
      * @throws IllegalStateException if the pool has not started
      */
     public PoolSnapshot snapshot() {
-        RunningPool pool = lifecycle.running().orElseThrow(() -> new IllegalStateException("the pool has not started"));
-        return pool.statistics()
+        return started()
+                .statistics()
                 .snapshot(
                         state(),
                         lifecycle.settings().clock.epochMillis(),
@@ -219,6 +219,19 @@ public final class Pool implements AutoCloseable {
     /** Returns the payouts of the primary coin; empty without a wallet or before the pool has started. */
     public Optional<PayoutRun> payouts() {
         return primaryCoin().flatMap(PoolCoin::payouts);
+    }
+
+    /**
+     * Returns the customer accounts.
+     *
+     * @throws IllegalStateException if the pool has not started
+     */
+    public Accounts accounts() {
+        return new Accounts(started().accounts());
+    }
+
+    private RunningPool started() {
+        return lifecycle.running().orElseThrow(() -> new IllegalStateException("the pool has not started"));
     }
 
     /** Returns the interface for manual corrections to the primary coin's ledger; empty before the pool has started. */

@@ -55,7 +55,7 @@ class ArchitectureTest {
             Set.of("annotation"),
             Set.of("error"),
             Set.of("internal"),
-            Set.of("chain"),
+            Set.of("chain", "account"),
             Set.of("pow", "spi", "event", "traits"),
             Set.of("job", "security", "ledger", "metrics", "plugin"),
             Set.of("share", "block", "payout"),
@@ -256,7 +256,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void spiSignaturesUseOnlyJdkChainAndErrorTypes() {
+    void spiSignaturesUseOnlyJdkValueAndErrorTypes() {
         Set<String> foreign = new TreeSet<>();
         for (JavaClass type : CLASSES) {
             if (packageOf(type).equals("spi")) {
@@ -285,7 +285,8 @@ class ArchitectureTest {
     private static boolean isAllowedInSpi(JavaClass type) {
         return type.isPrimitive()
                 || type.getPackageName().startsWith("java.")
-                || (isCoreClass(type) && Set.of("chain", "error", "spi").contains(packageOf(type)));
+                || (isCoreClass(type)
+                        && Set.of("account", "chain", "error", "spi").contains(packageOf(type)));
     }
 
     @Test

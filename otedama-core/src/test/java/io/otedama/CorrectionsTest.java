@@ -18,6 +18,7 @@ import io.otedama.history.StoreProjection;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.ledger.Bucket;
 import io.otedama.metrics.InMemoryMetrics;
+import io.otedama.operator.AccountScope;
 import io.otedama.operator.CoinLedger;
 import io.otedama.operator.CorrectionAction;
 import io.otedama.operator.OperatorLedger;
@@ -43,6 +44,7 @@ import io.otedama.testkit.VirtualClock;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -230,7 +232,12 @@ class CorrectionsTest {
 
     private OperatorLedger operatorLedger(SharePipeline pipeline) {
         return new OperatorLedger(new CoinLedger(
-                CHAIN, pipeline, new OfflineReplay(journal, null), new VirtualClock(1_700_000_000), null));
+                CHAIN,
+                pipeline,
+                new OfflineReplay(journal, null),
+                new VirtualClock(1_700_000_000),
+                null,
+                () -> new AccountScope(List.of(), Duration.ZERO)));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
@@ -13,6 +14,7 @@ import io.otedama.payout.BlockWeights;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.AccountRecord;
 import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
@@ -34,9 +36,11 @@ import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ReversalRecord.CoinbasePayment;
+import io.otedama.spi.SettlementRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
+import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WriteOffRecord;
@@ -69,6 +73,7 @@ public final class Accounting implements AutoCloseable {
     private final BestShareBook bestShares = new BestShareBook();
     private final AccountTable accounts = new AccountTable();
     private final WorkerAccounts workers = new WorkerAccounts(accounts);
+    private final Customers customers = new Customers(accounts);
     private final CoinbaseSplits splits = new CoinbaseSplits();
     private final PayoutScripts scripts = new PayoutScripts();
     private final LedgerRules rules = new LedgerRules();
@@ -86,6 +91,7 @@ public final class Accounting implements AutoCloseable {
     private final Earnings earnings;
     private final Overpayments overpayments;
     private final RestoreStatus restoreStatus;
+    private final Transfers transfers;
 
     private final ShareRecord shareView = new ShareRecord();
     private final BlockRecord block = new BlockRecord();
@@ -115,7 +121,8 @@ public final class Accounting implements AutoCloseable {
         restoreStatus = new RestoreStatus(journal);
         earnings = new Earnings(rules, accounts, ledger, schemes, overpayments);
 
-        decisions = new Decisions(rules, accounts, ledger, schemes, payments, carriedDebts, overpayments);
+        transfers = new Transfers(accounts, ledger, customers);
+        decisions = new Decisions(rules, accounts, ledger, schemes, payments, carriedDebts, overpayments, transfers);
         weigher = new BlockWeigher(rules, schemes, accounts, ledger, journal.isPoolPaid());
         lifecycle = new BlockLifecycle(rules, accounts, ledger, splits, carriedDebts, weigher);
     }
@@ -155,6 +162,9 @@ public final class Accounting implements AutoCloseable {
             case SNAPSHOT -> checkSnapshot((SnapshotRecord) new SnapshotRecord().wrap(record));
             case JOIN -> decisions.apply((JoinRecord) new JoinRecord().wrap(record));
             case PAYMENT_NOTE -> applyNote((PaymentNoteRecord) new PaymentNoteRecord().wrap(record));
+            case ACCOUNT -> applyAccount((AccountRecord) new AccountRecord().wrap(record));
+            case TRANSFER -> decisions.apply((TransferRecord) new TransferRecord().wrap(record));
+            case SETTLEMENT -> decisions.apply((SettlementRecord) new SettlementRecord().wrap(record));
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
         if (record.type() != RecordType.SHARE) { // Shares cause no postings.
@@ -199,6 +209,19 @@ public final class Accounting implements AutoCloseable {
         switch (note.kind()) {
             case RESTORED, RECONCILED, COINBASES_CHECKED -> restoreStatus.onNote(note);
             case PAYEE_REFUSED, SEND_IGNORED -> payments.onNote(note);
+            case TRANSFERS_RESUMED -> {}
+        }
+        if (rules.supportsAccounts()) {
+            transfers.onNote(note);
+        }
+    }
+
+    private void applyAccount(AccountRecord record) {
+        RegisteredAccount account = record.account();
+        if (customers.isNewer(account)) {
+            customers.put(account);
+        } else {
+            decisions.reject(record);
         }
     }
 
@@ -298,6 +321,21 @@ public final class Accounting implements AutoCloseable {
     /** Returns the amounts by which payments recorded after a restore exceeded the balances. */
     public Overpayments overpayments() {
         return overpayments;
+    }
+
+    /** Returns whether every reader of the journal supports customer accounts, and schemes see transaction fees. */
+    public boolean supportsAccounts() {
+        return rules.supportsAccounts();
+    }
+
+    /** Returns the registered accounts. Unlike the rest of the ledger, they may be read on any thread. */
+    public Customers customers() {
+        return customers;
+    }
+
+    /** Returns what has left named accounts. */
+    public Transfers transfers() {
+        return transfers;
     }
 
     public RestoreStatus restoreStatus() {
@@ -568,6 +606,10 @@ public final class Accounting implements AutoCloseable {
             overpayments.write(out);
             scripts.write(out);
         }
+        if (format >= LedgerRules.ACCOUNTS) {
+            customers.write(out);
+            transfers.write(out);
+        }
         if (!earnings.isEmpty()) {
             earnings.write(out);
         }
@@ -603,6 +645,10 @@ public final class Accounting implements AutoCloseable {
             restoreStatus.read(in);
             overpayments.read(in);
             scripts.read(in);
+        }
+        if (format >= LedgerRules.ACCOUNTS) {
+            customers.read(in);
+            transfers.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

@@ -12,6 +12,8 @@ import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.SettlementRecord;
+import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WithdrawalRecord;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +35,7 @@ final class Decisions {
     private final PaymentBook payments;
     private final CarriedDebts carriedDebts;
     private final Overpayments overpayments;
+    private final Transfers transfers;
     private final LedgerRules rules;
     private final Set<String> rejections = RecentMap.set(MAX_REJECTIONS);
     private long lastRejected;
@@ -44,7 +47,9 @@ final class Decisions {
             ActiveSchemes schemes,
             PaymentBook payments,
             CarriedDebts carriedDebts,
-            Overpayments overpayments) {
+            Overpayments overpayments,
+            Transfers transfers) {
+        this.transfers = transfers;
         this.rules = rules;
         this.accounts = accounts;
         this.ledger = ledger;
@@ -109,6 +114,18 @@ final class Decisions {
         }
         ledger.move(account, Bucket.PAYABLE, Bucket.PAID, withdrawal.amount());
         schemes.publishTerms();
+    }
+
+    void apply(TransferRecord transfer) {
+        if (!transfers.onTransfer(transfer)) {
+            reject(transfer);
+        }
+    }
+
+    void apply(SettlementRecord settlement) {
+        if (!transfers.onSettlement(settlement)) {
+            reject(settlement);
+        }
     }
 
     void reject(RecordView record) {

@@ -27,6 +27,8 @@ import io.otedama.spi.BootRecord;
  *       lost block is not reversed, what its coinbase paid can be owed again. After a restore, the state keeps whether
  *       the coinbases that the backup lacks have been recorded. The state keeps the payout scripts of named accounts.
  *       Beside a replaced scheme, blocks repay the reserve for the shares that it has paid.
+ *   <li>Version 9 starts with BOOT format 7. The state keeps customer accounts, their transfers and settlements, and
+ *       the transaction fees of recent jobs. An account's own fee replaces the pool's.
  * </ul>
  */
 final class LedgerRules {
@@ -37,7 +39,8 @@ final class LedgerRules {
     static final int KEEP_HISTORY = 6;
     static final int REVERSALS = 7;
     static final int RESTORES = 8;
-    static final int NEWEST = RESTORES;
+    static final int ACCOUNTS = 9;
+    static final int NEWEST = ACCOUNTS;
 
     private int version = OLDEST;
 
@@ -52,7 +55,9 @@ final class LedgerRules {
                     + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
                     + " version or a later one");
         }
-        if (boot.tracksRestores()) {
+        if (boot.supportsAccounts()) {
+            upgradeTo(ACCOUNTS);
+        } else if (boot.tracksRestores()) {
             upgradeTo(RESTORES);
         } else if (boot.allowsReversals()) {
             upgradeTo(REVERSALS);
@@ -88,6 +93,10 @@ final class LedgerRules {
 
     boolean supportsReversals() {
         return version >= REVERSALS;
+    }
+
+    boolean supportsAccounts() {
+        return version >= ACCOUNTS;
     }
 
     boolean tracksRestores() {

@@ -15,6 +15,7 @@ import io.otedama.spi.WorkerRecord;
  *
  * <pre>
  *   BOOT, JOB        unchanged, so a payout window is as long as the pool's own
+ *   ACCOUNT          unchanged, because an account spans all coins
  *   SHARE            unchanged, but never marked as a block
  *   WORKER           with the address that the worker named for this chain, if any
  *   MERGED           the wrapped record, if it belongs to this chain
@@ -28,7 +29,7 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
     /** Translates a record of the pool's journal into its equivalent for this chain. */
     RecordView translate(RecordView record) {
         return switch (record.type()) {
-            case BOOT, JOB -> record;
+            case BOOT, JOB, ACCOUNT -> record;
             case SHARE -> share(record);
             case WORKER -> worker(record);
             case MERGED -> {

@@ -164,12 +164,15 @@ final class EngineAssembly {
         health.start(errors);
         outcomes.start(accounting, sources, health, meters, errors);
         startPayouts(accounting);
+        PoolAccounts accounts = new PoolAccounts(accounting.coins(), accounting.customers(), settings.clock);
+        shutdown.add(Phase.STOP_PAYOUTS, accounts);
         return new RunningPool(
                 accounting.coins(),
                 new PoolStatistics(pow, accounting, mergedBlocks, jobs, workers, meters, health),
                 new LiveControl(workers, settings.frontEnds, guard, attacks),
                 guard,
-                outcomes);
+                outcomes,
+                accounts);
     }
 
     /** The components shared by the startup steps that begin the flow of jobs and shares. */

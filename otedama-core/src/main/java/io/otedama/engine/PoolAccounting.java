@@ -2,6 +2,7 @@ package io.otedama.engine;
 
 import io.otedama.MergedCoin;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Customers;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Network;
@@ -18,6 +19,7 @@ import io.otedama.event.PoolEvent;
 import io.otedama.host.HostLedgerStore;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
+import io.otedama.operator.AccountScope;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.JournalReplay;
 import io.otedama.pipeline.MergedGate;
@@ -45,8 +47,10 @@ import io.otedama.spi.QueryStore;
 import io.otedama.spi.RecordView;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -137,7 +141,30 @@ final class PoolAccounting {
         PastLedger history = new PastLedger(gate.journal(), coinSnapshots, settings.journal::durableSequence);
         BooksGate observed = new PaymentEvents(gate, coin.chain().name(), settings.clock, events::publish);
         CoinContext context = new CoinContext(coin, observed, history, finders, settings.clock);
-        return new RunningCoin(new CoinAccounting(context, ledger, listener, errors), settings.clock);
+        return new RunningCoin(
+                new CoinAccounting(context, ledger, listener, errors), settings.clock, this::accountScope);
+    }
+
+    private AccountScope accountScope() {
+        Set<String> primaryAddresses = new HashSet<>(settings.upstreams.earningsAccounts());
+        Stream.ofNullable(settings.config.payoutAddress()).forEach(primaryAddresses::add);
+        List<AccountScope.Coin> scopes = new ArrayList<>(List.of(scopeOf(primary(), primaryAddresses)));
+        for (int i = 0; i < settings.merged.size(); i++) {
+            scopes.add(scopeOf(
+                    mergedCoins().get(i).accounting(),
+                    Set.of(settings.merged.get(i).address())));
+        }
+        return new AccountScope(scopes, AccountScope.DEFAULT_ADDRESS_DELAY);
+    }
+
+    private static AccountScope.Coin scopeOf(CoinAccounting coin, Set<String> poolAddresses) {
+        return new AccountScope.Coin(
+                coin.coin().chain(), coin.gate(), coin.coin().wallet() != null, poolAddresses);
+    }
+
+    /** Returns the registered accounts, which any thread may read. */
+    Customers customers() {
+        return accounting.customers();
     }
 
     private void publishBlockEvent(long epochMillis, TrackedBlock block, Status status) {

@@ -12,6 +12,7 @@ import io.otedama.coin.OfflineReplay;
 import io.otedama.history.StoreFollower;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.SafeClose;
+import io.otedama.operator.AccountScope;
 import io.otedama.operator.CoinLedger;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.payment.PaymentPolicy;
@@ -26,6 +27,7 @@ import java.math.MathContext;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One coin of a running pool: its accounting, its query store, and the estimates that miners see. Thread-safe. */
@@ -39,14 +41,14 @@ public final class RunningCoin {
 
     private record Projection(QueryStore store, StoreFollower follower) {}
 
-    RunningCoin(CoinAccounting accounting, PoolClock clock) {
+    RunningCoin(CoinAccounting accounting, PoolClock clock, Supplier<AccountScope> accounts) {
         this.accounting = accounting;
         PayoutTerms terms = accounting.coin().terms();
         this.bearsRisk = terms != null && terms.bearsRisk();
         OfflineReplay replay = new OfflineReplay(
                 accounting.history().journal(), accounting.history().snapshots());
-        this.operatorLedger = new OperatorLedger(
-                new CoinLedger(accounting.coin().chain(), accounting.gate(), replay, clock, accounting.payouts()));
+        this.operatorLedger = new OperatorLedger(new CoinLedger(
+                accounting.coin().chain(), accounting.gate(), replay, clock, accounting.payouts(), accounts));
     }
 
     public CoinAccounting accounting() {

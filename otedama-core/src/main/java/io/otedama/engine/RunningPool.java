@@ -10,4 +10,9 @@ import java.util.List;
  * @param coins the primary coin, then the merge-mined coins in configuration order
  */
 public record RunningPool(
-        List<RunningCoin> coins, PoolStatistics statistics, PoolControl control, Guard guard, PoolOutcomes outcomes) {}
+        List<RunningCoin> coins,
+        PoolStatistics statistics,
+        PoolControl control,
+        Guard guard,
+        PoolOutcomes outcomes,
+        PoolAccounts accounts) {}

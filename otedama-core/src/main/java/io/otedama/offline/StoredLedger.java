@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.host.LoggedErrors;
+import io.otedama.operator.AccountScope;
 import io.otedama.operator.CoinLedger;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.OperatorLedger;
@@ -16,6 +17,8 @@ import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -71,7 +74,9 @@ public final class StoredLedger {
     }
 
     private OperatorLedger ledger(BooksGate gate, CoinRecords records) {
-        return new OperatorLedger(new CoinLedger(chain, gate, replay(records), PoolClock.system(), null));
+        AccountScope scope = new AccountScope(
+                List.of(new AccountScope.Coin(chain, gate, false, Set.of())), AccountScope.DEFAULT_ADDRESS_DELAY);
+        return new OperatorLedger(new CoinLedger(chain, gate, replay(records), PoolClock.system(), null, () -> scope));
     }
 
     /** Returns a replay of this coin's records in the pool's journal. */

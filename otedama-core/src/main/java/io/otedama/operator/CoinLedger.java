@@ -1,5 +1,7 @@
 package io.otedama.operator;
 
+import io.otedama.account.RegisteredAccount;
+import io.otedama.accounting.Customers;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.error.JournalException;
@@ -10,7 +12,10 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
+import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +24,36 @@ import org.jspecify.annotations.Nullable;
  * @param gate queries the current ledger and appends to its journal
  * @param replay recomputes earlier states of the ledger
  * @param payouts the service that is paying from this ledger; null without a wallet or while the pool is stopped
+ * @param accounts supplies what changes to customer accounts are checked against; only such actions call it
  */
 public record CoinLedger(
         Network chain,
         BooksGate gate,
         OfflineReplay replay,
         PoolClock clock,
-        @Nullable PayoutRun payouts) {
+        @Nullable PayoutRun payouts,
+        Supplier<AccountScope> accounts) {
+
+    AccountScope accountScope() {
+        return accounts.get();
+    }
+
+    /** @throws PoolException if the journal's format has no customer accounts */
+    Customers customers() {
+        return gate.ask(accounting -> {
+            JournalFormat.require(accounting.supportsAccounts(), "customer accounts");
+            return accounting.customers();
+        });
+    }
+
+    /** @throws PoolException unless a named account of this name is registered */
+    RegisteredAccount namedAccount(String name) {
+        RegisteredAccount account = customers().find(name);
+        if (account == null || account.isAddress()) {
+            throw new PoolException("there is no named account '" + name + "'. Check the name, or create the account");
+        }
+        return account;
+    }
 
     /**
      * Writes an action's record, and returns its sequence once it is durable.
@@ -34,10 +62,23 @@ public record CoinLedger(
      *     not be repeated blindly
      */
     long write(RecordView record) {
+        return awaitDurable(record, gate.publish(record));
+    }
+
+    /** Like {@link #write}, but lets the journal flush the records together. */
+    void writeAll(List<? extends RecordView> records) {
+        List<CompletableFuture<Long>> published =
+                records.stream().map(gate::publish).toList();
+        for (int i = 0; i < records.size(); i++) {
+            awaitDurable(records.get(i), published.get(i));
+        }
+    }
+
+    private static long awaitDurable(RecordView record, CompletableFuture<Long> published) {
         String name = "the " + record.type().name().toLowerCase(Locale.ROOT).replace('_', '-');
         try {
             return FutureResults.await(
-                    gate.publish(record),
+                    published,
                     "the journal did not confirm " + name
                             + ", but may have stored it; check the ledger before you try again");
         } catch (PoolException e) {

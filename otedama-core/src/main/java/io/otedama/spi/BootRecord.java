@@ -33,6 +33,7 @@ public final class BootRecord extends RecordView {
     private static final byte FORMAT_RETAIN_HISTORY = 4;
     private static final byte FORMAT_REVERSALS = 5;
     private static final byte FORMAT_RESTORES = 6;
+    private static final byte FORMAT_ACCOUNTS = 7;
 
     /**
      * Format 3.
@@ -47,7 +48,7 @@ public final class BootRecord extends RecordView {
 
     /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
-        return FORMAT_RESTORES;
+        return FORMAT_ACCOUNTS;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -109,6 +110,12 @@ public final class BootRecord extends RecordView {
     @Internal
     public boolean tracksRestores() {
         return format() >= FORMAT_RESTORES;
+    }
+
+    /** Returns whether the records of customer accounts may follow, and payout schemes see transaction fees. */
+    @Internal
+    public boolean supportsAccounts() {
+        return format() >= FORMAT_ACCOUNTS;
     }
 
     public long bootNumber() {

@@ -37,7 +37,9 @@ public final class PaymentNoteRecord extends RecordView {
         /** The restored journal accounts for every transaction of the wallet again. */
         RECONCILED(4),
         /** The restored journal accounts for every coinbase that has paid its balances again. */
-        COINBASES_CHECKED(5);
+        COINBASES_CHECKED(5),
+        /** The operator has confirmed the payout addresses of named accounts after a restore. */
+        TRANSFERS_RESUMED(6);
 
         private final int code;
 
@@ -52,6 +54,7 @@ public final class PaymentNoteRecord extends RecordView {
                 case 3 -> RESTORED;
                 case 4 -> RECONCILED;
                 case 5 -> COINBASES_CHECKED;
+                case 6 -> TRANSFERS_RESUMED;
                 default -> throw new IllegalArgumentException("unknown payment note " + code);
             };
         }
@@ -90,6 +93,12 @@ public final class PaymentNoteRecord extends RecordView {
     @Internal
     public static PaymentNoteRecord coinbasesChecked(long epochMillis) {
         return of(epochMillis, Kind.COINBASES_CHECKED);
+    }
+
+    /** Creates a {@link Kind#TRANSFERS_RESUMED} note in a buffer of its own. */
+    @Internal
+    public static PaymentNoteRecord transfersResumed(long epochMillis) {
+        return of(epochMillis, Kind.TRANSFERS_RESUMED);
     }
 
     private static PaymentNoteRecord of(long epochMillis, Kind kind) {

@@ -26,7 +26,10 @@ public enum RecordType {
     ASSIGNMENT(23),
     OVERPAYMENT(24),
     WRITE_OFF(25),
-    PAYOUT_SCRIPT(26);
+    PAYOUT_SCRIPT(26),
+    ACCOUNT(27),
+    TRANSFER(28),
+    SETTLEMENT(29);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

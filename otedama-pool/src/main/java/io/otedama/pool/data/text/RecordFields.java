@@ -1,7 +1,10 @@
 package io.otedama.pool.data.text;
 
+import io.otedama.account.Account;
+import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Hex;
 import io.otedama.internal.Calls;
+import io.otedama.spi.AccountRecord;
 import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.BlockRecord;
@@ -22,10 +25,12 @@ import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.SettlementRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TargetRecord;
+import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
@@ -36,6 +41,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Converts a journal record into named fields, in the order of its layout, for {@code journal tail}. Thread-safe. */
 public final class RecordFields {
@@ -78,6 +84,9 @@ public final class RecordFields {
             case WRITE_OFF -> writeOff(fields, view(new WriteOffRecord(), record));
             case PAYOUT_SCRIPT ->
                 payoutScript(fields, view(new PayoutScriptRecord(), record).owner());
+            case ACCOUNT -> account(fields, view(new AccountRecord(), record).account());
+            case TRANSFER -> transfer(fields, view(new TransferRecord(), record));
+            case SETTLEMENT -> settlement(fields, view(new SettlementRecord(), record));
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -102,6 +111,56 @@ public final class RecordFields {
             part.put(names.get(i), values[i]);
         }
         return part;
+    }
+
+    private static void account(Map<String, Object> fields, RegisteredAccount account) {
+        Account settings = account.settings();
+        fields.put("account", settings.name());
+        fields.put("version", settings.version());
+        if (settings.feeBasisPoints() != null) {
+            fields.put("feeBasisPoints", settings.feeBasisPoints());
+        }
+        fields.put("schedule", settings.schedule().name());
+        fields.put("held", settings.held());
+        fields.put("closed", settings.closed());
+        fields.put("watcher", !account.watcherHash().isEmpty());
+        List<Map<String, Object>> payTo = new ArrayList<>();
+        List<Map<String, Object>> thresholds = new ArrayList<>();
+        new TreeMap<>(settings.payouts()).forEach((coin, payout) -> {
+            payout.payTo()
+                    .forEach(part -> payTo.add(orderedMap(
+                            List.of("coin", "address", "basisPoints"), coin, part.address(), part.basisPoints())));
+            if (payout.threshold() != null) {
+                thresholds.add(orderedMap(List.of("coin", "amount"), coin, payout.threshold()));
+            }
+        });
+        fields.put("payTo", payTo);
+        fields.put("thresholds", thresholds);
+        fields.put(
+                "delays",
+                new TreeMap<>(account.addressChanges())
+                        .entrySet().stream()
+                                .map(change -> orderedMap(
+                                        List.of("coin", "untilMillis"),
+                                        change.getKey(),
+                                        change.getValue().effectiveMillis()))
+                                .toList());
+    }
+
+    private static void transfer(Map<String, Object> fields, TransferRecord transfer) {
+        fields.put("account", transfer.account());
+        fields.put("version", transfer.version());
+        fields.put(
+                "to",
+                transfer.amounts().entrySet().stream()
+                        .map(part -> orderedMap(List.of("address", "amount"), part.getKey(), part.getValue()))
+                        .toList());
+    }
+
+    private static void settlement(Map<String, Object> fields, SettlementRecord settlement) {
+        fields.put("account", settlement.account());
+        fields.put("version", settlement.version());
+        fields.put("total", settlement.total());
     }
 
     private static void weighing(Map<String, Object> fields, WeighingRecord weighing) {

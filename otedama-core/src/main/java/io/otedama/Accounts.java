@@ -1,0 +1,148 @@
+package io.otedama;
+
+import io.otedama.account.Account;
+import io.otedama.account.AddressChange;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.account.Settlement;
+import io.otedama.annotation.Internal;
+import io.otedama.engine.PoolAccounts;
+import io.otedama.operator.PutAccountsAction;
+import io.otedama.operator.ResumeTransfersAction;
+import io.otedama.operator.SettlementAction;
+import io.otedama.operator.WatcherAction;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The customer accounts of a running pool. Thread-safe.
+ *
+ * <pre>{@code
+ * Account alice = pool.accounts().put(Account.named("alice")
+ *         .withFee(350)
+ *         .withPayout("BTC", Payout.to(hers, 9000).and(hosts, 1000))).join();
+ * }</pre>
+ *
+ * <p>Reads are served from memory. Changes are applied in the order of the calls, and their futures complete once the
+ * change is durable and in effect. They complete on the thread that applies changes, so do not wait for another change
+ * in a dependent stage. A future fails with a {@link io.otedama.error.ConfigurationException} for invalid input, with a
+ * {@link io.otedama.error.StaleVersionException} for an outdated version, and otherwise with a {@link
+ * io.otedama.error.PoolException} that gives the reason and the remedy.
+ */
+public final class Accounts {
+    private final PoolAccounts accounts;
+
+    Accounts(PoolAccounts accounts) {
+        this.accounts = accounts;
+    }
+
+    /** Returns the account with this name or canonical address; empty if it is not registered. */
+    public Optional<Account> find(String name) {
+        return registered(name).map(RegisteredAccount::settings);
+    }
+
+    /**
+     * Returns a page of accounts in name order.
+     *
+     * @param after the last name of the previous page; empty for the first page
+     */
+    public List<Account> list(String after, int limit) {
+        return accounts.customers().page(after, limit).stream()
+                .map(RegisteredAccount::settings)
+                .toList();
+    }
+
+    /** Returns the number of registered accounts. */
+    public int count() {
+        return accounts.customers().size();
+    }
+
+    /** Returns the address changes that currently delay the account's payouts, by ticker. */
+    public Map<String, AddressChange> addressChanges(String name) {
+        return registered(name)
+                .map(account -> account.pendingChanges(accounts.clock().epochMillis()))
+                .orElse(Map.of());
+    }
+
+    /**
+     * Creates an account, or replaces the version that it names. If the stored account already has these settings,
+     * nothing is written, so a call whose outcome is unknown can be repeated.
+     *
+     * @return the stored account, with its new version
+     */
+    public CompletableFuture<Account> put(Account account) {
+        return store(List.of(account), false).thenApply(stored -> stored.get(0));
+    }
+
+    /**
+     * Like {@link #put} for up to 10,000 accounts, and much faster than one call each. If one is rejected, none is
+     * written. A crash can leave only the first ones written; repeat the call then.
+     */
+    public CompletableFuture<List<Account>> putAll(List<Account> all) {
+        return store(all, false);
+    }
+
+    /**
+     * Like {@link #put}, but the new account may take over a name that the ledger already knows, with its balance. Its
+     * payout addresses then take effect after the address delay.
+     */
+    public CompletableFuture<Account> adopt(Account account) {
+        return store(List.of(account), true).thenApply(stored -> stored.get(0));
+    }
+
+    private CompletableFuture<List<Account>> store(List<Account> all, boolean adopt) {
+        return accounts.apply(new PutAccountsAction(all, adopt))
+                .thenApply(report -> report.accounts().stream()
+                        .map(result -> result.account().settings())
+                        .toList());
+    }
+
+    /**
+     * Records that your application has credited the customer in its own ledger. The difference from the previous total
+     * moves from payable to paid, so repeated and reordered calls are harmless. It is rejected beyond the payable
+     * balance, for a coin with payout addresses, and during an address delay.
+     *
+     * @param total the total ever settled for this account and coin, in base units
+     */
+    public CompletableFuture<Settlement> settle(String name, String ticker, long total) {
+        return accounts.apply(ticker, new SettlementAction(name, total));
+    }
+
+    /**
+     * Creates the secret of a watcher link, {@code /#/watch/SECRET}, which shows one account on the dashboard. It
+     * revokes the previous link and increments the account's version. The pool stores only a hash of the secret.
+     */
+    public CompletableFuture<String> newWatcherSecret(String name) {
+        String secret = WatcherAction.newSecret();
+        return accounts.apply(new WatcherAction(name, WatcherAction.hash(secret)))
+                .thenApply(stored -> secret);
+    }
+
+    /** Revokes the account's watcher link, if it has one. */
+    public CompletableFuture<Account> revokeWatcher(String name) {
+        return accounts.apply(new WatcherAction(name, "")).thenApply(RegisteredAccount::settings);
+    }
+
+    /** Returns the account that a watcher secret may read; empty if the secret is unknown or revoked. */
+    public Optional<Account> watchedBy(String secret) {
+        return Optional.ofNullable(accounts.customers().findByWatcher(WatcherAction.hash(secret)))
+                .map(RegisteredAccount::settings);
+    }
+
+    /**
+     * Lets the pool pay named accounts again after a restore. First repeat the account changes that the backup lacks: it
+     * may list an address that has since been replaced.
+     *
+     * @return whether their payouts were suspended
+     */
+    public CompletableFuture<Boolean> resumeTransfers() {
+        return accounts.apply(new ResumeTransfersAction());
+    }
+
+    /** Returns an account as the journal stores it. */
+    @Internal
+    public Optional<RegisteredAccount> registered(String name) {
+        return Optional.ofNullable(accounts.customers().find(name));
+    }
+}

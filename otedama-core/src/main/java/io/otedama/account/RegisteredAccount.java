@@ -1,0 +1,45 @@
+package io.otedama.account;
+
+import io.otedama.annotation.Internal;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An account as the journal stores it: its settings, and the state that the pool derives for it. Immutable.
+ *
+ * @param isAddress whether the account's name is an address of a mined chain
+ * @param addressChanges by upper-case ticker. An entry may outlive its delay
+ * @param watcherHash the hash of the watcher link's secret; empty if there is no link
+ */
+@Internal
+public record RegisteredAccount(
+        Account settings, boolean isAddress, Map<String, AddressChange> addressChanges, String watcherHash) {
+
+    /** Copies the map. */
+    public RegisteredAccount {
+        addressChanges = Map.copyOf(addressChanges);
+    }
+
+    public String name() {
+        return settings.name();
+    }
+
+    public long version() {
+        return settings.version();
+    }
+
+    /** Returns the change that delays payouts in this coin at the given time, if there is one. */
+    public Optional<AddressChange> pendingChange(String ticker, long nowMillis) {
+        return Optional.ofNullable(addressChanges.get(ticker.toUpperCase(Locale.ROOT)))
+                .filter(change -> change.isPending(nowMillis));
+    }
+
+    /** Returns the changes that delay payouts at the given time, by ticker. */
+    public Map<String, AddressChange> pendingChanges(long nowMillis) {
+        Map<String, AddressChange> pending = new HashMap<>(addressChanges);
+        pending.values().removeIf(change -> !change.isPending(nowMillis));
+        return Map.copyOf(pending);
+    }
+}

@@ -1,0 +1,95 @@
+package io.otedama.accounting;
+
+import io.otedama.account.RegisteredAccount;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.AccountRecord;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The registered accounts, as of the last record applied. Accounts are never removed. Only the ledger's thread changes
+ * them, but any thread may read them, so that logins and HTTP requests need not wait for the ledger.
+ */
+public final class Customers {
+    private final AccountTable accounts;
+    private final Map<String, RegisteredAccount> byName = new ConcurrentHashMap<>();
+
+    /** The same accounts in name order, for paging and for a deterministic ledger state. */
+    private final ConcurrentNavigableMap<String, RegisteredAccount> sorted = new ConcurrentSkipListMap<>();
+
+    private final Map<String, String> nameByWatcherHash = new ConcurrentHashMap<>();
+
+    Customers(AccountTable accounts) {
+        this.accounts = accounts;
+    }
+
+    /**
+     * Returns whether the account is newer than the stored one. Versions may skip, because the ledger of a coin that is
+     * added later starts with the current ones.
+     */
+    boolean isNewer(RegisteredAccount account) {
+        RegisteredAccount stored = byName.get(account.name());
+        return stored == null || account.version() > stored.version();
+    }
+
+    void put(RegisteredAccount account) {
+        if (!account.isAddress()) { // An address belongs in the ledger of its own chain only.
+            accounts.acquire(account.name());
+        }
+        RegisteredAccount replaced = byName.put(account.name(), account);
+        sorted.put(account.name(), account);
+        if (replaced != null && !replaced.watcherHash().equals(account.watcherHash())) {
+            nameByWatcherHash.remove(replaced.watcherHash());
+        }
+        if (!account.watcherHash().isEmpty()) {
+            nameByWatcherHash.put(account.watcherHash(), account.name());
+        }
+    }
+
+    /** Returns the record of a name or of a canonical address; null if there is none. */
+    public @Nullable RegisteredAccount find(String name) {
+        return byName.get(name);
+    }
+
+    /** Returns whether this is a registered name, as opposed to an address or a name that only the ledger knows. */
+    public boolean isRegisteredName(String name) {
+        RegisteredAccount account = byName.get(name);
+        return account != null && !account.isAddress();
+    }
+
+    /** Returns the account whose watcher secret has this hash; null if there is none. */
+    public @Nullable RegisteredAccount findByWatcher(String watcherHash) {
+        String name = nameByWatcherHash.get(watcherHash);
+        return name == null ? null : byName.get(name);
+    }
+
+    /** Returns a live view of all accounts, in name order. */
+    public Collection<RegisteredAccount> all() {
+        return Collections.unmodifiableCollection(sorted.values());
+    }
+
+    /** Returns up to {@code limit} accounts whose names follow {@code after}, in name order. */
+    public List<RegisteredAccount> page(String after, int limit) {
+        return sorted.tailMap(after, false).values().stream().limit(limit).toList();
+    }
+
+    public int size() {
+        return byName.size();
+    }
+
+    void write(StateWriter out) {
+        out.putAll(sorted.values(), account -> out.putBytes(AccountRecord.encodeBody(account)));
+    }
+
+    void read(StateReader in) {
+        in.getList(() -> AccountRecord.decodeBody(in.getBytes())).forEach(this::put);
+    }
+}

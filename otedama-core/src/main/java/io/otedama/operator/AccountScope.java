@@ -1,0 +1,40 @@
+package io.otedama.operator;
+
+import io.otedama.chain.Network;
+import io.otedama.pipeline.BooksGate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The part of a pool's configuration against which customer accounts are checked. An account spans all coins.
+ *
+ * @param coins the primary coin, then the merge-mined coins
+ * @param addressDelay how long a change of payout addresses suspends that coin's payouts for the account
+ */
+public record AccountScope(List<Coin> coins, Duration addressDelay) {
+    /** The default of {@link #addressDelay}. */
+    public static final Duration DEFAULT_ADDRESS_DELAY = Duration.ofDays(2);
+
+    /**
+     * One mined coin.
+     *
+     * @param poolAddresses the pool's own address and those that upstreams pay to, in any spelling
+     */
+    public record Coin(Network chain, BooksGate gate, boolean hasWallet, Set<String> poolAddresses) {
+        String ticker() {
+            return chain.rules().ticker();
+        }
+    }
+
+    Optional<Coin> coin(String ticker) {
+        return coins.stream()
+                .filter(coin -> coin.ticker().equalsIgnoreCase(ticker))
+                .findFirst();
+    }
+
+    List<String> tickers() {
+        return coins.stream().map(Coin::ticker).toList();
+    }
+}

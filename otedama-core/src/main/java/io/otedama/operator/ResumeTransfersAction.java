@@ -1,0 +1,31 @@
+package io.otedama.operator;
+
+import io.otedama.spi.PaymentNoteRecord;
+
+/**
+ * Lets the pool pay named accounts again after a restore, in every coin. Run it on the primary coin's ledger. Its report
+ * is whether transfers were suspended.
+ */
+public record ResumeTransfersAction() implements OperatorAction<Boolean> {
+    @Override
+    public Boolean preview(CoinLedger ledger) {
+        return ledger.accountScope().coins().stream().anyMatch(ResumeTransfersAction::isSuspended);
+    }
+
+    @Override
+    public Boolean apply(CoinLedger ledger) {
+        boolean wasSuspended = false;
+        for (AccountScope.Coin coin : ledger.accountScope().coins()) {
+            if (isSuspended(coin)) {
+                coin.gate()
+                        .write(PaymentNoteRecord.transfersResumed(ledger.clock().epochMillis()));
+                wasSuspended = true;
+            }
+        }
+        return wasSuspended;
+    }
+
+    private static boolean isSuspended(AccountScope.Coin coin) {
+        return coin.gate().ask(accounting -> accounting.transfers().isSuspended());
+    }
+}

@@ -1,0 +1,71 @@
+package io.otedama.operator;
+
+import io.otedama.account.RegisteredAccount;
+import io.otedama.account.Settlement;
+import io.otedama.accounting.Accounting;
+import io.otedama.error.PoolException;
+import io.otedama.internal.ConfigChecks;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.SettlementRecord;
+import java.time.Instant;
+
+/**
+ * Records that the application has credited a named account in its own ledger. Run it on the ledger of that coin.
+ *
+ * @param total the total ever settled, in base units, so that a repeated call moves nothing
+ */
+public record SettlementAction(String account, long total) implements OperatorAction<Settlement> {
+    /** Validates the total. */
+    public SettlementAction {
+        new ConfigChecks("").atLeast("total", total, 0).throwIfAny();
+    }
+
+    @Override
+    public Settlement preview(CoinLedger ledger) {
+        return plan(ledger, ledger.namedAccount(account));
+    }
+
+    @Override
+    public Settlement apply(CoinLedger ledger) {
+        RegisteredAccount customer = ledger.namedAccount(account);
+        Settlement plan = plan(ledger, customer);
+        if (plan.amount() > 0) {
+            ledger.write(SettlementRecord.of(ledger.clock().epochMillis(), account, customer.version(), total));
+        }
+        return plan;
+    }
+
+    private Settlement plan(CoinLedger ledger, RegisteredAccount customer) {
+        String ticker = ledger.chain().rules().ticker();
+        Settlement plan = ledger.gate().ask(accounting -> effect(accounting, ticker));
+        if (plan.amount() == 0) {
+            return plan;
+        }
+        requireSettleable(customer, ticker, ledger.clock().epochMillis());
+        if (plan.payable() < 0) {
+            throw new PoolException("a total of " + total + " settles " + plan.amount() + " more base units, but "
+                    + account + " has only " + (plan.payable() + plan.amount()) + " payable. Use a total of at most "
+                    + (total + plan.payable()));
+        }
+        return plan;
+    }
+
+    private Settlement effect(Accounting accounting, String ticker) {
+        int number = accounting.accounts().find(account);
+        long settled = accounting.transfers().totals(number).settled();
+        long amount = Math.max(0, total - settled);
+        long payable = accounting.ledger().balance(number, Bucket.PAYABLE);
+        return new Settlement(account, ticker, amount, settled + amount, payable - amount);
+    }
+
+    private void requireSettleable(RegisteredAccount customer, String ticker, long nowMillis) {
+        if (!customer.settings().payout(ticker).payTo().isEmpty()) {
+            throw new PoolException(account + " has payout addresses for " + ticker
+                    + ", so the pool pays it. Remove them before you settle it in your application");
+        }
+        customer.pendingChange(ticker, nowMillis).ifPresent(change -> {
+            throw new PoolException("the payout addresses of " + account + " were changed recently. Settle it after "
+                    + Instant.ofEpochMilli(change.effectiveMillis()));
+        });
+    }
+}

@@ -1,0 +1,63 @@
+package io.otedama.spi;
+
+import io.otedama.annotation.Internal;
+import io.otedama.internal.LittleEndian;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * A journal record that moves payable balance from a named account to the accounts of its payout addresses, which the
+ * wallet then pays.
+ *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}, without padding. A text is stored as a
+ * 2-byte length followed by that many ASCII characters.
+ *
+ * <pre>
+ * bytes   field
+ * 8       version of the account from which the amounts were computed
+ * text    name of the account
+ * 4       number of addresses; for each: the address (text) and its amount (8 bytes)
+ * </pre>
+ */
+@Internal
+public final class TransferRecord extends RecordView {
+    private static final int NAME_OFFSET = 32;
+
+    public TransferRecord() {}
+
+    /**
+     * Creates a record in a buffer of its own.
+     *
+     * @param amounts base units by canonical address
+     */
+    public static TransferRecord of(long epochMillis, String account, long version, Map<String, Long> amounts) {
+        RecordBody.Writer out = new RecordBody.Writer().putLong(version).putText(account);
+        out.putInt(amounts.size());
+        amounts.forEach((address, amount) -> out.putText(address).putLong(amount));
+        byte[] body = out.toBytes();
+        ByteBuffer bytes = LittleEndian.bytes(HEADER_BYTES + body.length);
+        TransferRecord record = new TransferRecord();
+        record.begin(bytes, RecordType.TRANSFER, bytes.capacity(), epochMillis);
+        bytes.put(HEADER_BYTES, body);
+        return record;
+    }
+
+    public long version() {
+        return buffer.getLong(offset + HEADER_BYTES);
+    }
+
+    public String account() {
+        return text(NAME_OFFSET);
+    }
+
+    /** Returns the base units by address, in the stored order. */
+    public Map<String, Long> amounts() {
+        RecordBody.Reader in = new RecordBody.Reader(buffer, offset + NAME_OFFSET + textBytesAt(NAME_OFFSET));
+        Map<String, Long> amounts = new LinkedHashMap<>();
+        for (int i = in.getInt(); i > 0; i--) {
+            amounts.put(in.getText(), in.getLong());
+        }
+        return amounts;
+    }
+}
