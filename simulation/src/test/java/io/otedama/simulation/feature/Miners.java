@@ -1,9 +1,13 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.chain.Difficulty;
 import io.otedama.simulation.world.Choices;
+import io.otedama.simulation.world.Difficulties;
 import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.Miner;
 import io.otedama.simulation.world.World;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -16,6 +20,11 @@ public final class Miners implements Feature {
 
     /** About an eighth of the network, so that the pool finds a block in little more than an hour. */
     private static final int HASHES_PER_STEP = 256;
+
+    private static final long FLOOR_WORK = 4 * EASIEST_SHARE_WORK;
+
+    /** Detection takes about 15 shares, and the miner with a floor finds two in a step. */
+    private static final int FLOOR_DETECTION_STEPS = 3 * World.STEPS_PER_HOUR;
 
     @Override
     public void install(World world) {
@@ -30,8 +39,9 @@ public final class Miners implements Feature {
         if (choices.chance("dustMiner", 50)) {
             add(world, new Miner("dust-miner", 1, 0, 0, false, 80));
         }
-        if (choices.chance("hardwareFloor", 30)) {
-            add(world, new Miner("floor-miner", HASHES_PER_STEP / 2, 4 * EASIEST_SHARE_WORK, 0, false, 0));
+        boolean hasHardwareFloor = choices.chance("hardwareFloor", 30);
+        if (hasHardwareFloor) {
+            add(world, new Miner("floor-miner", HASHES_PER_STEP / 2, FLOOR_WORK, 0, false, 0));
         }
         if (choices.chance("declaredMinimum", 30)) {
             add(world, new Miner("rented-miner", HASHES_PER_STEP / 2, 0, 4 * EASIEST_SHARE_WORK, false, 0));
@@ -41,7 +51,23 @@ public final class Miners implements Feature {
             world.fleet().setHashratePercent(fault.nextBoolean() ? 10 : 400);
             world.after(fault.nextInt(3, 18), () -> world.fleet().setHashratePercent(100));
         });
-        world.addFault("reconnect", fault -> world.fleet().disconnect());
+        world.addFault("reconnect", fault -> {
+            world.fleet().disconnect();
+            if (hasHardwareFloor) { // Each connection starts the detection of a floor anew.
+                world.excuses().allow("^outcomes/credit.*far above their assigned difficulty", FLOOR_DETECTION_STEPS);
+            }
+        });
+        world.operator()
+                .on("^Give the workers that the detail names a difficulty", issue -> pinDifficulty(world, issue));
+    }
+
+    private static void pinDifficulty(World world, Issue issue) {
+        String workers = issue.detail().replaceFirst(".*affected workers: ", "");
+        Difficulty floor = Difficulty.of(new BigDecimal(Difficulties.ofWork(FLOOR_WORK)));
+        for (String worker : workers.split(", ", -1)) {
+            boolean isKnown = world.host().pool().control().orElseThrow().fixDifficulty(worker, floor);
+            world.note("the operator pins the difficulty of " + worker + (isKnown ? "" : ", which is unknown"));
+        }
     }
 
     private static void add(World world, Miner miner) {
