@@ -1,9 +1,11 @@
 package io.otedama;
 
 import io.otedama.account.Account;
+import io.otedama.account.AccountPolicy;
 import io.otedama.account.AddressChange;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Settlement;
+import io.otedama.accounting.Customers;
 import io.otedama.annotation.Internal;
 import io.otedama.engine.PoolAccounts;
 import io.otedama.operator.PutAccountsAction;
@@ -35,6 +37,11 @@ public final class Accounts {
 
     Accounts(PoolAccounts accounts) {
         this.accounts = accounts;
+    }
+
+    /** Returns the pool's settings for accounts, such as whether miners may log in with their names. */
+    public AccountPolicy policy() {
+        return accounts.policy();
     }
 
     /** Returns the account with this name or canonical address; empty if it is not registered. */
@@ -138,6 +145,12 @@ public final class Accounts {
      */
     public CompletableFuture<Boolean> resumeTransfers() {
         return accounts.apply(new ResumeTransfersAction());
+    }
+
+    /** Returns a live view of the accounts as the journal stores them. */
+    @Internal
+    public Customers customers() {
+        return accounts.customers();
     }
 
     /** Returns an account as the journal stores it. */

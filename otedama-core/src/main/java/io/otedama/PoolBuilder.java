@@ -1,5 +1,6 @@
 package io.otedama;
 
+import io.otedama.account.AccountPolicy;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.engine.PoolLifecycle;
@@ -340,6 +341,14 @@ public final class PoolBuilder {
      */
     public PoolBuilder name(String poolName) {
         return set(draft -> draft.name = poolName);
+    }
+
+    /**
+     * Sets whether miners log in with addresses or with the names of {@linkplain Pool#accounts() customer accounts}, and
+     * the other settings for such accounts. The default is {@link AccountPolicy#defaults}.
+     */
+    public PoolBuilder accounts(AccountPolicy policy) {
+        return config(setup.config.withAccounts(policy));
     }
 
     /** Sets who may mine. By default anyone may; with a {@link #payout} scheme, the user name must be an address. */

@@ -1,5 +1,6 @@
 package io.otedama;
 
+import io.otedama.account.AccountPolicy;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param maturity the confirmations at which a block is mature, or null for the chain's default
  * @param keepsRewards confirms that {@code payout} is null on purpose, although an earlier scheme may have unpaid work
  * @param manualPayments declares that the operator pays the balances of every coin that has no wallet
+ * @param accounts the settings for customer accounts
  */
 public record PoolConfig(
         String name,
@@ -58,7 +60,8 @@ public record PoolConfig(
         GuardConfig guard,
         PipelineConfig pipeline,
         boolean keepsRewards,
-        boolean manualPayments) {
+        boolean manualPayments,
+        AccountPolicy accounts) {
     /**
      * The settings of a merge-mined coin that validation needs.
      *
@@ -74,6 +77,43 @@ public record PoolConfig(
         Objects.requireNonNull(workTimeout, "workTimeout");
         Objects.requireNonNull(guard, "guard");
         Objects.requireNonNull(pipeline, "pipeline");
+        Objects.requireNonNull(accounts, "accounts");
+    }
+
+    /** Creates settings with the default {@code accounts}. */
+    public PoolConfig(
+            String name,
+            @Nullable String payoutAddress,
+            @Nullable ProofOfWork algorithm,
+            boolean strictAlgorithm,
+            @Nullable PayoutTerms payout,
+            String coinbaseTag,
+            Duration startTimeout,
+            Duration workTimeout,
+            @Nullable Integer maturity,
+            int versionMask,
+            int maxWorkers,
+            GuardConfig guard,
+            PipelineConfig pipeline,
+            boolean keepsRewards,
+            boolean manualPayments) {
+        this(
+                name,
+                payoutAddress,
+                algorithm,
+                strictAlgorithm,
+                payout,
+                coinbaseTag,
+                startTimeout,
+                workTimeout,
+                maturity,
+                versionMask,
+                maxWorkers,
+                guard,
+                pipeline,
+                keepsRewards,
+                manualPayments,
+                AccountPolicy.defaults());
     }
 
     /** Creates settings with {@code keepsRewards} and {@code manualPayments} off. */
@@ -165,6 +205,11 @@ public record PoolConfig(
         return with(draft -> draft.maturity = maturity);
     }
 
+    /** Returns a copy with other settings for customer accounts. */
+    public PoolConfig withAccounts(AccountPolicy accounts) {
+        return with(draft -> draft.accounts = accounts);
+    }
+
     PoolConfig with(Consumer<Draft> change) {
         Draft draft = new Draft();
         change.accept(draft);
@@ -183,7 +228,8 @@ public record PoolConfig(
                 draft.guard,
                 draft.pipeline,
                 draft.keepsRewards,
-                draft.manualPayments);
+                draft.manualPayments,
+                draft.accounts);
     }
 
     /** A mutable copy of the components, used while one of them is changed. */
@@ -214,6 +260,7 @@ public record PoolConfig(
         PipelineConfig pipeline = pipeline();
         boolean keepsRewards = keepsRewards();
         boolean manualPayments = manualPayments();
+        AccountPolicy accounts = accounts();
     }
 
     /**
@@ -236,6 +283,7 @@ public record PoolConfig(
             checks.addAll(payout.problems());
         }
         checkWallet(checks, "wallet", hasWallet);
+        checkAccounts(checks);
         checkMerged(checks, merged);
         if (chain != null) {
             checkChain(checks, chain, merged);
@@ -249,13 +297,37 @@ public record PoolConfig(
      * @param chain the chain that the pool mines
      */
     public List<ConfigProblem> warnings(Network chain, List<Merged> merged) {
-        return merged.stream()
+        List<ConfigProblem> warnings = new ArrayList<>();
+        merged.stream()
                 .filter(coin -> coin.chain.id().equals(chain.id()))
                 .map(coin -> new ConfigProblem(
                         coin.key,
                         "is " + chain.name() + ", the pool's own chain, which cannot be merge-mined with itself",
                         "Remove this entry, or point nodes at the parent chain"))
-                .toList();
+                .forEach(warnings::add);
+        if (accounts.logins().acceptsNames() && payout == null && !keepsRewards) {
+            warnings.add(new ConfigProblem(
+                    "accounts.logins",
+                    "accepts named accounts, but they earn nothing because no payout scheme is set",
+                    "Set payout to a payout scheme, or to none if every reward is to stay with the pool's address"));
+        }
+        return List.copyOf(warnings);
+    }
+
+    private void checkAccounts(ConfigChecks checks) {
+        checks.addAll(accounts.problems());
+        if (accounts.logins().acceptsNames() && payout != null && paysFinderInCoinbase(payout)) {
+            checks.add(
+                    "accounts.logins",
+                    "accepts named accounts, but " + payout.scheme()
+                            + " pays the finder in the coinbase, which can only pay an address",
+                    "Pay from the wallet instead, as with " + payout.scheme() + ":direct=no, or use addresses");
+        }
+    }
+
+    private static boolean paysFinderInCoinbase(PayoutTerms terms) {
+        return terms.problems().isEmpty()
+                && new PayoutTerms(terms.scheme(), terms.parameters(), 0, 0, "").paysFinderInFull();
     }
 
     private boolean needsAddress(boolean hasWallet) {

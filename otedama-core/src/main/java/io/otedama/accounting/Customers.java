@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.account.AccountDirectory;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.StateReader;
@@ -12,13 +13,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The registered accounts, as of the last record applied. Accounts are never removed. Only the ledger's thread changes
  * them, but any thread may read them, so that logins and HTTP requests need not wait for the ledger.
  */
-public final class Customers {
+public final class Customers implements AccountDirectory {
     private final AccountTable accounts;
     private final Map<String, RegisteredAccount> byName = new ConcurrentHashMap<>();
 
@@ -26,6 +28,8 @@ public final class Customers {
     private final ConcurrentNavigableMap<String, RegisteredAccount> sorted = new ConcurrentSkipListMap<>();
 
     private final Map<String, String> nameByWatcherHash = new ConcurrentHashMap<>();
+
+    private final AtomicLong revision = new AtomicLong();
 
     Customers(AccountTable accounts) {
         this.accounts = accounts;
@@ -52,17 +56,17 @@ public final class Customers {
         if (!account.watcherHash().isEmpty()) {
             nameByWatcherHash.put(account.watcherHash(), account.name());
         }
+        revision.incrementAndGet();
     }
 
-    /** Returns the record of a name or of a canonical address; null if there is none. */
+    @Override
     public @Nullable RegisteredAccount find(String name) {
         return byName.get(name);
     }
 
-    /** Returns whether this is a registered name, as opposed to an address or a name that only the ledger knows. */
-    public boolean isRegisteredName(String name) {
-        RegisteredAccount account = byName.get(name);
-        return account != null && !account.isAddress();
+    @Override
+    public long revision() {
+        return revision.get();
     }
 
     /** Returns the account whose watcher secret has this hash; null if there is none. */

@@ -17,7 +17,7 @@ import io.otedama.spi.WorkerRecord;
  *   BOOT, JOB        unchanged, so a payout window is as long as the pool's own
  *   ACCOUNT          unchanged, because an account spans all coins
  *   SHARE            unchanged, but never marked as a block
- *   WORKER           with the address that the worker named for this chain, if any
+ *   WORKER           with its registered name, or else the address that it named for this chain, if any
  *   MERGED           the wrapped record, if it belongs to this chain
  *   everything else  a MERGED record, which the ledger skips
  * </pre>
@@ -54,13 +54,13 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
 
     private RecordView worker(RecordView record) {
         WorkerRecord worker = (WorkerRecord) new WorkerRecord().wrap(record);
-        String account = MergedName.account(worker.workerName(), ticker);
+        String account = worker.isRegistered() ? worker.account() : MergedName.account(worker.workerName(), ticker);
         if (account.isEmpty()) {
             return foreign(record);
         }
 
-        WorkerRecord translated =
-                WorkerRecord.of(worker.epochMillis(), worker.workerId(), worker.workerName(), account);
+        WorkerRecord translated = WorkerRecord.of(
+                worker.epochMillis(), worker.workerId(), worker.workerName(), account, worker.isRegistered());
         translated.assignSequence(worker.sequence());
         return translated;
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
 
 /**
  * Maps worker ids to the accounts that their shares are credited to. An unknown id maps to the pool's account. Entries
@@ -19,6 +20,7 @@ public final class WorkerAccounts implements ShareOwners {
     private final AccountTable accounts;
     private final Int2IntHashMap accountById = new Int2IntHashMap(-1);
     private final Int2ObjectHashMap<String> names = new Int2ObjectHashMap<>();
+    private final IntHashSet registered = new IntHashSet();
     private final WorkerRecord record = new WorkerRecord();
 
     WorkerAccounts(AccountTable accounts) {
@@ -32,6 +34,9 @@ public final class WorkerAccounts implements ShareOwners {
         // Payout windows rely on a worker id never changing its account.
         if (!accountById.containsKey(record.workerId())) {
             accountById.put(record.workerId(), accounts.acquire(record.account()));
+            if (record.isRegistered()) {
+                registered.add(record.workerId());
+            }
         }
     }
 
@@ -46,20 +51,32 @@ public final class WorkerAccounts implements ShareOwners {
         return names.getOrDefault(workerId, "");
     }
 
+    /** Returns whether the worker mines for a registered name; see {@link WorkerRecord#isRegistered()}. */
+    public boolean isRegistered(int workerId) {
+        return registered.contains(workerId);
+    }
+
     /** Returns a copy of the names by worker id, in ascending order. */
     public Map<Integer, String> names() {
         return new TreeMap<>(names);
     }
 
+    /** The account of a registered name is stored as its complement, so that a state without any keeps its bytes. */
     void write(StateWriter out) {
-        out.putAll(names(), (id, name) -> out.putInt(id).putText(name).putInt(account(id)));
+        out.putAll(
+                names(),
+                (id, name) -> out.putInt(id).putText(name).putInt(isRegistered(id) ? ~account(id) : account(id)));
     }
 
     void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
             int id = in.getInt();
             names.put(id, in.getText());
-            accountById.put(id, in.getInt());
+            int stored = in.getInt();
+            accountById.put(id, stored < 0 ? ~stored : stored);
+            if (stored < 0) {
+                registered.add(id);
+            }
         }
     }
 }

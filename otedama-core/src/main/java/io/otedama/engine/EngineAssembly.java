@@ -164,7 +164,8 @@ final class EngineAssembly {
         health.start(errors);
         outcomes.start(accounting, sources, health, meters, errors);
         startPayouts(accounting);
-        PoolAccounts accounts = new PoolAccounts(accounting.coins(), accounting.customers(), settings.clock);
+        PoolAccounts accounts = new PoolAccounts(
+                accounting.coins(), accounting.customers(), settings.config.accounts(), settings.clock);
         shutdown.add(Phase.STOP_PAYOUTS, accounts);
         return new RunningPool(
                 accounting.coins(),
@@ -294,7 +295,8 @@ final class EngineAssembly {
                 settings.config.versionMask() & rollable,
                 settings.extranonce.extranonce1Size(),
                 settings.extranonce.extranonce2Size(),
-                coinbases.decorate(settings.authenticator(mining.chain(), errors)),
+                coinbases.decorate(settings.authenticator(
+                        mining.chain(), mining.accounting().customers(), errors)),
                 coinbases.splits().perOwner(),
                 workers,
                 settings.clock,

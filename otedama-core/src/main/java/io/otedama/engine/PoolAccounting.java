@@ -98,6 +98,7 @@ final class PoolAccounting {
         this.events = events;
         this.errors = errors;
         this.accounting = new Accounting(settings.journal);
+        workers.useAccounts(accounting.customers());
         PipelineConfig sizes = settings.config.pipeline();
         this.filter = new DuplicateFilter(sizes.duplicateCapacity(), sizes.maxSharesPerBlock());
         filter.reserve(Runtime.getRuntime().maxMemory() / 2);
@@ -154,7 +155,7 @@ final class PoolAccounting {
                     mergedCoins().get(i).accounting(),
                     Set.of(settings.merged.get(i).address())));
         }
-        return new AccountScope(scopes, AccountScope.DEFAULT_ADDRESS_DELAY);
+        return new AccountScope(scopes, settings.config.accounts().addressDelay());
     }
 
     private static AccountScope.Coin scopeOf(CoinAccounting coin, Set<String> poolAddresses) {

@@ -1,5 +1,6 @@
 package io.otedama.engine;
 
+import io.otedama.account.AccountPolicy;
 import io.otedama.accounting.Customers;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -21,18 +22,24 @@ public final class PoolAccounts implements AutoCloseable {
     private final ExecutorService executor = Threads.pool("otedama-accounts", 1, MAX_WAITING);
     private final List<RunningCoin> coins;
     private final Customers customers;
+    private final AccountPolicy policy;
     private final PoolClock clock;
 
     private volatile boolean isClosed;
 
-    PoolAccounts(List<RunningCoin> coins, Customers customers, PoolClock clock) {
+    PoolAccounts(List<RunningCoin> coins, Customers customers, AccountPolicy policy, PoolClock clock) {
         this.coins = coins;
         this.customers = customers;
+        this.policy = policy;
         this.clock = clock;
     }
 
     public Customers customers() {
         return customers;
+    }
+
+    public AccountPolicy policy() {
+        return policy;
     }
 
     public PoolClock clock() {

@@ -2,6 +2,8 @@ package io.otedama.engine;
 
 import io.otedama.MergedCoin;
 import io.otedama.PoolConfig;
+import io.otedama.account.AccountDirectory;
+import io.otedama.account.Logins;
 import io.otedama.chain.Address;
 import io.otedama.chain.Chains;
 import io.otedama.chain.Difficulty;
@@ -15,7 +17,9 @@ import io.otedama.family.CoinFamilies;
 import io.otedama.family.CoinFamily;
 import io.otedama.host.HostAuthenticator;
 import io.otedama.host.LoggedErrors;
+import io.otedama.host.NameAuthenticator;
 import io.otedama.host.OwnAccounts;
+import io.otedama.host.RegisteredOwners;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.SafeClose;
 import io.otedama.job.ExtranonceLayout;
@@ -250,11 +254,8 @@ public final class PoolSetup implements Cloneable {
     }
 
     /** Builds the chain of checks that decides who may log in. */
-    MinerAuthenticator authenticator(Network chain, ErrorHandler errors) {
-        MinerAuthenticator primary = authenticator;
-        if (primary == null) {
-            primary = config.payout() == null ? MinerAuthenticator.everybody() : new AddressAuthenticator(chain);
-        }
+    MinerAuthenticator authenticator(Network chain, AccountDirectory accounts, ErrorHandler errors) {
+        MinerAuthenticator primary = primaryAuthenticator(chain, accounts);
         Map<String, Network> chains = new LinkedHashMap<>();
         merged.forEach(coin -> chains.put(coin.ticker(), coin.chain()));
         boolean isCustom = authenticator != null; // an application's authenticator may parse the password itself
@@ -263,6 +264,20 @@ public final class PoolSetup implements Cloneable {
         MinerAuthenticator checked = new HostAuthenticator(
                 config.payout() == null ? all : new OwnAccounts(all, upstreams.earningsAccounts()), errors);
         return minerPassword == null ? checked : minerPassword.protect(checked);
+    }
+
+    /** Returns the check that finds a login's account on the primary chain. */
+    private MinerAuthenticator primaryAuthenticator(Network chain, AccountDirectory accounts) {
+        Logins logins = config.accounts().logins();
+        if (authenticator != null) {
+            return new RegisteredOwners(authenticator, accounts, logins);
+        }
+        if (logins.acceptsNames()) {
+            return new NameAuthenticator(accounts, chain, logins);
+        }
+        return config.payout() == null
+                ? new RegisteredOwners(MinerAuthenticator.everybody(), accounts, logins)
+                : new AddressAuthenticator(chain);
     }
 
     /** Returns the output script of the pool's own address. */

@@ -91,10 +91,14 @@ public final class JournalReplay {
     }
 
     private void restoreWorkers() {
-        accounting.workers().names().forEach((id, name) -> byId.put(id, workers.restore(id, name)));
+        accounting.workers().names().forEach((id, name) -> byId.put(id, restore(id, name)));
         for (int id : accounting.credits().workers()) {
             workers.reserve(id);
         }
+    }
+
+    private Worker restore(int id, String name) {
+        return workers.restore(id, name, accounting.workers().isRegistered(id));
     }
 
     /**
@@ -135,7 +139,7 @@ public final class JournalReplay {
             }
             case WORKER -> {
                 workerRecord.wrap(record);
-                byId.computeIfAbsent(workerRecord.workerId(), id -> workers.restore(id, workerRecord.workerName()));
+                byId.computeIfAbsent(workerRecord.workerId(), id -> restore(id, workerRecord.workerName()));
             }
             case JOB -> {
                 job.wrap(record);

@@ -22,7 +22,6 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
-import io.otedama.spi.WorkerRecord;
 import java.util.Set;
 
 /**
@@ -137,9 +136,7 @@ final class JournalStage implements Stage {
                     "internal error: cannot journal an accepted share without worker, target or job");
         }
         if (!worker.isJournaled()) {
-            RecordView registration = new WorkerRecord()
-                    .encode(LittleEndian.bytes(512), batchMillis, worker.id(), worker.name(), worker.account());
-            appendBefore(event, registration);
+            appendBefore(event, worker.toRecord(batchMillis));
             worker.markJournaled(true);
         }
         RecordView best = bestShares.of(worker, event.candidate, batchMillis);

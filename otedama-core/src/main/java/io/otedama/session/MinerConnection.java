@@ -17,6 +17,14 @@ public interface MinerConnection {
     /** Signals that all verdicts of this batch have been delivered to this connection, which should now flush once. */
     void onVerdictsDelivered();
 
+    /**
+     * Closes the connection because a login on it is no longer valid, as when its account was closed. Called from {@link
+     * MinerSession#onTick}. By default the miner stays connected.
+     *
+     * @param reason a message for the miner
+     */
+    default void onLoginRevoked(String reason) {}
+
     /** Returns the miner's IP address as text, or an empty string if it is unknown. */
     default String remoteAddress() {
         return "";

@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.account.AccountDirectory;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
@@ -19,6 +20,7 @@ import io.otedama.spi.Owner;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +63,9 @@ public final class MinerSession {
 
     /** The number of the latest job that told the miner to discard its earlier work. */
     private volatile long firstCurrentJob = -1;
+
+    /** The revision of the registered accounts against which the logins were last checked. */
+    private long checkedRevision;
 
     private boolean parked;
     private boolean delivering;
@@ -437,12 +442,42 @@ public final class MinerSession {
         return difficulty.isPending();
     }
 
-    /** Lets vardiff lower the difficulty of an idle session. Call at least every 5 seconds. */
+    /**
+     * Lets vardiff lower the difficulty of an idle session, and revokes the logins of closed accounts. Call at least
+     * every 5 seconds.
+     */
     public void onTick() {
         difficulty.onTick();
         if (provenMinimum != null) {
             provenMinimum.onTick(terms.clock().nanoTime());
         }
+        recheckLogins();
+    }
+
+    private void recheckLogins() {
+        AccountDirectory accounts = terms.workers().accounts();
+        long revision = accounts.revision();
+        if (revision != checkedRevision) {
+            checkedRevision = revision;
+            workers.values().stream()
+                    .flatMap(worker -> revocationOf(worker, accounts).stream())
+                    .findFirst()
+                    .ifPresent(connection::onLoginRevoked);
+        }
+    }
+
+    /** A login from before its name was registered must end too: its merged-mining addresses are still credited. */
+    private static Optional<String> revocationOf(Worker worker, AccountDirectory accounts) {
+        String account = worker.account();
+        if (!accounts.isRegisteredName(account)) {
+            return Optional.empty();
+        }
+        if (!accounts.isOpenName(account)) {
+            return Optional.of("account " + account + " was closed");
+        }
+        return worker.isRegistered()
+                ? Optional.empty()
+                : Optional.of("account " + account + " was registered; log in again");
     }
 
     /**

@@ -6,6 +6,7 @@ import io.otedama.metrics.WorkerStatistics;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.Owner;
 import io.otedama.spi.SessionStore;
+import io.otedama.spi.WorkerRecord;
 import io.otedama.spi.WorkerState;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,6 +26,7 @@ public final class Worker {
 
     private final int id;
     private final String name;
+    private final boolean isRegistered;
     private final WorkerTable table;
 
     /**
@@ -46,7 +48,8 @@ public final class Worker {
     @Nullable
     WorkerState savedState;
 
-    Worker(int id, String name, Owner owner, WorkerTable table) {
+    Worker(int id, String name, Owner owner, boolean isRegistered, WorkerTable table) {
+        this.isRegistered = isRegistered;
         this.table = table;
         this.id = id;
         this.name = name;
@@ -71,6 +74,17 @@ public final class Worker {
     /** Returns the canonical account, as given by the authenticator, that the work is credited to. */
     public String account() {
         return owner.account();
+    }
+
+    /** Returns whether the account was a registered name at the login, so that the worker earns every coin for it. */
+    public boolean isRegistered() {
+        return isRegistered;
+    }
+
+    /** Returns the journal record that introduces this worker. */
+    @Internal
+    public WorkerRecord toRecord(long epochMillis) {
+        return WorkerRecord.of(epochMillis, id, name, account(), isRegistered);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.account.AccountDirectory;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import io.otedama.spi.MergedName;
@@ -41,6 +42,7 @@ public final class WorkerTable {
     private long lastFailedScanMillis = -SCAN_INTERVAL_MS;
     private volatile LoginObserver logins = LoginObserver.NONE;
     private volatile SessionEvents events = SessionEvents.NONE;
+    private volatile AccountDirectory accounts = AccountDirectory.EMPTY;
 
     /**
      * Creates an empty table.
@@ -58,14 +60,15 @@ public final class WorkerTable {
      * @return null if the table is full
      */
     public @Nullable Worker acquire(String name, Owner owner) {
+        boolean isRegistered = accounts.isRegisteredName(owner.account());
         return byName.compute(name, (key, existing) -> {
-            Worker worker = existing == null || belongsToOtherAccount(existing, owner) ? null : existing;
+            Worker worker = existing == null || needsNewId(existing, owner, isRegistered) ? null : existing;
             if (worker == null) {
                 // An overflowed counter means that the ids are exhausted; they are never reused.
                 if ((existing == null && byName.size() >= maxWorkers) || nextId.get() < 0) {
                     return null;
                 }
-                worker = new Worker(nextId.getAndIncrement(), key, owner, this);
+                worker = new Worker(nextId.getAndIncrement(), key, owner, isRegistered, this);
                 worker.fixDifficulty(fixedDifficulties.get(worker.displayName()));
                 SavedState saved = savedStates.get(key);
                 if (saved != null) {
@@ -79,12 +82,13 @@ public final class WorkerTable {
     }
 
     /**
-     * Returns whether the worker belongs to another account. The ledger ties an id to one account permanently, so a
-     * name needs a new id when its owner changes.
+     * Returns whether the worker's shares are credited differently from those of a new login. The ledgers tie an id to
+     * its accounts permanently, so a name needs a new id when its owner changes or becomes a registered name.
      */
-    private static boolean belongsToOtherAccount(Worker existing, Owner owner) {
-        return (existing.isJournaled() || existing.isInUse())
-                && !existing.account().equals(owner.account());
+    private static boolean needsNewId(Worker existing, Owner owner, boolean isRegistered) {
+        return existing.isRegistered() != isRegistered
+                || ((existing.isJournaled() || existing.isInUse())
+                        && !existing.account().equals(owner.account()));
     }
 
     /**
@@ -120,6 +124,15 @@ public final class WorkerTable {
     /** Sets where logins and disconnects are published. Called before the pool starts. */
     public void publishTo(SessionEvents destination) {
         events = destination;
+    }
+
+    /** Sets where registered accounts are looked up. Called before the pool starts. */
+    public void useAccounts(AccountDirectory directory) {
+        accounts = directory;
+    }
+
+    AccountDirectory accounts() {
+        return accounts;
     }
 
     SessionEvents events() {
@@ -166,9 +179,14 @@ public final class WorkerTable {
                 (key, existing) -> existing.uses.get() <= 0 && !existing.isJournaled() ? null : existing);
     }
 
-    /** Restores a worker from the journal. Called before the pool starts. */
+    /** Restores a worker whose account is not a registered name. Called before the pool starts. */
     public Worker restore(int id, String name) {
-        Worker worker = new Worker(id, name, Owner.of(MinerAuthenticator.accountOf(name)), this);
+        return restore(id, name, false);
+    }
+
+    /** Restores a worker from the journal. Called before the pool starts. */
+    public Worker restore(int id, String name, boolean isRegistered) {
+        Worker worker = new Worker(id, name, Owner.of(MinerAuthenticator.accountOf(name)), isRegistered, this);
         worker.markJournaled(true);
         reserve(id);
         byName.put(name, worker);

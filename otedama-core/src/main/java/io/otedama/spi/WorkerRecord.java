@@ -15,10 +15,12 @@ import java.nio.ByteBuffer;
  * 24      4       worker id
  * 28      text    worker name (at most 255 characters)
  * next    text    account (at most 127 characters)
+ * next    0 or 1  the byte 1 if the account is a registered name; otherwise absent
  * </pre>
  */
 public final class WorkerRecord extends RecordView {
     private static final int NAME_OFFSET = 28;
+    private static final byte REGISTERED = 1;
 
     public WorkerRecord() {}
 
@@ -38,6 +40,33 @@ public final class WorkerRecord extends RecordView {
     public static WorkerRecord of(long epochMillis, int workerId, String name, String account) {
         ByteBuffer bytes = LittleEndian.bytes(NAME_OFFSET + textBytes(name) + textBytes(account));
         return new WorkerRecord().encode(bytes, epochMillis, workerId, name, account);
+    }
+
+    /**
+     * Encodes a record into a newly allocated buffer.
+     *
+     * @param isRegistered see {@link #isRegistered()}
+     */
+    public static WorkerRecord of(long epochMillis, int workerId, String name, String account, boolean isRegistered) {
+        if (!isRegistered) {
+            return of(epochMillis, workerId, name, account);
+        }
+        int flagOffset = NAME_OFFSET + textBytes(name) + textBytes(account);
+        ByteBuffer bytes = LittleEndian.bytes(flagOffset + 1);
+        WorkerRecord record = new WorkerRecord();
+        record.begin(bytes, RecordType.WORKER, flagOffset + 1, epochMillis);
+        bytes.putInt(24, workerId);
+        record.putText(NAME_OFFSET, name);
+        record.putText(NAME_OFFSET + textBytes(name), account);
+        bytes.put(flagOffset, REGISTERED);
+        return record;
+    }
+
+    /** Returns whether the account is a registered name, to which the worker's shares are credited in every coin. */
+    public boolean isRegistered() {
+        int accountOffset = NAME_OFFSET + textBytesAt(NAME_OFFSET);
+        int flagOffset = accountOffset + textBytesAt(accountOffset);
+        return length() > flagOffset && buffer.get(offset + flagOffset) == REGISTERED;
     }
 
     public int workerId() {

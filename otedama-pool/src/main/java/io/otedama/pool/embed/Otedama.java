@@ -1,5 +1,6 @@
 package io.otedama.pool.embed;
 
+import io.otedama.Accounts;
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.PoolLauncher;
@@ -239,6 +240,16 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     public PoolQuery query() {
         return pool().query()
                 .orElseThrow(() -> new IllegalStateException("This pool has no query store. Set data or store"));
+    }
+
+    /**
+     * Returns the customer accounts. In a cluster the result belongs to one term as the leader, so call this for each
+     * use.
+     *
+     * @throws IllegalStateException before the pool has started, and on a cluster node that is not the leader
+     */
+    public Accounts accounts() {
+        return pool().accounts();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.otedama.pool.embed;
 
 import io.otedama.PoolLauncher;
+import io.otedama.account.AccountPolicy;
 import io.otedama.chain.Difficulty;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
@@ -263,6 +264,14 @@ public final class OtedamaBuilder implements PoolLauncher {
      */
     public OtedamaBuilder vardiff(Consumer<VardiffOptions> options) {
         return merge("difficulty", new VardiffOptions(), options);
+    }
+
+    /**
+     * Sets how customer accounts are treated, such as {@code AccountPolicy.defaults().withLogins(Logins.NAMES)}. By
+     * default miners log in with addresses. Create the accounts through {@link Otedama#accounts()}.
+     */
+    public OtedamaBuilder accounts(AccountPolicy policy) {
+        return set("accounts", CodeSettings.overlay("accounts", policy));
     }
 
     /** Makes the pool private: miners must send this password. */

@@ -4,6 +4,8 @@ import static io.otedama.pool.testkit.CoinOf.bitcoinOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.otedama.account.AccountPolicy;
+import io.otedama.account.Logins;
 import io.otedama.chain.Difficulty;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
@@ -121,6 +123,11 @@ class OtedamaBuilderTest {
                     b -> b.payout(PayoutTerms.of("pplns").withFee(100))),
             new Key("wallet", "'" + NODE + "/wallet/b'", b -> b.wallet(NODE + "/wallet/b")),
             new Key("manualPayments", "true", b -> b.manualPayments(true)),
+            new Key(
+                    "accounts",
+                    "{logins: both, addressDelay: 3600}",
+                    b -> b.accounts(
+                            AccountPolicy.defaults().withLogins(Logins.BOTH).withAddressDelay(Duration.ofHours(1)))),
             new Key("walletPassphrase", "secret", b -> b.walletPassphrase("secret")),
             new Key(
                     "payments",

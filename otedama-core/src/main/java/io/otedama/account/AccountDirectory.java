@@ -1,0 +1,40 @@
+package io.otedama.account;
+
+import io.otedama.annotation.Internal;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up registered accounts in memory, without blocking. Thread-safe. */
+@Internal
+public interface AccountDirectory {
+    /** A directory without accounts. */
+    AccountDirectory EMPTY = new AccountDirectory() {
+        @Override
+        public @Nullable RegisteredAccount find(String name) {
+            return null;
+        }
+
+        @Override
+        public long revision() {
+            return 0;
+        }
+    };
+
+    /** Returns the record of a name or of a canonical address; null if there is none. */
+    @Nullable
+    RegisteredAccount find(String name);
+
+    /** Returns a number that increases after each change has become visible to {@link #find}. */
+    long revision();
+
+    /** Returns whether this is a registered name, as opposed to an address or a name that only the ledger knows. */
+    default boolean isRegisteredName(String name) {
+        RegisteredAccount account = find(name);
+        return account != null && !account.isAddress();
+    }
+
+    /** Returns whether this is a registered name that miners may log in with. */
+    default boolean isOpenName(String name) {
+        RegisteredAccount account = find(name);
+        return account != null && !account.isAddress() && !account.settings().closed();
+    }
+}
