@@ -7,8 +7,15 @@ package io.otedama;
  * @param record the sequence of its journal record; 0 for a preview
  * @param alreadyPaid the part of the amount that a payment booked after a restore had already paid. It goes to
  *     {@code pool:fee}, which bore that payment, instead of the destination
+ * @param repeated whether an earlier correction has the same reference, so that nothing is moved. {@code amount} and
+ *     {@code record} are then that correction's
  */
-public record CorrectionReport(Side from, Side to, long amount, long record, long alreadyPaid) {
+public record CorrectionReport(Side from, Side to, long amount, long record, long alreadyPaid, boolean repeated) {
+    /** Creates the report of a correction that is not repeated. */
+    public CorrectionReport(Side from, Side to, long amount, long record, long alreadyPaid) {
+        this(from, to, amount, record, alreadyPaid, false);
+    }
+
     /** Creates the report of a correction of which nothing was already paid. */
     public CorrectionReport(Side from, Side to, long amount, long record) {
         this(from, to, amount, record, 0);

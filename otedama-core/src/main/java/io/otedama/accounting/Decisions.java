@@ -1,10 +1,13 @@
 package io.otedama.accounting;
 
+import io.otedama.account.RegisteredAccount;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
 import io.otedama.ledger.PaymentBook;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JoinRecord;
@@ -16,6 +19,7 @@ import io.otedama.spi.SettlementRecord;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WithdrawalRecord;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -36,6 +40,8 @@ final class Decisions {
     private final CarriedDebts carriedDebts;
     private final Overpayments overpayments;
     private final Transfers transfers;
+    private final RepeatedTransfers repeatedTransfers;
+    private final CorrectionReferences references = new CorrectionReferences();
     private final LedgerRules rules;
     private final Set<String> rejections = RecentMap.set(MAX_REJECTIONS);
     private long lastRejected;
@@ -57,6 +63,7 @@ final class Decisions {
         this.payments = payments;
         this.carriedDebts = carriedDebts;
         this.overpayments = overpayments;
+        this.repeatedTransfers = new RepeatedTransfers(accounts, ledger, overpayments, transfers.unpaid());
     }
 
     void apply(ConfigRecord terms) {
@@ -85,21 +92,40 @@ final class Decisions {
 
     /**
      * Applies a correction. It is rejected if it exceeds the miner's balance, for example because a payment of the same
-     * money came first.
+     * money came first, or if its reference has been used.
      */
     void apply(CorrectionRecord correction) {
         int from = ledger.owner(accounts.acquire(correction.from()));
-        if (from >= AccountTable.FIRST_MINER && correction.amount() > owed(from)) {
-            lastRejected = correction.sequence();
+        long amount = correction.amount();
+        if ((from >= AccountTable.FIRST_MINER && amount > owed(from))
+                || references.find(correction.reference()) != null
+                || (correction.isReturn() && !transfers.onReturn(from, accounts.find(correction.to()), amount))) {
+            reject(correction);
             return;
         }
-        ledger.post(from, Bucket.PAYABLE, -correction.amount());
+        ledger.post(from, Bucket.PAYABLE, -amount);
         int to = accounts.acquire(correction.to());
-        ledger.post(to, Bucket.PAYABLE, correction.amount());
-        if (!correction.isAdditional()) {
-            overpayments.onCorrection(to, correction.amount());
+        ledger.post(to, Bucket.PAYABLE, amount);
+        if (!correction.isAdditional() && !correction.isReturn()) {
+            long offset = overpayments.onCorrection(to, amount);
+            if (transfers.isNamed(to)) {
+                repeatedTransfers.onCredit(to, amount - offset);
+            }
         }
+        references.add(correction.reference(), new CorrectionReferences.Use(from, to, amount, correction.sequence()));
         schemes.publishTerms();
+    }
+
+    /** Call before an account is stored, to notice that it adopts a balance. */
+    void beforeAccount(RegisteredAccount account) {
+        int adopted = accounts.find(account.name());
+        if (adopted >= 0 && !account.isAddress() && !transfers.isNamed(adopted)) {
+            repeatedTransfers.onCredit(adopted, ledger.balance(adopted, Bucket.PAYABLE));
+        }
+    }
+
+    CorrectionReferences references() {
+        return references;
     }
 
     /**
@@ -117,7 +143,9 @@ final class Decisions {
     }
 
     void apply(TransferRecord transfer) {
-        if (!transfers.onTransfer(transfer)) {
+        if (transfers.onTransfer(transfer)) {
+            repeatedTransfers.onTransfer(transfer);
+        } else {
             reject(transfer);
         }
     }
@@ -134,11 +162,15 @@ final class Decisions {
 
     void apply(PaymentIntentRecord payment) {
         try {
-            if (payments.find(payment.paymentId()) == null) {
+            boolean isNew = payments.find(payment.paymentId()) == null;
+            if (isNew) {
                 checkOwed(payment);
             }
             payments.onIntent(payment); // This throws before its first posting if the payment is invalid.
             overpayments.onPayment(payment);
+            if (isNew) {
+                transfers.unpaid().onPayment(Objects.requireNonNull(payments.find(payment.paymentId())));
+            }
         } catch (IllegalStateException e) {
             lastRejected = payment.sequence();
             rejections.add("payment " + payment.paymentId() + " of record " + lastRejected
@@ -149,8 +181,10 @@ final class Decisions {
     void apply(PaymentStatusRecord status) {
         if (status.status() == PaymentStatusRecord.Status.CANCELLED && payments.find(status.paymentId()) != null) {
             overpayments.onCancelled(status.paymentId());
+            transfers.unpaid().onCancelled(status.paymentId());
         }
         payments.onStatus(status);
+        transfers.unpaid().retainPayments(payments::mayBeCancelled);
     }
 
     private void checkOwed(PaymentIntentRecord payment) {
@@ -191,5 +225,16 @@ final class Decisions {
         if (ledger.join(from, to)) {
             carriedDebts.join(from, ledger.owner(to));
         }
+    }
+
+    /** Writes the state that was added with {@link LedgerRules#ACCOUNTS}. */
+    void write(StateWriter out) {
+        references.write(out);
+        repeatedTransfers.write(out);
+    }
+
+    void read(StateReader in) {
+        references.read(in);
+        repeatedTransfers.read(in);
     }
 }

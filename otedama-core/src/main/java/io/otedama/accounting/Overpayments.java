@@ -93,8 +93,15 @@ public final class Overpayments {
         return ofCorrection(account, amount).stream().mapToLong(Offset::amount).sum();
     }
 
-    void onCorrection(int account, long amount) {
-        apply(ofCorrection(account, amount));
+    /** Offsets a credit that may repeat a lost one, and returns the amount that was offset. */
+    long onCorrection(int account, long amount) {
+        List<Offset> offsets = ofCorrection(account, amount);
+        apply(offsets);
+        return offsets.stream().mapToLong(Offset::amount).sum();
+    }
+
+    boolean isEmpty() {
+        return byPayment.isEmpty();
     }
 
     private List<Offset> ofCorrection(int account, long amount) {

@@ -31,6 +31,7 @@ public final class Transfers {
     private final Customers customers;
     private final Map<Integer, Totals> totals = new TreeMap<>();
 
+    private final UnpaidTransfers unpaid = new UnpaidTransfers();
     private boolean isSuspended;
 
     Transfers(AccountTable accounts, Ledger ledger, Customers customers) {
@@ -41,16 +42,33 @@ public final class Transfers {
 
     /** Returns false, and changes nothing, if the account has changed or its balance is too small. */
     boolean onTransfer(TransferRecord transfer) {
-        Map<String, Long> amounts = transfer.amounts();
-        long sum = amounts.values().stream().reduce(0L, Math::addExact);
+        long sum = transfer.total();
         int source = accounts.find(transfer.account());
         if (!isCurrent(transfer.account(), transfer.version()) || sum > ledger.balance(source, Bucket.PAYABLE)) {
             return false;
         }
         ledger.post(source, Bucket.PAYABLE, -sum);
-        amounts.forEach((address, amount) -> ledger.post(accounts.acquire(address), Bucket.PAYABLE, amount));
+        transfer.amounts().forEach((name, amount) -> {
+            int address = ledger.owner(accounts.acquire(name));
+            ledger.post(address, Bucket.PAYABLE, amount);
+            unpaid.add(address, source, amount);
+        });
         Totals before = totals(source);
-        totals.put(source, new Totals(Math.addExact(before.transferred, sum), before.settled, transfer.epochMillis()));
+        totals.put(source, new Totals(Math.addExact(before.transferred, sum), before.settled, transfer.payoutMillis()));
+        return true;
+    }
+
+    /**
+     * Notes that a correction returns an unpaid transfer, which then no longer counts for the schedule. Returns false,
+     * and changes nothing, if a payment has taken the money first.
+     */
+    boolean onReturn(int address, int source, long amount) {
+        if (amount > unpaid.amount(address, source)) {
+            return false;
+        }
+        unpaid.remove(address, source, amount);
+        Totals before = totals(source);
+        totals.put(source, new Totals(before.transferred - amount, before.settled, 0));
         return true;
     }
 
@@ -79,7 +97,7 @@ public final class Transfers {
 
     void onNote(PaymentNoteRecord note) {
         if (note.kind() == PaymentNoteRecord.Kind.RESTORED) {
-            isSuspended = customers.size() > 0;
+            isSuspended = hasNamedAccounts();
         } else if (note.kind() == PaymentNoteRecord.Kind.TRANSFERS_RESUMED) {
             isSuspended = false;
         }
@@ -89,8 +107,26 @@ public final class Transfers {
      * Returns whether transfers wait for the operator after a restore. The backup may list an address that was since
      * replaced.
      */
-    public boolean isSuspended() {
-        return isSuspended;
+    public boolean isSuspended(RestoreStatus restore) {
+        return isSuspended || (restore.needsNote() && hasNamedAccounts());
+    }
+
+    public boolean hasNamedAccounts() {
+        return customers.all().stream().anyMatch(account -> !account.isAddress());
+    }
+
+    /** Returns whether any named account has been paid through its addresses. */
+    public boolean hasTransferred() {
+        return totals.values().stream().anyMatch(sums -> sums.transferred > 0);
+    }
+
+    public UnpaidTransfers unpaid() {
+        return unpaid;
+    }
+
+    /** Returns whether this account number belongs to a registered name. */
+    boolean isNamed(int account) {
+        return customers.isRegisteredName(accounts.name(account));
     }
 
     public Totals totals(int account) {
@@ -105,10 +141,12 @@ public final class Transfers {
                         .putLong(sums.transferred)
                         .putLong(sums.settled)
                         .putLong(sums.lastTransferMillis));
+        unpaid.write(out);
     }
 
     void read(StateReader in) {
         isSuspended = in.getBoolean();
         totals.putAll(in.getMap(in::getInt, () -> new Totals(in.getLong(), in.getLong(), in.getLong())));
+        unpaid.read(in);
     }
 }

@@ -69,6 +69,10 @@ final class FinishedPayments {
         }
     }
 
+    boolean canReopen(long paymentId) {
+        return fullPayments.containsKey(paymentId);
+    }
+
     void onIgnored(Hash256 id) {
         ignoredIds.add(id);
     }

@@ -178,6 +178,11 @@ public final class PaymentBook {
         return open.get(id);
     }
 
+    /** Returns whether a payment is pending, or recent enough for a reorganisation to make it pending again. */
+    public boolean mayBeCancelled(long id) {
+        return open.containsKey(id) || finished.canReopen(id);
+    }
+
     /** Returns the accounts whose payments a node has rejected since the pool started. */
     public RefusedPayees refused() {
         return refused;

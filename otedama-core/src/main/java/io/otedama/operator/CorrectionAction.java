@@ -24,7 +24,7 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
     @Override
     public CorrectionReport apply(CoinLedger ledger) {
         CorrectionReport plan = preview(ledger);
-        long sequence = ledger.write(record(plan, ledger.clock().epochMillis()));
+        long sequence = ledger.write(record(plan, ledger));
         if (plan.alreadyPaid() > 0) {
             LOG.warn(
                     "{} of the correction in favour of {} went to pool:fee, because payments booked after a restore"
@@ -35,12 +35,16 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
         return new CorrectionReport(plan.from(), plan.to(), plan.amount(), sequence, plan.alreadyPaid());
     }
 
-    private CorrectionRecord record(CorrectionReport plan, long epochMillis) {
+    private CorrectionRecord record(CorrectionReport plan, CoinLedger ledger) {
+        long epochMillis = ledger.clock().epochMillis();
         String reason = correction.reason();
         String from = plan.from().account();
         String to = plan.to().account();
         ByteBuffer bytes = LittleEndian.bytes(64 + from.length() + to.length() + reason.length());
         CorrectionRecord record = new CorrectionRecord().encode(bytes, epochMillis, plan.amount(), from, to, reason);
+        if (ledger.gate().ask(accounting -> new CorrectionRules(accounting, ledger.chain()).isReturn(from, to))) {
+            return record.asReturn();
+        }
         return correction.additional() ? record.asAdditional() : record;
     }
 }

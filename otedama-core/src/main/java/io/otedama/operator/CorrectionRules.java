@@ -3,6 +3,7 @@ package io.otedama.operator;
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
 import io.otedama.CorrectionReport.Side;
+import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
@@ -12,12 +13,14 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payout.PayoutBook;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Validates manual ledger corrections. A correction may never take money from a miner who can be paid. It may debit
- * only the pool's own accounts and accounts whose names are not payable addresses. Payments never debit those, so a
- * correction that is valid now is still valid when its record is applied. Use only on the ledger's thread.
+ * only the pool's own accounts, named accounts that are on hold, and unregistered accounts whose names are not payable
+ * addresses. From an address it may only return an unpaid transfer; the ledger rejects that if a payment comes first. Use
+ * only on the ledger's thread.
  */
 final class CorrectionRules {
     private final Accounting accounting;
@@ -40,6 +43,9 @@ final class CorrectionRules {
         }
         String target = target(correction.to());
         int from = source(correction.from(), target);
+        if (isReturn(correction.from(), target)) {
+            return checkReturn(correction, from);
+        }
         checkPayments(from, correction.from());
         PayoutBook scheme = accounting.book();
         long earned = from == AccountTable.RESERVE && scheme != null ? scheme.unsettled() : 0;
@@ -68,9 +74,35 @@ final class CorrectionRules {
                 alreadyPaid);
     }
 
+    /** Returns whether a correction between these accounts can only be the return of a transfer. */
+    boolean isReturn(String from, String to) {
+        return accounting.customers().isRegisteredName(to) && canonical(from) != null;
+    }
+
+    private CorrectionReport checkReturn(Correction correction, int address) {
+        int source = accounting.accounts().find(correction.to());
+        long unpaid = Math.min(
+                accounting.transfers().unpaid().amount(address, source),
+                accounting.ledger().balance(address, Bucket.PAYABLE));
+        long amount = Objects.requireNonNullElse(correction.amount(), unpaid);
+        if (amount > unpaid || amount == 0) {
+            throw new PoolException(
+                    correction.from() + " has " + unpaid + " base units from " + correction.to()
+                            + " that no payment includes, and only those can be returned. If a payment is pending, cancel it first");
+        }
+        long repaid = Math.min(amount, accounting.carries().advance(source));
+        return new CorrectionReport(
+                new Side(correction.from(), owed(address), owed(address) - amount, immature(address)),
+                new Side(correction.to(), owed(source), Math.addExact(owed(source), amount - repaid), immature(source)),
+                amount,
+                0);
+    }
+
     private String target(String name) {
         int known = accounting.accounts().find(name);
-        if (isPoolAccount(known) || (known >= 0 && name.equals(AccountTable.UNASSIGNED))) {
+        if (isPoolAccount(known)
+                || accounting.customers().isRegisteredName(name)
+                || (known >= 0 && name.equals(AccountTable.UNASSIGNED))) {
             return name;
         }
         String address = canonical(name);
@@ -78,7 +110,7 @@ final class CorrectionRules {
             throw new ConfigurationException(
                     "to",
                     name + " is not a valid address on " + chain.name(),
-                    "Use an address of that chain, pool:fee or pool:reserve");
+                    "Use an address of that chain, pool:fee or pool:reserve, or the name of a registered account");
         }
         return address;
     }
@@ -92,7 +124,13 @@ final class CorrectionRules {
             throw new ConfigurationException(
                     "from", name + " is not a miner or pool account", "Copy the name from the list of balances");
         }
-        String address = isPoolAccount(account) ? null : canonical(name);
+        RegisteredAccount customer = accounting.customers().find(name);
+        if (customer != null && !customer.isAddress() && !customer.settings().held()) {
+            throw new PoolException(
+                    name
+                            + " is a named account that can be paid or settled at any time. Put it on hold before you move its balance");
+        }
+        String address = isPoolAccount(account) || isReturn(name, target) ? null : canonical(name);
         if (address != null && !address.equals(target)) { // two encodings of one address may be merged
             throw new ConfigurationException(
                     "from",

@@ -17,6 +17,10 @@ public record ResumeTransfersAction() implements OperatorAction<Boolean> {
         boolean wasSuspended = false;
         for (AccountScope.Coin coin : ledger.accountScope().coins()) {
             if (isSuspended(coin)) {
+                if (coin.gate().ask(accounting -> accounting.restoreStatus().needsNote())) {
+                    // Otherwise the next start would note the restore, and suspend transfers again.
+                    coin.gate().write(PaymentNoteRecord.restored(ledger.clock().epochMillis()));
+                }
                 coin.gate()
                         .write(PaymentNoteRecord.transfersResumed(ledger.clock().epochMillis()));
                 wasSuspended = true;
@@ -26,6 +30,6 @@ public record ResumeTransfersAction() implements OperatorAction<Boolean> {
     }
 
     private static boolean isSuspended(AccountScope.Coin coin) {
-        return coin.gate().ask(accounting -> accounting.transfers().isSuspended());
+        return coin.gate().ask(accounting -> accounting.transfers().isSuspended(accounting.restoreStatus()));
     }
 }

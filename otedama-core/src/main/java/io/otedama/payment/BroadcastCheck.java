@@ -135,7 +135,7 @@ final class BroadcastCheck {
     }
 
     private void check(boolean holdsForLostBlocks) {
-        if (context.ledger().miners().isEmpty() && !context.ledger().isUnreconciled()) {
+        if (!context.ledger().hasMiners() && !context.ledger().isUnreconciled()) {
             return;
         }
         context.otherBranch().ifPresent(block -> {

@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -51,6 +52,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -122,8 +124,17 @@ final class PaymentLedger {
     }
 
     WriteResult publish(RecordView record) {
+        return await(append(record));
+    }
+
+    /** Starts a write, whose result {@link #await} returns. */
+    CompletableFuture<Long> append(RecordView record) {
+        return pipeline.publish(record);
+    }
+
+    WriteResult await(CompletableFuture<Long> write) {
         try {
-            pipeline.publish(record).get(timeoutMs, TimeUnit.MILLISECONDS);
+            write.get(timeoutMs, TimeUnit.MILLISECONDS);
             return WriteResult.DURABLE;
         } catch (ExecutionException e) {
             return e.getCause() instanceof JournalException ? WriteResult.REFUSED : WriteResult.UNKNOWN;
@@ -578,17 +589,24 @@ final class PaymentLedger {
         return new MinerScripts(byScript);
     }
 
-    /** Returns the numbers of the accounts whose payments a node has rejected since the given time. */
-    Set<Integer> rejectedAccounts(long sinceMillis) {
-        return query(
-                accounting -> accounting.payments().refused().since(sinceMillis).keySet());
+    /** Returns {@link Payables#read}. */
+    Payables payables(long rejectedSinceMillis) {
+        return query(accounting -> Payables.read(accounting, rejectedSinceMillis));
     }
 
-    /** Whether every payee is still owed what the batch would pay. */
+    boolean hasMiners() {
+        return query(accounting -> IntStream.range(
+                        AccountTable.FIRST_MINER, accounting.accounts().size())
+                .anyMatch(accounting.accounts()::isMiner));
+    }
+
+    /** Whether every payee is still owed what the batch would pay, and has not been put on hold. */
     boolean stillOwes(Batch batch) {
         return query(accounting -> batch.payees().stream()
                 .allMatch(p -> accounting.ledger().balance(p.account(), Bucket.PAYABLE)
-                        >= p.output().amount()));
+                                >= p.output().amount()
+                        && !Standing.of(accounting.customers().find(p.address()))
+                                .isHeld()));
     }
 
     /**

@@ -1,15 +1,20 @@
 package io.otedama.payment;
 
+import io.otedama.account.Payout;
 import io.otedama.accounting.Accounting;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
+import io.otedama.internal.Apportionment;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.payment.Payables.Payable;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.payment.PayoutPlan.Payee;
 import io.otedama.payment.PayoutPlan.Skipped;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
+import io.otedama.payment.PayoutPlan.Transfer;
 import io.otedama.security.WorkerNames;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionPlan.FeePayer;
@@ -19,8 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -48,12 +55,13 @@ public final class PaymentPlanner {
     private static final int AMOUNT_AND_LENGTH_BYTES = 9;
 
     /** The size of the script cache, which saves parsing every address in every round. */
-    private static final int MAX_CACHED_SCRIPTS = 100_000;
+    private static final int MAX_CACHED_SCRIPTS = 250_000;
 
     private static final byte[] NO_SCRIPT = {};
 
     private final PaymentPolicy policy;
     private final Network network;
+    private final String ticker;
 
     /** Output scripts by account name; {@link #NO_SCRIPT} for a name that is not an address. */
     private final Map<String, byte[]> scripts = Collections.synchronizedMap(RecentMap.byAge(MAX_CACHED_SCRIPTS));
@@ -64,6 +72,7 @@ public final class PaymentPlanner {
     public PaymentPlanner(PaymentPolicy policy, Network network) {
         this.policy = policy;
         this.network = network;
+        this.ticker = network.rules().ticker();
         policy.thresholds().forEach((address, units) -> {
             byte[] script = script(address, network);
             thresholds.merge(ByteBuffer.wrap(script), units, Math::max);
@@ -87,7 +96,10 @@ public final class PaymentPlanner {
         }
     }
 
-    /** Plans a run. Accounts without a positive balance are neither paid nor listed as skipped. */
+    /**
+     * Plans a run from balances alone, as if no account were registered. Accounts without a positive balance are neither paid
+     * nor listed as skipped.
+     */
     public PayoutPlan plan(List<Owed> accounts) {
         return plan(accounts, Set.of());
     }
@@ -98,34 +110,86 @@ public final class PaymentPlanner {
      * @param rejected the numbers of accounts whose payments the node rejects
      */
     public PayoutPlan plan(List<Owed> accounts, Set<Integer> rejected) {
+        return payments(Payables.of(accounts, rejected), 0);
+    }
+
+    /** Plans a whole run: the transfers of the named accounts that are due, and the payments that follow them. */
+    @Internal
+    public PayoutPlan plan(Payables payables, long nowMillis) {
+        List<Transfer> transfers = payables.accounts().stream()
+                .filter(payable -> payable.standing().isNamed() && skipReason(payable, nowMillis) == null)
+                .map(this::transfer)
+                .toList();
+        PayoutPlan payments = payments(payables.after(transfers), nowMillis);
+        return new PayoutPlan(payments.batches(), payments.skipped(), transfers);
+    }
+
+    private Transfer transfer(Payable payable) {
+        List<Payout.Part> parts = payable.standing().payout(ticker).payTo();
+        long[] shares = Apportionment.divide(
+                payable.amount(),
+                parts.stream().mapToLong(Payout.Part::basisPoints).toArray());
+        Map<String, Long> amounts = new LinkedHashMap<>();
+        for (int i = 0; i < shares.length; i++) {
+            if (shares[i] > 0) {
+                amounts.put(parts.get(i).address(), shares[i]);
+            }
+        }
+        return new Transfer(
+                payable.name(),
+                Objects.requireNonNull(payable.standing().record()).version(),
+                amounts);
+    }
+
+    /** Plans the payments of the current balances. A named account that is due is neither paid nor skipped. */
+    PayoutPlan payments(Payables payables, long nowMillis) {
         List<Payee> payees = new ArrayList<>();
         List<Skipped> skipped = new ArrayList<>();
-        for (Owed owed : accounts) {
-            if (owed.payable <= 0) {
-                continue;
-            }
-            byte[] script = scripts.computeIfAbsent(owed.name, name -> script(name, network));
-            Reason reason = skipReason(owed, script);
-            if (reason == null && rejected.contains(owed.account)) {
+        for (Payable payable : payables.accounts()) {
+            Reason reason = skipReason(payable, nowMillis);
+            if (reason == null && payables.rejected().contains(payable.name())) {
                 reason = Reason.REFUSED_BY_NODE;
             }
             if (reason != null) {
-                skipped.add(new Skipped(owed.name, owed.payable, reason));
-            } else {
-                payees.add(new Payee(owed.account, owed.name, new PaymentOutput(script, owed.payable)));
+                skipped.add(new Skipped(payable.name(), payable.amount(), reason));
+            } else if (!payable.standing().isNamed()) {
+                payees.add(new Payee(
+                        payable.account(), payable.name(), new PaymentOutput(script(payable), payable.amount())));
             }
         }
         return new PayoutPlan(batches(payees), skipped);
     }
 
-    private @Nullable Reason skipReason(Owed owed, byte[] script) {
-        if (script.length == 0) {
+    /** Returns why a run would skip this account, apart from a rejection by the node; null if it is due. */
+    @Internal
+    public @Nullable Reason skipReason(Payable payable, long nowMillis) {
+        if (!payable.standing().isNamed() && script(payable).length == 0) {
             return Reason.NOT_AN_ADDRESS;
         }
-        if (owed.payable < threshold(script)) {
+        return payable.standing().skipReason(ticker, nowMillis, shortfall(payable));
+    }
+
+    private @Nullable Reason shortfall(Payable payable) {
+        if (payable.amount() < threshold(payable)) {
             return Reason.BELOW_THRESHOLD;
         }
-        return owed.payable < minOutput() ? Reason.DUST : null;
+        return payable.amount() < minOutput() ? Reason.DUST : null;
+    }
+
+    /** Returns the smallest balance at which this account is paid. */
+    @Internal
+    public long minimumPayout(Payable payable) {
+        return Math.max(threshold(payable), minOutput());
+    }
+
+    private long threshold(Payable payable) {
+        return payable.standing().threshold(ticker, threshold(script(payable)));
+    }
+
+    private byte[] script(Payable payable) {
+        return payable.standing().isNamed()
+                ? NO_SCRIPT
+                : scripts.computeIfAbsent(payable.name(), name -> script(name, network));
     }
 
     private long threshold(byte[] script) {

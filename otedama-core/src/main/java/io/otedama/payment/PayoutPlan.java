@@ -1,7 +1,10 @@
 package io.otedama.payment;
 
 import io.otedama.spi.PaymentOutput;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
@@ -10,11 +13,19 @@ import java.util.function.IntPredicate;
  *
  * @param batches the payees, grouped into one batch per transaction
  * @param skipped accounts with a balance that would not be paid
+ * @param transfers the named accounts whose balances would first move to their addresses. The batches and the skipped
+ *     accounts include those amounts
  */
-public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
+public record PayoutPlan(List<Batch> batches, List<Skipped> skipped, List<Transfer> transfers) {
     public PayoutPlan {
         batches = List.copyOf(batches);
         skipped = List.copyOf(skipped);
+        transfers = List.copyOf(transfers);
+    }
+
+    /** Creates a plan without transfers. */
+    public PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
+        this(batches, skipped, List.of());
     }
 
     /** Returns the total to be debited from all accounts, in base units. */
@@ -24,7 +35,7 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
 
     /** Returns the number of accounts to be paid. */
     public int payees() {
-        return BatchSearch.accounts(batches).size();
+        return (int) allPayees().stream().map(Payee::address).distinct().count();
     }
 
     /** Returns the payees of all batches, in order. */
@@ -33,7 +44,7 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
     }
 
     public boolean isEmpty() {
-        return batches.isEmpty();
+        return batches.isEmpty() && transfers.isEmpty();
     }
 
     /** Returns the number of accounts that are skipped for this reason. */
@@ -41,14 +52,31 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
         return skipped.stream().filter(s -> s.reason == reason).count();
     }
 
-    /** Returns the same plan, restricted to these accounts. */
+    /** Returns the same plan, with its payments restricted to these accounts. */
     PayoutPlan restrictedTo(IntPredicate accounts) {
         List<Batch> restricted = batches.stream()
                 .map(b -> new Batch(
                         b.payees.stream().filter(p -> accounts.test(p.account)).toList()))
                 .filter(b -> !b.payees.isEmpty())
                 .toList();
-        return new PayoutPlan(restricted, skipped);
+        return new PayoutPlan(restricted, skipped, transfers);
+    }
+
+    /**
+     * The move of a named account's whole payable balance to the accounts of its payout addresses.
+     *
+     * @param version the version of the account from which the amounts were computed
+     * @param amounts base units by address
+     */
+    public record Transfer(String account, long version, Map<String, Long> amounts) {
+        public Transfer {
+            amounts = Collections.unmodifiableMap(new LinkedHashMap<>(amounts));
+        }
+
+        /** Returns the amount that leaves the named account, in base units. */
+        public long total() {
+            return amounts.values().stream().reduce(0L, Math::addExact);
+        }
     }
 
     /** The payees of one transaction, in output order. */
@@ -72,7 +100,7 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
     /**
      * One account to be paid.
      *
-     * @param account its number in the ledger
+     * @param account its number in the ledger; -1 if only a planned transfer gives it a balance
      * @param address its name
      * @param output its output script and its whole payable balance; in {@link PayoutRun#lastMade} it may be only a
      *     part of the balance
@@ -98,7 +126,17 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
             /** Its name is not an address of the chain. Move the balance with a correction. */
             NOT_AN_ADDRESS,
             /** The node rejects every payment to it. It is retried after {@link PaymentPlanner#REFUSED_REST}. */
-            REFUSED_BY_NODE
+            REFUSED_BY_NODE,
+            /** Its account is on hold. */
+            HELD,
+            /** It is a named account without payout addresses for this coin, which the application settles. */
+            NO_PAYOUT_ADDRESS,
+            /** Its payout addresses were changed, and the delay has not ended. */
+            ADDRESS_DELAY,
+            /** It has already been paid in the current period of its schedule. */
+            SCHEDULE,
+            /** It is due, but transfers are suspended after a restore. */
+            TRANSFERS_SUSPENDED
         }
     }
 }

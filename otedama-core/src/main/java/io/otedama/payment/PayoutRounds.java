@@ -37,6 +37,7 @@ final class PayoutRounds {
     private final PaymentSettlement settlement;
     private final ErrorHandler errors;
     private final PaymentPlanner planner;
+    private final TransferWriter transfers;
     private final PaymentMaker maker;
     private final UpstreamReceipts receipts;
 
@@ -82,6 +83,7 @@ final class PayoutRounds {
         this.settlement = settlement;
         this.errors = errors;
         this.planner = new PaymentPlanner(context.policy(), ledger.network());
+        this.transfers = new TransferWriter(ledger);
         this.maker = new PaymentMaker(context, broadcastCheck);
         this.receipts = new UpstreamReceipts(context, broadcastCheck.sends());
         this.lastSlot = slot(context.clock().epochMillis());
@@ -261,7 +263,7 @@ final class PayoutRounds {
     }
 
     private void run() {
-        PayoutPlan plan = startRunIfDue(plan());
+        PayoutPlan plan = startRunIfDue();
         if (unpaid.isEmpty() && !pendingApproval.isEmpty()) {
             setStatus(State.AWAITING_APPROVAL, pendingApproval);
             return;
@@ -282,19 +284,35 @@ final class PayoutRounds {
      *
      * @return what remains of the current run
      */
-    private PayoutPlan startRunIfDue(PayoutPlan fullPlan) {
-        if (isNewRunDue && (context.policy().approval() == Approval.AUTOMATIC || approved || fullPlan.isEmpty())) {
-            unpaid.startRun(
-                    BatchSearch.accounts(fullPlan.batches()), fullPlan.isEmpty() ? List.of() : ledger.recentPayments());
-            isNewRunDue = false;
-            approved = false;
+    private PayoutPlan startRunIfDue() {
+        pendingApproval = "";
+        if (!isNewRunDue) {
+            return payments().restrictedTo(unpaid::contains);
         }
-        PayoutPlan notInRun = fullPlan.restrictedTo(account -> !unpaid.contains(account));
-        pendingApproval = !isNewRunDue || notInRun.isEmpty()
+        PayoutPlan preview = plan();
+        if (context.policy().approval() != Approval.AUTOMATIC && !approved && !preview.isEmpty()) {
+            pendingApproval = describeUnapproved(preview.restrictedTo(account -> !unpaid.contains(account)));
+            return payments().restrictedTo(unpaid::contains);
+        }
+        PayoutPlan plan = preview.transfers().isEmpty() ? preview : transfer(preview.transfers());
+        unpaid.startRun(BatchSearch.accounts(plan.batches()), plan.isEmpty() ? List.of() : ledger.recentPayments());
+        isNewRunDue = false;
+        approved = false;
+        return plan;
+    }
+
+    /** Journals the transfers, and returns the payments that are due afterwards. */
+    private PayoutPlan transfer(List<PayoutPlan.Transfer> due) {
+        broadcastCheck.check(); // The run may have been waiting for approval since the last comparison.
+        transfers.write(due);
+        return payments();
+    }
+
+    private static String describeUnapproved(PayoutPlan notInRun) {
+        return notInRun.isEmpty()
                 ? ""
                 : "a payout of " + notInRun.total() + " base units to " + notInRun.payees()
                         + " account(s) is waiting for approval";
-        return fullPlan.restrictedTo(unpaid::contains);
     }
 
     private void pay(PayoutPlan plan) {
@@ -317,7 +335,8 @@ final class PayoutRounds {
     /** Returns a description of the problems that do not stop payouts. */
     private String warnings() {
         if (!areSkippedCounted || skipped.obstacle().isPresent()) { // Recount, so that a fix shows before the next run.
-            PayoutPlan withAllRejections = planner.plan(ledger.owed(), ledger.rejectedAccounts(0));
+            PayoutPlan withAllRejections =
+                    planner.payments(ledger.payables(0), context.clock().epochMillis());
             skipped = SkippedAccounts.of(withAllRejections, context.policy().threshold());
             areSkippedCounted = true;
         }
@@ -348,8 +367,15 @@ final class PayoutRounds {
 
     /** See {@link PayoutRun#plan}. */
     PayoutPlan plan() {
-        long rejectionCutoffMillis = context.clock().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis();
-        return planner.plan(ledger.owed(), ledger.rejectedAccounts(rejectionCutoffMillis));
+        return planner.plan(payables(), context.clock().epochMillis());
+    }
+
+    private PayoutPlan payments() {
+        return planner.payments(payables(), context.clock().epochMillis());
+    }
+
+    private Payables payables() {
+        return ledger.payables(context.clock().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis());
     }
 
     /** Returns the payees that the last run has paid. */

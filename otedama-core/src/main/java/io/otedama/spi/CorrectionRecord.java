@@ -1,5 +1,7 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
+import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 
 /**
@@ -15,6 +17,7 @@ import java.nio.ByteBuffer;
  * 32      text    account to debit
  * next    text    account to credit
  * next    text    reason
+ * next    text    reference; absent if there is none
  * </pre>
  */
 public final class CorrectionRecord extends RecordView {
@@ -23,6 +26,7 @@ public final class CorrectionRecord extends RecordView {
 
     private static final int FROM_OFFSET = 32;
     private static final byte ADDITIONAL_FORMAT = 2;
+    private static final byte RETURN_FORMAT = 3;
 
     public CorrectionRecord() {}
 
@@ -36,6 +40,29 @@ public final class CorrectionRecord extends RecordView {
         beginWithTexts(bytes, RecordType.CORRECTION, epochMillis, FROM_OFFSET, from, to, reason);
         bytes.putLong(24, amount);
         return this;
+    }
+
+    /** Returns a copy with a {@link #reference}, in a buffer of its own. */
+    @Internal
+    public CorrectionRecord withReference(String reference) {
+        CorrectionRecord copy = new CorrectionRecord();
+        ByteBuffer bytes = LittleEndian.bytes(length() + textBytes(reference));
+        copy.beginWithTexts(
+                bytes, RecordType.CORRECTION, epochMillis(), FROM_OFFSET, from(), to(), reason(), reference);
+        bytes.putLong(24, amount()).put(FORMAT_OFFSET, (byte) format());
+        return copy;
+    }
+
+    /** Marks the correction as a {@linkplain #isReturn return}, which is stored as format 3. */
+    @Internal
+    public CorrectionRecord asReturn() {
+        buffer.put(offset + FORMAT_OFFSET, RETURN_FORMAT);
+        return this;
+    }
+
+    /** Returns whether this returns an unpaid transfer from an address to the named account that made it. */
+    public boolean isReturn() {
+        return format() == RETURN_FORMAT;
     }
 
     /** Marks the credit as {@linkplain #isAdditional additional}, which is stored as format 2. */
@@ -64,5 +91,11 @@ public final class CorrectionRecord extends RecordView {
 
     public String reason() {
         return text(FROM_OFFSET, 2);
+    }
+
+    /** Returns the key by which the ledger recognises a repeated correction; empty if there is none. */
+    public String reference() {
+        int position = FROM_OFFSET + textBytes(from()) + textBytes(to()) + textBytes(reason());
+        return position < length() ? text(position) : "";
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.spi;
 
 import io.otedama.annotation.Internal;
+import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -19,10 +20,15 @@ import java.util.Map;
  * text    name of the account
  * 4       number of addresses; for each: the address (text) and its amount (8 bytes)
  * </pre>
+ *
+ * <p>Format 2 is a <em>charge</em>: a transfer that a wallet transaction has already paid, and that the journal lacked.
+ * It ends with that transaction's id (32 bytes) and time (8 bytes).
  */
 @Internal
 public final class TransferRecord extends RecordView {
     private static final int NAME_OFFSET = 32;
+    private static final byte CHARGE_FORMAT = 2;
+    private static final int CHARGE_BYTES = Hash256.BYTES + Long.BYTES;
 
     public TransferRecord() {}
 
@@ -32,11 +38,24 @@ public final class TransferRecord extends RecordView {
      * @param amounts base units by canonical address
      */
     public static TransferRecord of(long epochMillis, String account, long version, Map<String, Long> amounts) {
+        return encode(epochMillis, account, version, amounts, 0);
+    }
+
+    /** Returns this transfer as a charge for a transaction that the wallet sent at the given time. */
+    public TransferRecord asCharge(Hash256 txid, long sentMillis) {
+        TransferRecord charge = encode(epochMillis(), account(), version(), amounts(), CHARGE_BYTES);
+        charge.buffer.put(FORMAT_OFFSET, CHARGE_FORMAT).putLong(charge.length() - Long.BYTES, sentMillis);
+        charge.putHash(charge.length() - CHARGE_BYTES, txid);
+        return charge;
+    }
+
+    private static TransferRecord encode(
+            long epochMillis, String account, long version, Map<String, Long> amounts, int trailerBytes) {
         RecordBody.Writer out = new RecordBody.Writer().putLong(version).putText(account);
         out.putInt(amounts.size());
         amounts.forEach((address, amount) -> out.putText(address).putLong(amount));
         byte[] body = out.toBytes();
-        ByteBuffer bytes = LittleEndian.bytes(HEADER_BYTES + body.length);
+        ByteBuffer bytes = LittleEndian.bytes(HEADER_BYTES + body.length + trailerBytes);
         TransferRecord record = new TransferRecord();
         record.begin(bytes, RecordType.TRANSFER, bytes.capacity(), epochMillis);
         bytes.put(HEADER_BYTES, body);
@@ -59,5 +78,24 @@ public final class TransferRecord extends RecordView {
             amounts.put(in.getText(), in.getLong());
         }
         return amounts;
+    }
+
+    /** Returns the sum of the {@link #amounts}. */
+    public long total() {
+        return amounts().values().stream().reduce(0L, Math::addExact);
+    }
+
+    public boolean isCharge() {
+        return format() == CHARGE_FORMAT;
+    }
+
+    /** Returns the transaction that a charge is for; zero for an ordinary transfer. */
+    public Hash256 txid() {
+        return isCharge() ? hash(length() - CHARGE_BYTES) : Hash256.ZERO;
+    }
+
+    /** Returns the time that counts for the account's schedule, in epoch milliseconds. */
+    public long payoutMillis() {
+        return isCharge() ? buffer.getLong(offset + length() - Long.BYTES) : epochMillis();
     }
 }

@@ -1,0 +1,53 @@
+package io.otedama.accounting;
+
+import io.otedama.internal.RecentMap;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The references of the most recent corrections, so that a repeated request moves nothing. Not thread-safe. */
+public final class CorrectionReferences {
+    /** The oldest references are forgotten beyond this number. */
+    public static final int MAX_REFERENCES = 250_000;
+
+    /**
+     * The correction that first used a reference.
+     *
+     * @param from the number of the debited account
+     * @param to the number of the credited account
+     * @param sequence the sequence of its journal record
+     */
+    public record Use(int from, int to, long amount, long sequence) {}
+
+    private final Map<String, Use> byReference = RecentMap.byAge(MAX_REFERENCES);
+
+    CorrectionReferences() {}
+
+    /** Returns null if the reference is unused or empty. */
+    public @Nullable Use find(String reference) {
+        return byReference.get(reference);
+    }
+
+    void add(String reference, Use use) {
+        if (!reference.isEmpty()) {
+            byReference.put(reference, use);
+        }
+    }
+
+    void write(StateWriter out) {
+        out.putAll(
+                byReference,
+                (reference, use) -> out.putText(reference)
+                        .putInt(use.from)
+                        .putInt(use.to)
+                        .putLong(use.amount)
+                        .putLong(use.sequence));
+    }
+
+    void read(StateReader in) {
+        for (int i = in.getInt(); i > 0; i--) {
+            byReference.put(in.getText(), new Use(in.getInt(), in.getInt(), in.getLong(), in.getLong()));
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Ledger;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.TransferRecord;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Keeps a named account from being paid twice if a payment to it was booked without being charged to it, as when the
+ * backup is older than the account. The {@linkplain Overpayments excess} is then the address's, so a credit that may be a
+ * repeat is offset when a transfer takes it there. Such credits are corrections, and a balance that the account adopted.
+ * Not thread-safe.
+ */
+final class RepeatedTransfers {
+    private final AccountTable accounts;
+    private final Ledger ledger;
+    private final Overpayments overpayments;
+    private final UnpaidTransfers unpaid;
+
+    /** The part of each named account's balance that may be a repeat, in base units. */
+    private final Map<Integer, Long> repeatable = new TreeMap<>();
+
+    RepeatedTransfers(AccountTable accounts, Ledger ledger, Overpayments overpayments, UnpaidTransfers unpaid) {
+        this.accounts = accounts;
+        this.ledger = ledger;
+        this.overpayments = overpayments;
+        this.unpaid = unpaid;
+    }
+
+    void onCredit(int account, long amount) {
+        if (amount > 0 && !overpayments.isEmpty()) {
+            repeatable.merge(account, amount, Math::addExact);
+        }
+    }
+
+    /** Call after the transfer's own postings. */
+    void onTransfer(TransferRecord transfer) {
+        int source = accounts.find(transfer.account());
+        Long credits = repeatable.remove(source);
+        if (credits == null || transfer.isCharge()) {
+            return;
+        }
+        long left = credits;
+        for (Map.Entry<String, Long> part : transfer.amounts().entrySet()) {
+            int address = ledger.owner(accounts.find(part.getKey()));
+            long offset = overpayments.onCorrection(address, Math.min(left, part.getValue()));
+            unpaid.remove(address, source, offset);
+            left -= offset;
+        }
+    }
+
+    void write(StateWriter out) {
+        out.putAll(repeatable, (account, amount) -> out.putInt(account).putLong(amount));
+    }
+
+    void read(StateReader in) {
+        repeatable.putAll(in.getMap(in::getInt, in::getLong));
+    }
+}

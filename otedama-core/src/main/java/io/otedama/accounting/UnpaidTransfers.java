@@ -1,0 +1,119 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.PaymentIntentRecord.Output;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+
+/**
+ * Remembers which named accounts the money in an address's account came from, until a payment of it is final. A payment
+ * takes transferred money before the address's own earnings. Amounts are in base units. Not thread-safe.
+ */
+public final class UnpaidTransfers {
+    private record Part(int address, int source, long amount) {}
+
+    /** What no payment includes yet, by address and then by source. */
+    private final Map<Integer, Map<Integer, Long>> waiting = new TreeMap<>();
+
+    /** What each payment includes, for as long as it could be cancelled. */
+    private final Map<Long, List<Part>> byPayment = new TreeMap<>();
+
+    UnpaidTransfers() {}
+
+    void add(int address, int source, long amount) {
+        if (amount > 0) {
+            waiting.computeIfAbsent(address, key -> new TreeMap<>()).merge(source, amount, Math::addExact);
+        }
+    }
+
+    /** Removes an amount that is at most {@link #amount}. */
+    void remove(int address, int source, long amount) {
+        waiting.computeIfPresent(address, (key, bySource) -> {
+            bySource.computeIfPresent(source, (name, left) -> left == amount ? null : left - amount);
+            return bySource.isEmpty() ? null : bySource;
+        });
+    }
+
+    void onPayment(Payment payment) {
+        List<Part> included = new ArrayList<>();
+        for (Output output : payment.outputs()) {
+            List<Part> parts = coveredBy(output);
+            parts.forEach(part -> remove(part.address, part.source, part.amount));
+            included.addAll(parts);
+        }
+        if (!included.isEmpty()) {
+            byPayment.put(payment.id(), included);
+        }
+    }
+
+    private List<Part> coveredBy(Output output) {
+        List<Part> parts = new ArrayList<>();
+        long left = output.debited();
+        for (Map.Entry<Integer, Long> source :
+                waiting.getOrDefault(output.account(), Map.of()).entrySet()) {
+            long amount = Math.min(left, source.getValue());
+            if (amount > 0) {
+                parts.add(new Part(output.account(), source.getKey(), amount));
+                left -= amount;
+            }
+        }
+        return parts;
+    }
+
+    void onCancelled(long paymentId) {
+        byPayment.getOrDefault(paymentId, List.of()).forEach(part -> add(part.address, part.source, part.amount));
+        byPayment.remove(paymentId);
+    }
+
+    void retainPayments(LongPredicate mayBeCancelled) {
+        byPayment.keySet().removeIf(id -> !mayBeCancelled.test(id));
+    }
+
+    /** Returns whether an address holds transferred money that no payment includes. */
+    public boolean isWaitingAt(int address) {
+        return waiting.containsKey(address);
+    }
+
+    /** Returns what a named account has transferred to an address and no payment includes. */
+    public long amount(int address, int source) {
+        return waiting.getOrDefault(address, Map.of()).getOrDefault(source, 0L);
+    }
+
+    /** Returns {@link #amount} for every address at which a named account's money is waiting. Visits all addresses. */
+    public Map<Integer, Long> from(int source) {
+        Map<Integer, Long> byAddress = new TreeMap<>();
+        waiting.forEach((address, bySource) -> {
+            Long amount = bySource.get(source);
+            if (amount != null) {
+                byAddress.put(address, amount);
+            }
+        });
+        return byAddress;
+    }
+
+    void write(StateWriter out) {
+        out.putAll(
+                waiting,
+                (address, bySource) -> out.putInt(address)
+                        .putAll(bySource, (source, amount) -> out.putInt(source).putLong(amount)));
+        out.putAll(
+                byPayment,
+                (id, parts) -> out.putLong(id)
+                        .putAll(
+                                parts,
+                                part -> out.putInt(part.address)
+                                        .putInt(part.source)
+                                        .putLong(part.amount)));
+    }
+
+    void read(StateReader in) {
+        waiting.putAll(in.getMap(in::getInt, () -> new TreeMap<>(in.getMap(in::getInt, in::getLong))));
+        byPayment.putAll(in.getMap(
+                in::getLong, () -> in.getList(() -> new Part(in.getInt(), in.getInt(), in.getLong()))));
+    }
+}

@@ -1,0 +1,87 @@
+package io.otedama.payment;
+
+import io.otedama.account.RegisteredAccount;
+import io.otedama.accounting.Accounting;
+import io.otedama.annotation.Internal;
+import io.otedama.payment.PaymentPlanner.Owed;
+import io.otedama.payment.PayoutPlan.Transfer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A copy of what one coin's ledger owes, with everything that a {@link PaymentPlanner} needs to plan a run.
+ *
+ * @param accounts the miners with a positive payable balance, in account order
+ * @param rejected the names of the accounts whose payments the node rejects
+ * @param records looks up the registered account of an address that has no balance yet
+ */
+@Internal
+public record Payables(
+        List<Payable> accounts, Set<String> rejected, Function<String, @Nullable RegisteredAccount> records) {
+    /**
+     * An account and its payable balance in base units.
+     *
+     * @param account its number in the ledger; -1 for an address that only a planned transfer gives a balance
+     */
+    public record Payable(int account, String name, long amount, Standing standing) {}
+
+    /**
+     * Reads the ledger, on its thread.
+     *
+     * @param rejectedSinceMillis older rejections by the node are disregarded
+     */
+    public static Payables read(Accounting accounting, long rejectedSinceMillis) {
+        IntFunction<Standing> standings = Standing.reader(accounting);
+        return new Payables(
+                Owed.all(accounting).stream()
+                        .map(owed -> new Payable(
+                                owed.account(), owed.name(), owed.payable(), standings.apply(owed.account())))
+                        .toList(),
+                accounting.payments().refused().since(rejectedSinceMillis).keySet().stream()
+                        .map(accounting.accounts()::name)
+                        .collect(Collectors.toSet()),
+                accounting.customers()::find);
+    }
+
+    /** Describes balances whose registered accounts are not known. */
+    static Payables of(List<Owed> accounts, Set<Integer> rejected) {
+        return new Payables(
+                accounts.stream()
+                        .filter(owed -> owed.payable() > 0)
+                        .map(owed -> new Payable(owed.account(), owed.name(), owed.payable(), Standing.NONE))
+                        .toList(),
+                accounts.stream()
+                        .filter(owed -> rejected.contains(owed.account()))
+                        .map(Owed::name)
+                        .collect(Collectors.toSet()),
+                name -> null);
+    }
+
+    /** Returns the balances as they will be after these transfers. */
+    Payables after(List<Transfer> transfers) {
+        if (transfers.isEmpty()) {
+            return this;
+        }
+        Map<String, Payable> byName = new LinkedHashMap<>();
+        accounts.forEach(payable -> byName.put(payable.name, payable));
+        for (Transfer transfer : transfers) {
+            byName.remove(transfer.account());
+            transfer.amounts().forEach((address, amount) -> {
+                Payable before = byName.get(address);
+                Standing standing = new Standing(records.apply(address), true, 0, false);
+                byName.put(
+                        address,
+                        before == null
+                                ? new Payable(-1, address, amount, standing)
+                                : new Payable(before.account, address, Math.addExact(before.amount, amount), standing));
+            });
+        }
+        return new Payables(List.copyOf(byName.values()), rejected, records);
+    }
+}

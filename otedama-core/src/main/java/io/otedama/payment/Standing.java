@@ -1,0 +1,115 @@
+package io.otedama.payment;
+
+import io.otedama.account.AddressChange;
+import io.otedama.account.Payout;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Transfers;
+import io.otedama.annotation.Internal;
+import io.otedama.payment.PayoutPlan.Skipped.Reason;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What decides, apart from its balance, whether an account of one coin is paid. Immutable.
+ *
+ * @param record null if the account is not registered
+ * @param hasUnpaidTransfer whether this is an address at which a named account's money is waiting
+ * @param lastTransferMillis when a named account was last paid; 0 if never
+ * @param isSuspended whether transfers wait for the operator after a restore
+ */
+@Internal
+public record Standing(
+        @Nullable RegisteredAccount record, boolean hasUnpaidTransfer, long lastTransferMillis, boolean isSuspended) {
+    /** The standing of an account that only the pool's settings apply to. */
+    public static final Standing NONE = new Standing(null, false, 0, false);
+
+    /** Returns a function from account numbers to standings, for use during one query on the ledger's thread. */
+    public static IntFunction<Standing> reader(Accounting accounting) {
+        Transfers transfers = accounting.transfers();
+        boolean isSuspended = transfers.isSuspended(accounting.restoreStatus());
+        return account -> {
+            RegisteredAccount record =
+                    accounting.customers().find(accounting.accounts().name(account));
+            boolean hasUnpaidTransfer = transfers.unpaid().isWaitingAt(account);
+            return record == null && !hasUnpaidTransfer
+                    ? NONE
+                    : new Standing(
+                            record, hasUnpaidTransfer, transfers.totals(account).lastTransferMillis(), isSuspended);
+        };
+    }
+
+    /** Returns the standing of an account that has no balance, and may not be in the ledger. */
+    public static Standing of(@Nullable RegisteredAccount record) {
+        return record == null ? NONE : new Standing(record, false, 0, false);
+    }
+
+    /** Returns whether this is a registered name, which is paid by transfers to its addresses. */
+    public boolean isNamed() {
+        return record != null && !record.isAddress();
+    }
+
+    public boolean isHeld() {
+        return record != null && record.settings().held();
+    }
+
+    /** Returns whether this is a registered name without payout addresses, which the application settles. */
+    public boolean isSettledElsewhere(String ticker) {
+        return isNamed() && payout(ticker).payTo().isEmpty();
+    }
+
+    public Payout payout(String ticker) {
+        return record == null ? Payout.NONE : record.settings().payout(ticker);
+    }
+
+    /**
+     * Returns the account's threshold. Transferred money has already reached one, so it needs none.
+     *
+     * @param configured the threshold that the pool's settings give this account
+     */
+    public long threshold(String ticker, long configured) {
+        return hasUnpaidTransfer ? 0 : Objects.requireNonNullElse(payout(ticker).threshold(), configured);
+    }
+
+    /** Returns the time before which an address delay or the schedule forbids a payout. It may be in the past. */
+    public long notBeforeMillis(String ticker, long nowMillis) {
+        long delayEnd = record == null
+                ? 0
+                : record.pendingChange(ticker, nowMillis)
+                        .map(AddressChange::effectiveMillis)
+                        .orElse(0L);
+        return Math.max(delayEnd, scheduledMillis());
+    }
+
+    private long scheduledMillis() {
+        return record == null ? 0 : record.settings().schedule().nextMillis(lastTransferMillis);
+    }
+
+    /**
+     * Returns why a run would skip the account now, or null if it is due.
+     *
+     * @param shortfall why its balance is too small; null if it is enough
+     */
+    public @Nullable Reason skipReason(String ticker, long nowMillis, @Nullable Reason shortfall) {
+        if (isHeld()) {
+            return Reason.HELD;
+        }
+        if (record == null || record.isAddress()) {
+            return shortfall;
+        }
+        if (isSettledElsewhere(ticker)) {
+            return Reason.NO_PAYOUT_ADDRESS;
+        }
+        if (record.pendingChange(ticker, nowMillis).isPresent()) {
+            return Reason.ADDRESS_DELAY;
+        }
+        if (shortfall != null) {
+            return shortfall;
+        }
+        if (nowMillis < scheduledMillis()) {
+            return Reason.SCHEDULE;
+        }
+        return isSuspended ? Reason.TRANSFERS_SUSPENDED : null;
+    }
+}
