@@ -5,26 +5,18 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
-import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BlockRecord;
-import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
-import io.otedama.spi.JoinRecord;
 import io.otedama.spi.PaymentStatusRecord;
-import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
-import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.StoredEntry;
 import io.otedama.spi.StoredWork;
-import io.otedama.spi.WalletReceipt;
-import io.otedama.spi.WithdrawalRecord;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Turns the ledger's postings into statement entries. Every posting that changes an unpaid balance ends up in exactly one
@@ -104,6 +96,9 @@ public final class StatementEntries implements PostingListener {
                         Map.of(EntryKind.REVERSAL, change.unpaid + change.paid, EntryKind.COINBASE, -change.paid);
                     case WITHDRAWAL -> Map.of(EntryKind.WITHDRAWAL, change.unpaid);
                     case RECEIPT, ASSIGNMENT -> Map.of(EntryKind.RECEIPT, change.unpaid);
+                    case TRANSFER ->
+                        Map.of(change.unpaid < 0 ? EntryKind.TRANSFER : EntryKind.TRANSFER_IN, change.unpaid);
+                    case SETTLEMENT -> Map.of(EntryKind.SETTLEMENT, change.unpaid);
                     default -> Map.of(EntryKind.CORRECTION, change.unpaid);
                 };
         };
@@ -140,47 +135,10 @@ public final class StatementEntries implements PostingListener {
         if (kind == EntryKind.SHARES) {
             return new EntryEvent(StoredWork.hourOf(record.epochMillis()), 0, kind, "", record.sequence(), "");
         }
-        String reference = "";
-        long number = 0;
-        String reason = "";
-        switch (record.type()) {
-            case BLOCK -> {
-                BlockRecord block = (BlockRecord) new BlockRecord().wrap(record);
-                reference = block.hash().toString();
-                number = block.height();
-            }
-            case PAYMENT_STATUS -> {
-                PaymentStatusRecord payment = (PaymentStatusRecord) new PaymentStatusRecord().wrap(record);
-                reference = payment.txid().toString();
-                number = payment.paymentId();
-            }
-            case REVERSAL -> {
-                ReversalRecord reversal = (ReversalRecord) new ReversalRecord().wrap(record);
-                reference = reversal.block().toString();
-                number = Objects.requireNonNull(accounting.blocks().find(reversal.block()))
-                        .height();
-                reason = reversal.reason();
-            }
-            case RECEIPT -> {
-                WalletReceipt receipt = ((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt();
-                reference = receipt.txid().toString();
-                number = receipt.height();
-            }
-            case ASSIGNMENT -> {
-                AssignmentRecord assignment = (AssignmentRecord) new AssignmentRecord().wrap(record);
-                reference = assignment.txid().toString();
-                number = Objects.requireNonNull(accounting.earnings().find(assignment.txid(), assignment.address()))
-                        .paid()
-                        .height();
-                reason = assignment.reason();
-            }
-            case CORRECTION -> reason = ((CorrectionRecord) new CorrectionRecord().wrap(record)).reason();
-            case WITHDRAWAL -> reason = ((WithdrawalRecord) new WithdrawalRecord().wrap(record)).reason();
-            case JOIN -> reason = ((JoinRecord) new JoinRecord().wrap(record)).reason();
-            default -> {}
-        }
-        boolean hasNumber = kind != EntryKind.CORRECTION || confirmsOrUndoesPayment(record);
-        return new EntryEvent(record.epochMillis(), record.sequence(), kind, reference, hasNumber ? number : 0, reason);
+        RecordSubject subject = RecordSubject.of(record, accounting);
+        long number = kind != EntryKind.CORRECTION || confirmsOrUndoesPayment(record) ? subject.number() : 0;
+        return new EntryEvent(
+                record.epochMillis(), record.sequence(), kind, subject.reference(), number, subject.reason());
     }
 
     /**

@@ -92,7 +92,7 @@ public final class StoreContent {
         accounts.put(
                 "account " + a.name(),
                 "immature " + a.immature() + ", payable " + a.payable() + ", paying " + a.paying() + ", paid "
-                        + a.paid());
+                        + a.paid() + (a.registered() ? ", registered, transferred " + a.transferred() : ""));
     }
 
     private void add(StoredBlock b) {

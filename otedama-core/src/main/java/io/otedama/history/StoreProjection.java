@@ -1,16 +1,16 @@
 package io.otedama.history;
 
+import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
-import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.CreditBook;
 import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.spi.AccountRecord;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
@@ -18,11 +18,10 @@ import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredEntry;
+import io.otedama.spi.StoredTransfer;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
 import io.otedama.spi.WorkerRecord;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -38,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  * credits, payments, rounds, work totals and workers. Not thread-safe.
  */
 public final class StoreProjection {
-    private static final int INITIAL_RECORD_BYTES = 1_024;
     private static final int STATE_FORMAT = 1;
 
     private final Accounting accounting;
@@ -52,6 +50,8 @@ public final class StoreProjection {
     private final Map<EntryEvent, Map<String, Long>> entries = new TreeMap<>(EntryEvent.ORDER);
 
     private final Map<Integer, StoredWorker> workers = new LinkedHashMap<>();
+    private final List<StoredTransfer> transfers = new ArrayList<>();
+    private final Map<String, String> watcherHashes = new HashMap<>();
 
     /** The work of each account, keyed by the start of its five-minute bucket. */
     private final Map<Long, CreditBook> work = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ public final class StoreProjection {
     private StorePosition batchStart = StorePosition.NONE;
     private int storedAccountCount;
 
-    private ByteBuffer lastRecordBytes = LittleEndian.bytes(INITIAL_RECORD_BYTES);
+    private final LastRecord last = new LastRecord();
 
     public StoreProjection(JournalSource journal) {
         accounting = new Accounting(journal, new PostingListener() {
@@ -94,10 +94,12 @@ public final class StoreProjection {
     /** Applies a record; its rows go into the next batch. */
     public void apply(RecordView record) {
         applyToLedger(record);
-        if (record.type() == RecordType.SHARE) {
-            addWork(record);
-        } else if (record.type() == RecordType.WORKER) {
-            addWorker(record);
+        switch (record.type()) {
+            case SHARE -> addWork(record);
+            case WORKER -> addWorker(record);
+            case ACCOUNT -> addCustomer(record);
+            case TRANSFER, CORRECTION -> transfers.addAll(TransferRows.of(record, accounting));
+            default -> {}
         }
     }
 
@@ -111,19 +113,12 @@ public final class StoreProjection {
         if (record.type() != RecordType.SHARE) { // Shares cause no postings.
             postings.take(record, accounting).forEach(this::addEntry);
         }
-        remember(record);
+        last.set(record);
     }
 
     private void addEntry(StoredEntry entry) {
         Map<String, Long> sums = entries.computeIfAbsent(entry.event(), key -> new HashMap<>());
         entry.amounts().forEach((account, amount) -> sums.merge(account, amount, Math::addExact));
-    }
-
-    private void remember(RecordView record) {
-        if (record.length() > lastRecordBytes.capacity()) {
-            lastRecordBytes = LittleEndian.bytes(record.length());
-        }
-        record.copyTo(lastRecordBytes, 0, record.sequence());
     }
 
     private void addWork(RecordView record) {
@@ -155,6 +150,16 @@ public final class StoreProjection {
         workers.put(id, new StoredWorker(id, worker.workerName(), name(owner(id))));
     }
 
+    private void addCustomer(RecordView record) {
+        String name =
+                ((AccountRecord) new AccountRecord().wrap(record)).account().name();
+        RegisteredAccount current = accounting.customers().find(name);
+        if (current != null && !current.isAddress()) {
+            changedAccounts.set(accounting.accounts().find(name));
+            watcherHashes.put(name, current.watcherHash());
+        }
+    }
+
     /** Returns the account that holds a worker's credit, following any account merge. */
     private int owner(int workerId) {
         return accounting.ledger().owner(accounting.workers().account(workerId));
@@ -171,31 +176,12 @@ public final class StoreProjection {
 
     /** Returns the position after the last applied record. */
     public StorePosition position() {
-        return accounting.lastSequence() == batchStart.sequence() ? batchStart : position(lastRecord(), true);
-    }
-
-    /** Returns the last applied record; its length is 0 before the first. */
-    private RecordView lastRecord() {
-        return new RecordView().wrap(lastRecordBytes, 0);
-    }
-
-    /**
-     * Computes the position of a record. A journal may truncate a share's hash while a store is positioned there, so
-     * the hash is not part of the position, although it was in older versions.
-     */
-    private static StorePosition position(RecordView record, boolean truncatesHash) {
-        byte[] bytes = new byte[record.length()];
-        ByteBuffer copy = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        record.copyTo(copy, 0, record.sequence());
-        if (truncatesHash && record.type() == RecordType.SHARE) {
-            ((ShareRecord) new ShareRecord().wrap(copy, 0)).cutHash();
-        }
-        return new StorePosition(record.sequence(), LedgerSnapshot.digest(bytes));
+        return accounting.lastSequence() == batchStart.sequence() ? batchStart : last.position();
     }
 
     /** Returns whether a store is positioned after exactly this record, and not after one of another journal. */
     public static boolean isAfter(RecordView record, StorePosition stored) {
-        return stored.equals(position(record, true)) || stored.equals(position(record, false));
+        return stored.equals(LastRecord.position(record, true)) || stored.equals(LastRecord.position(record, false));
     }
 
     /** Serialises the projection as of {@link #position}, for {@link #restore}. Call right after a batch was taken. */
@@ -229,7 +215,7 @@ public final class StoreProjection {
 
     /** Returns whether this is the last record that a restored projection had applied. */
     public boolean isAfter(RecordView record) {
-        remember(record);
+        last.set(record);
         return record.sequence() == batchStart.sequence() && isAt(batchStart);
     }
 
@@ -240,7 +226,7 @@ public final class StoreProjection {
 
     /** Returns whether a store at that position has applied the same records. */
     public boolean isAt(StorePosition stored) {
-        return lastRecord().length() == 0 ? stored.equals(StorePosition.NONE) : isAfter(lastRecord(), stored);
+        return last.get().length() == 0 ? stored.equals(StorePosition.NONE) : isAfter(last.get(), stored);
     }
 
     /**
@@ -276,10 +262,14 @@ public final class StoreProjection {
                 takeWork(),
                 entries.entrySet().stream()
                         .map(entry -> new StoredEntry(entry.getKey(), entry.getValue()))
-                        .toList());
+                        .toList(),
+                transfers,
+                watcherHashes);
         batchStart = position;
         changedAccounts.clear();
         workers.clear();
+        transfers.clear();
+        watcherHashes.clear();
         blocks.clear();
         payments.clear();
         entries.clear();
@@ -293,6 +283,8 @@ public final class StoreProjection {
                 accounting.ledger().balance(account, Bucket.IMMATURE),
                 accounting.ledger().balance(account, Bucket.PAYABLE),
                 accounting.ledger().balance(account, Bucket.PAYING),
-                accounting.ledger().balance(account, Bucket.PAID));
+                accounting.ledger().balance(account, Bucket.PAID),
+                accounting.transfers().totals(account).transferred(),
+                accounting.customers().isRegisteredName(name(account)));
     }
 }

@@ -10,6 +10,7 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StatementLine;
 import io.otedama.spi.StoredEntry;
+import io.otedama.spi.TransferLinks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public final class AccountStatements {
             }
             long balance = accounting.ledger().balance(id, Bucket.PAYABLE)
                     + accounting.ledger().balance(id, Bucket.PAYING);
-            List<StatementLine> since = lines.list();
+            List<StatementLine> since = TransferLinks.addTo(lines.list(), lines.transfers.links());
             return Optional.of(new Statement(
                     account,
                     fromMillis,
@@ -55,12 +56,14 @@ public final class AccountStatements {
         private final String account;
         private final long fromMillis;
         private final Map<EntryEvent, Long> amounts = new TreeMap<>(EntryEvent.ORDER);
+        private final ReplayedTransfers transfers;
         private long firstSequence;
         private long firstMillis = Long.MAX_VALUE;
 
         private Lines(String account, long fromMillis) {
             this.account = account;
             this.fromMillis = fromMillis;
+            this.transfers = new ReplayedTransfers(account);
         }
 
         @Override
@@ -69,6 +72,7 @@ public final class AccountStatements {
                 firstSequence = record.sequence();
                 firstMillis = record.epochMillis();
             }
+            transfers.afterRecord(accounting, record);
             for (StoredEntry entry : entries) {
                 // zero amounts count too, so that an hour's share credits keep their first event, as in a query store
                 if (entry.event().epochMillis() >= fromMillis) {

@@ -25,7 +25,13 @@ public enum EntryKind {
     /** Money that the operator took out of one of the pool's own accounts. */
     WITHDRAWAL(10, Category.PAYMENT),
     /** A share of a payment from an upstream pool. */
-    RECEIPT(11, Category.CREDIT);
+    RECEIPT(11, Category.CREDIT),
+    /** A named account's balance moved to its payout addresses; see {@link StatementLine#parts()}. */
+    TRANSFER(12, Category.PAYMENT),
+    /** What an address received from a named account. It does not say which, because names are private. */
+    TRANSFER_IN(13, Category.CREDIT),
+    /** What the application has paid to a named account in its own ledger. */
+    SETTLEMENT(14, Category.PAYMENT);
 
     /** The total of a statement that a line counts towards. */
     public enum Category {

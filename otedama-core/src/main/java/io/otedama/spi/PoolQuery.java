@@ -1,8 +1,11 @@
 package io.otedama.spi;
 
 import io.otedama.chain.Hash256;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Read-only queries about a pool's accounts, blocks, payments and hashrate history, served from a store that lags
@@ -24,6 +27,26 @@ public interface PoolQuery {
 
     /** Returns an account's balances; empty if there is no account with that name. */
     Optional<StoredAccount> account(String name);
+
+    /**
+     * Returns those of the accounts that are registered names, and therefore private. The result is at least as recent as
+     * that of any earlier query.
+     */
+    default Set<String> registeredNames(Collection<String> accounts) {
+        return accounts.stream()
+                .filter(name -> account(name).filter(StoredAccount::registered).isPresent())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Like {@link #registeredNames}, for one account. */
+    default boolean isRegisteredName(String account) {
+        return !registeredNames(List.of(account)).isEmpty();
+    }
+
+    /** Returns the named account whose current watcher secret has this hash; empty if there is none. */
+    default Optional<String> accountOfWatcher(String watcherHash) {
+        return Optional.empty();
+    }
 
     /**
      * Returns accounts ordered by name, including the pool's own.
@@ -97,7 +120,8 @@ public interface PoolQuery {
     }
 
     /**
-     * Returns the payments to an account, newest first, with only that account's outputs.
+     * Returns the payments to an account, newest first, with only that account's outputs. For a registered name, returns
+     * the payments that include its transfers, with its part of the output to each payout address.
      *
      * @param before {@link #NEWEST}, or the id of the last payment on the previous page
      * @param limit 1 to {@link #MAX_PAGE}

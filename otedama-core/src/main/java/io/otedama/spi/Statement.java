@@ -33,7 +33,7 @@ public record Statement(
         return total(EntryKind.Category.CORRECTION);
     }
 
-    /** Returns the total of payments, their fees and withdrawals, which is normally negative. */
+    /** Returns the total of payments, their fees, transfers, settlements and withdrawals; normally negative. */
     public long payments() {
         return total(EntryKind.Category.PAYMENT);
     }

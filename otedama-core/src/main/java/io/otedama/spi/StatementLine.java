@@ -1,11 +1,34 @@
 package io.otedama.spi;
 
+import java.util.List;
+
 /**
  * One line of an account {@link Statement}.
  *
  * @param amount signed base units; for {@link EntryKind#ORPHAN}, the change of the immature balance
+ * @param parts for {@link EntryKind#TRANSFER}, where the amount went, ordered by address; otherwise empty
  */
-public record StatementLine(EntryEvent event, long amount) {
+public record StatementLine(EntryEvent event, long amount, List<Part> parts) {
+    /**
+     * What one payout address received of a transfer, in base units.
+     *
+     * @param amount greater than 0
+     * @param returned how much of it a correction moved back before it was paid
+     * @param paymentId the payment that includes it; 0 if none does
+     * @param txid that payment's current transaction; empty if there is none
+     */
+    public record Part(String address, long amount, long returned, long paymentId, String txid) {}
+
+    /** Copies the list. */
+    public StatementLine {
+        parts = List.copyOf(parts);
+    }
+
+    /** Creates a line without parts. */
+    public StatementLine(EntryEvent event, long amount) {
+        this(event, amount, List.of());
+    }
+
     /** Returns the amount by which the line changes the unpaid balance, in base units. */
     public long change() {
         return event.kind() == EntryKind.ORPHAN ? 0 : amount;

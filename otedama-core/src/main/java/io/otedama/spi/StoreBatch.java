@@ -1,6 +1,7 @@
 package io.otedama.spi;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * The changes that a range of journal records makes to a {@link QueryStore}. Rows replace those with the same key
@@ -19,6 +20,8 @@ import java.util.List;
  *     as {@link StoredWork} describes
  * @param entries the statement entries, keyed by time, sequence and kind; amounts are <em>added</em> to those stored,
  *     and a stored event is kept
+ * @param transfers the new transfers of named accounts
+ * @param watcherHashes the hash of the current watcher secret of each changed named account; empty if it has none
  */
 public record StoreBatch(
         StorePosition after,
@@ -30,7 +33,9 @@ public record StoreBatch(
         List<StoredPayment> payments,
         List<StoredRound> rounds,
         List<StoredWork> work,
-        List<StoredEntry> entries) {
+        List<StoredEntry> entries,
+        List<StoredTransfer> transfers,
+        Map<String, String> watcherHashes) {
     public StoreBatch {
         accounts = List.copyOf(accounts);
         workers = List.copyOf(workers);
@@ -40,6 +45,23 @@ public record StoreBatch(
         rounds = List.copyOf(rounds);
         work = List.copyOf(work);
         entries = List.copyOf(entries);
+        transfers = List.copyOf(transfers);
+        watcherHashes = Map.copyOf(watcherHashes);
+    }
+
+    /** Creates a batch without the rows of named accounts. */
+    public StoreBatch(
+            StorePosition after,
+            StorePosition position,
+            List<StoredAccount> accounts,
+            List<StoredWorker> workers,
+            List<StoredBlock> blocks,
+            List<StoredCredits> credits,
+            List<StoredPayment> payments,
+            List<StoredRound> rounds,
+            List<StoredWork> work,
+            List<StoredEntry> entries) {
+        this(after, position, accounts, workers, blocks, credits, payments, rounds, work, entries, List.of(), Map.of());
     }
 
     /** Creates a batch without statement entries. */

@@ -71,15 +71,23 @@ public record StatementView(
         for (StatementLine line :
                 statement.lines().stream().sorted(CREDITS_FIRST).toList()) {
             EntryEvent event = line.event();
-            balance += line.change();
-            items.add(new Item(
-                    event.epochMillis(),
-                    event.kind(),
-                    line.change(),
-                    balance,
-                    event.reference(),
-                    describe(line, ticker),
-                    withReasons && !event.reason().isEmpty() ? event.reason() : null));
+            if (line.parts().isEmpty()) {
+                balance += line.change();
+                items.add(new Item(
+                        event.epochMillis(),
+                        event.kind(),
+                        line.change(),
+                        balance,
+                        event.reference(),
+                        describe(line, ticker),
+                        withReasons && !event.reason().isEmpty() ? event.reason() : null));
+            }
+            // The addresses of one transfer may be paid by different transactions, so each has an item of its own.
+            for (StatementLine.Part part : line.parts()) {
+                balance -= part.amount();
+                items.add(new Item(
+                        event.epochMillis(), event.kind(), -part.amount(), balance, part.txid(), describe(part), null));
+            }
         }
         return new StatementView(
                 statement.account(),
@@ -113,7 +121,20 @@ public record StatementView(
             case COINBASE -> isDebit ? "Paid by the coinbase of a block" : "Coinbase overpayment recovered";
             case NETWORK_FEE -> "Transaction fee of payment " + number + (isDebit ? "" : " refunded");
             case WITHDRAWAL -> "Withdrawal by the operator";
+            case TRANSFER -> "Transfer to the payout addresses";
+            case TRANSFER_IN -> "Transfer from a customer account";
+            case SETTLEMENT -> "Settled outside the pool";
         };
+    }
+
+    private static String describe(StatementLine.Part part) {
+        String transfer = "Transfer to " + part.address();
+        if (part.returned() == part.amount()) {
+            return transfer + ", returned by a correction";
+        }
+        return transfer
+                + (part.paymentId() == 0 ? ", awaiting payment" : ", in payment " + part.paymentId())
+                + (part.returned() == 0 ? "" : "; partly returned by a correction");
     }
 
     private static String describeCorrection(EntryEvent event) {

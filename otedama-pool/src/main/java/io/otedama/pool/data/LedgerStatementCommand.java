@@ -38,7 +38,10 @@ import picocli.CommandLine.Parameters;
             "Example:  ledger statement ADDRESS --from 2026-01-01 --to 2026-01-31 --csv"
         })
 public final class LedgerStatementCommand extends LedgerDataCommand {
-    @Parameters(index = "0", paramLabel = "ADDRESS", description = "A miner's address, or an account such as pool:fee.")
+    @Parameters(
+            index = "0",
+            paramLabel = "ADDRESS",
+            description = "A miner's address, a customer's name, or an account such as pool:fee.")
     private String address = "";
 
     @Option(

@@ -22,6 +22,8 @@ import java.util.Set;
 /** Writes the rows of one {@code StoreBatch} within the caller's transaction. */
 final class BatchWriter {
     private static final List<String> TABLES = List.of(
+            "transfer",
+            "account_line",
             "statement_line",
             "statement_event",
             "statement_start",
@@ -51,6 +53,7 @@ final class BatchWriter {
                     + batch.after().sequence() + ": another process has written to the store");
         }
         writeAccounts(batch.accounts());
+        writeWatcherHashes(batch.watcherHashes());
         loadAccountIds(batch);
         writeWorkers(batch.workers());
         writeBlocks(batch.blocks());
@@ -59,6 +62,7 @@ final class BatchWriter {
         writeRounds(batch.rounds());
         new WorkHistory(sql, this::accountId).add(batch.work());
         new StatementTables(sql).add(batch.entries(), this::accountId);
+        new TransferTable(sql).add(batch.transfers(), this::accountId);
         writePosition(batch.position());
     }
 
@@ -70,12 +74,27 @@ final class BatchWriter {
 
     private void writeAccounts(List<StoredAccount> rows) throws SQLException {
         sql.batch(
-                "INSERT INTO account (name, miner, immature, payable, paying, paid) VALUES (?, ?, ?, ?, ?, ?)"
-                        + " ON CONFLICT (name) DO UPDATE SET immature = excluded.immature, payable = excluded.payable,"
-                        + " paying = excluded.paying, paid = excluded.paid",
+                "INSERT INTO account (name, miner, immature, payable, paying, paid, transferred, registered)"
+                        + " VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (name) DO UPDATE SET"
+                        + " immature = excluded.immature, payable = excluded.payable, paying = excluded.paying,"
+                        + " paid = excluded.paid, transferred = excluded.transferred, registered = excluded.registered",
                 rows,
-                (row, insert) ->
-                        insert.add(row.name(), row.miner(), row.immature(), row.payable(), row.paying(), row.paid()));
+                (row, insert) -> insert.add(
+                        row.name(),
+                        row.miner(),
+                        row.immature(),
+                        row.payable(),
+                        row.paying(),
+                        row.paid(),
+                        row.transferred(),
+                        row.registered()));
+    }
+
+    private void writeWatcherHashes(Map<String, String> hashes) throws SQLException {
+        sql.batch(
+                "UPDATE account SET watcher_hash = nullif(?, '') WHERE name = ?",
+                hashes.entrySet(),
+                (hash, update) -> update.add(hash.getValue(), hash.getKey()));
     }
 
     private void writeWorkers(List<StoredWorker> rows) throws SQLException {
@@ -196,6 +215,7 @@ final class BatchWriter {
         batch.payments().forEach(row -> row.outputs().forEach(output -> names.add(output.account())));
         batch.work().forEach(row -> names.add(row.account()));
         batch.entries().forEach(row -> names.addAll(row.amounts().keySet()));
+        batch.transfers().forEach(row -> names.addAll(List.of(row.account(), row.address())));
         sql.listByKeys(
                         "SELECT name, id FROM account WHERE name IN",
                         names,

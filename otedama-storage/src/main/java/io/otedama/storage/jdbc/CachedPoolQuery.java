@@ -18,9 +18,11 @@ import io.otedama.spi.StoredRound;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -100,6 +102,18 @@ public final class CachedPoolQuery implements PoolQuery {
     @Override
     public Optional<StoredAccount> account(String name) {
         return accounts.get(name, store::account);
+    }
+
+    /** Not cached, so that a name is private as soon as any other result contains it. */
+    @Override
+    public Set<String> registeredNames(Collection<String> names) {
+        return store.registeredNames(names);
+    }
+
+    /** Not cached, so that a revoked link stops working as soon as the store knows. */
+    @Override
+    public Optional<String> accountOfWatcher(String watcherHash) {
+        return store.accountOfWatcher(watcherHash);
     }
 
     @Override

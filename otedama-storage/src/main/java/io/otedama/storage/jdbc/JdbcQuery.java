@@ -19,14 +19,17 @@ import io.otedama.spi.StoredWorker;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Implements {@link PoolQuery} with SQL that runs on both SQLite and PostgreSQL. Thread-safe. */
 class JdbcQuery implements PoolQuery {
-    private static final String ACCOUNTS = "SELECT name, miner, immature, payable, paying, paid FROM account";
+    private static final String ACCOUNTS =
+            "SELECT name, miner, immature, payable, paying, paid, transferred, registered FROM account";
     private static final String BLOCKS =
             "SELECT sequence, hash, height, status, value, finder, status_millis FROM block";
 
@@ -66,7 +69,30 @@ class JdbcQuery implements PoolQuery {
 
     private static StoredAccount account(ResultSet row) throws SQLException {
         return new StoredAccount(
-                row.getString(1), row.getBoolean(2), row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6));
+                row.getString(1),
+                row.getBoolean(2),
+                row.getLong(3),
+                row.getLong(4),
+                row.getLong(5),
+                row.getLong(6),
+                row.getLong(7),
+                row.getBoolean(8));
+    }
+
+    @Override
+    public Set<String> registeredNames(Collection<String> accounts) {
+        return reader.read(sql -> registeredNames(sql, accounts));
+    }
+
+    private static Set<String> registeredNames(Sql sql, Collection<String> accounts) throws SQLException {
+        return Set.copyOf(sql.listByKeys(
+                "SELECT name FROM account WHERE registered AND name IN", accounts, row -> row.getString(1)));
+    }
+
+    @Override
+    public Optional<String> accountOfWatcher(String watcherHash) {
+        return reader.read(sql ->
+                sql.first("SELECT name FROM account WHERE watcher_hash = ?", row -> row.getString(1), watcherHash));
     }
 
     @Override
@@ -150,7 +176,16 @@ class JdbcQuery implements PoolQuery {
 
     @Override
     public List<StoredPayment> payments(String account, long before, int limit) {
-        return groupByPayment(list(
+        int rows = checkPageSize(limit);
+        return groupByPayment(
+                reader.read(sql -> registeredNames(sql, List.of(account)).isEmpty()
+                        ? paymentsToAddress(sql, account, before, rows)
+                        : new TransferTable(sql).payments(account, before, rows)));
+    }
+
+    private static List<StoredPayment> paymentsToAddress(Sql sql, String account, long before, int limit)
+            throws SQLException {
+        return sql.list(
                 "SELECT p.id, p.decided_millis, p.status, p.txid, p.fee, o.debited, o.sent FROM payment_output o"
                         + " JOIN payment p ON p.id = o.payment_id WHERE o.account_id ="
                         + " (SELECT id FROM account WHERE name = ?) AND o.payment_id IN"
@@ -161,7 +196,7 @@ class JdbcQuery implements PoolQuery {
                 account,
                 account,
                 before,
-                checkPageSize(limit)));
+                limit);
     }
 
     @Override
@@ -193,7 +228,7 @@ class JdbcQuery implements PoolQuery {
                 checkPageSize(limit));
     }
 
-    private static StoredPayment singleOutputPayment(ResultSet row, StoredPayment.Output output) throws SQLException {
+    static StoredPayment singleOutputPayment(ResultSet row, StoredPayment.Output output) throws SQLException {
         StoredPayment.Status status = StoredPayment.Status.valueOf(row.getString(3));
         return new StoredPayment(row.getLong(1), row.getLong(2), status, hash(row, 4), row.getLong(5), List.of(output));
     }

@@ -11,10 +11,12 @@ import java.util.List;
  */
 final class PostgresSchema {
     /** The script numbers in ascending order, matching SQLite's. A released script is never edited. */
-    private static final List<Integer> SCRIPT_NUMBERS = List.of(6, 7);
+    private static final List<Integer> SCRIPT_NUMBERS = List.of(6, 7, 8);
 
-    private static final List<String> SCRIPTS =
-            List.of("postgresql/V006__journal_copy.sql", "postgresql/V007__statements.sql");
+    private static final List<String> SCRIPTS = List.of(
+            "postgresql/V006__journal_copy.sql",
+            "postgresql/V007__statements.sql",
+            "postgresql/V008__customer_accounts.sql");
 
     private final PostgresAddress address;
 

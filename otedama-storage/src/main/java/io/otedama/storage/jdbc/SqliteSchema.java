@@ -30,7 +30,8 @@ enum SqliteSchema {
             "V004__state_of_the_projection.sql",
             "V005__by_number_and_time.sql",
             "V006__payments_added_up.sql",
-            "V007__statements.sql");
+            "V007__statements.sql",
+            "V008__customer_accounts.sql");
 
     /**
      * Temporary views and tables that present an older schema as the newest to read-only clients, each mapped to the
@@ -52,7 +53,14 @@ enum SqliteSchema {
             "CREATE TEMP TABLE statement_line (at_millis, sequence, kind, account_id, amount)",
             7,
             "CREATE TEMP VIEW statement_start AS SELECT sequence FROM main.position",
-            7);
+            7,
+            "CREATE TEMP VIEW account AS SELECT *, 0 AS transferred, 0 AS registered, NULL AS watcher_hash"
+                    + " FROM main.account",
+            8,
+            "CREATE TEMP TABLE account_line (account_id, at_millis, sequence, kind, amount)",
+            8,
+            "CREATE TEMP TABLE transfer (account_id, sequence, address_id, amount, after_payment)",
+            8);
 
     /**
      * Returns whether migrations are pending.

@@ -5,13 +5,20 @@ import io.otedama.spi.EntryKind;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StatementLine;
 import io.otedama.spi.StoredEntry;
+import io.otedama.spi.TransferLinks;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** Reads and writes the tables behind account statements, within the caller's transaction. */
 final class StatementTables {
@@ -26,6 +33,16 @@ final class StatementTables {
     private static final String SELECT_LINES =
             "SELECT e.at_millis, e.sequence, e.kind, e.reference, e.number, e.reason, l.amount" + LINES_OF_ACCOUNT;
 
+    /**
+     * The kinds of which every customer has events of its own. Looking those up event by event would visit all customers,
+     * so they have a table that is ordered by account.
+     */
+    private static final Set<EntryKind> BY_ACCOUNT =
+            EnumSet.of(EntryKind.TRANSFER, EntryKind.TRANSFER_IN, EntryKind.SETTLEMENT);
+
+    private static final String OWN_LINES =
+            " FROM account_line WHERE account_id = (SELECT id FROM account WHERE name = ?) AND at_millis >= ?";
+
     private final Sql sql;
 
     StatementTables(Sql sql) {
@@ -33,6 +50,33 @@ final class StatementTables {
     }
 
     void add(List<StoredEntry> entries, ToLongFunction<String> accountIds) throws SQLException {
+        Map<Boolean, List<StoredEntry>> isByAccount = entries.stream()
+                .collect(Collectors.partitioningBy(
+                        entry -> BY_ACCOUNT.contains(entry.event().kind())));
+        addByEvent(isByAccount.getOrDefault(false, List.of()), accountIds);
+        addByAccount(isByAccount.getOrDefault(true, List.of()), accountIds);
+    }
+
+    private void addByAccount(List<StoredEntry> entries, ToLongFunction<String> accountIds) throws SQLException {
+        if (entries.isEmpty()) {
+            return;
+        }
+        sql.batch(
+                "INSERT INTO account_line (account_id, at_millis, sequence, kind, amount) VALUES (?, ?, ?, ?, ?)"
+                        + " ON CONFLICT (account_id, at_millis, sequence, kind)"
+                        + " DO UPDATE SET amount = account_line.amount + excluded.amount",
+                entries,
+                (entry, insert) -> {
+                    EntryEvent e = entry.event();
+                    for (Map.Entry<String, Long> line : entry.amounts().entrySet()) {
+                        long account = accountIds.applyAsLong(line.getKey());
+                        insert.add(
+                                account, e.epochMillis(), e.sequence(), e.kind().code(), line.getValue());
+                    }
+                });
+    }
+
+    private void addByEvent(List<StoredEntry> entries, ToLongFunction<String> accountIds) throws SQLException {
         if (entries.isEmpty()) {
             return;
         }
@@ -67,23 +111,47 @@ final class StatementTables {
         if (balance.isEmpty()) {
             return Optional.empty();
         }
-        long changeSince = sql.list(
-                        "SELECT CAST(coalesce(sum(l.amount), 0) AS BIGINT)" + LINES_OF_ACCOUNT
-                                + " AND e.at_millis >= ? AND e.kind <> " + EntryKind.ORPHAN.code(),
+        long opening = balance.get() - changeSince(account, fromMillis);
+        List<StatementLine> lines = withTransferParts(account, lines(account, fromMillis, toMillis));
+        return Optional.of(new Statement(account, fromMillis, toMillis, isComplete(fromMillis), opening, lines));
+    }
+
+    private long changeSince(String account, long fromMillis) throws SQLException {
+        return sql.list(
+                        "SELECT CAST(coalesce(sum(amount), 0) AS BIGINT) FROM (SELECT l.amount" + LINES_OF_ACCOUNT
+                                + " AND e.at_millis >= ? AND e.kind <> " + EntryKind.ORPHAN.code()
+                                + " UNION ALL SELECT amount" + OWN_LINES + ") since",
                         row -> row.getLong(1),
+                        account,
+                        fromMillis,
                         account,
                         fromMillis)
                 .get(0);
-        List<StatementLine> lines = sql.list(
+    }
+
+    /** Returns the lines of a period in order, or more than {@link Statement#MAX_LINES} of them. */
+    private List<StatementLine> lines(String account, long fromMillis, long toMillis) throws SQLException {
+        List<StatementLine> lines = new ArrayList<>();
+        for (String query : List.of(
                 SELECT_LINES
                         + " AND e.at_millis >= ? AND e.at_millis < ? ORDER BY e.at_millis, e.sequence, e.kind LIMIT ?",
-                StatementTables::line,
-                account,
-                fromMillis,
-                toMillis,
-                Statement.MAX_LINES + 1);
-        return Optional.of(new Statement(
-                account, fromMillis, toMillis, isComplete(fromMillis), balance.get() - changeSince, lines));
+                "SELECT at_millis, sequence, kind, '', 0, '', amount" + OWN_LINES + " AND at_millis < ? LIMIT ?")) {
+            lines.addAll(
+                    sql.list(query, StatementTables::line, account, fromMillis, toMillis, Statement.MAX_LINES + 1));
+        }
+        lines.sort(Comparator.comparing(StatementLine::event, EntryEvent.ORDER));
+        return lines;
+    }
+
+    private List<StatementLine> withTransferParts(String account, List<StatementLine> lines) throws SQLException {
+        OptionalLong first = lines.stream()
+                .map(StatementLine::event)
+                .filter(event -> event.kind() == EntryKind.TRANSFER)
+                .mapToLong(EntryEvent::sequence)
+                .min();
+        return first.isEmpty()
+                ? lines
+                : TransferLinks.addTo(lines, new TransferTable(sql).links(account, first.getAsLong()));
     }
 
     /** Returns whether the store applied journal records before it started keeping statements. */

@@ -1,0 +1,92 @@
+package io.otedama;
+
+import io.otedama.coin.PastLedger;
+import io.otedama.error.FeedPositionException;
+import io.otedama.error.JournalException;
+import io.otedama.internal.SafeClose;
+import io.otedama.ledger.LedgerEntry;
+import io.otedama.ledger.LedgerPosition;
+import io.otedama.offline.FeedReader;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerStore;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A resumable feed of every change to the balances of one coin, in journal order. An application that saves each entry
+ * and its position in one transaction mirrors the ledger exactly once. Not thread-safe.
+ *
+ * <pre>{@code
+ * try (LedgerFeed feed = LedgerFeed.open(coin, LedgerPosition.parse(savedPosition))) {
+ *     for (Optional<LedgerEntry> next = feed.poll(); next.isPresent(); next = feed.poll()) {
+ *         save(next.get(), feed.position().toString()); // in one transaction
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>The feed recomputes the ledger from durable journal records, so it never waits for the pool and does not hold back
+ * journal pruning. It holds its own copy of the ledger, and opening it replays the journal from the last snapshot before
+ * the position. Keep it open between polls.
+ */
+public final class LedgerFeed implements AutoCloseable {
+    private final FeedReader reader;
+
+    private LedgerFeed(FeedReader reader) {
+        this.reader = reader;
+    }
+
+    /**
+     * Opens the feed of a running pool's coin. Close it before the pool.
+     *
+     * @param after the last saved position, {@link LedgerPosition#START} or {@link LedgerPosition#LATEST}
+     * @throws FeedPositionException if the feed can never resume at that position
+     * @throws JournalException if the journal cannot be read
+     */
+    public static LedgerFeed open(PoolCoin coin, LedgerPosition after) {
+        PastLedger history = coin.accounting().history();
+        return open(history.journal(), history.snapshots(), after);
+    }
+
+    /**
+     * Opens the feed of stored data, in any process, whether or not the pool is running. A payout scheme from a plug-in
+     * must be on the class path. The feed closes neither the journal nor the snapshots.
+     *
+     * @param journal the coin's view of the journal; see {@link OfflineCoin#journal}
+     * @param snapshots the coin's snapshots; if null, the journal must be complete and is replayed from its start
+     * @param after the last saved position, {@link LedgerPosition#START} or {@link LedgerPosition#LATEST}
+     * @throws FeedPositionException if the feed can never resume at that position
+     * @throws JournalException if the journal cannot be read, or is a replica that has not reached the position yet
+     */
+    public static LedgerFeed open(JournalSource journal, @Nullable LedgerStore snapshots, LedgerPosition after) {
+        FeedReader reader = new FeedReader(journal, snapshots, after);
+        return SafeClose.onFailure(reader, () -> {
+            reader.resume();
+            return new LedgerFeed(reader);
+        });
+    }
+
+    /**
+     * Returns the next entry. Reads past any number of shares, but does not wait for new records. After an exception,
+     * close the feed and open a new one.
+     *
+     * @return empty if there is no new entry yet; poll again later
+     * @throws FeedPositionException if the pool has pruned records that this feed had not read
+     * @throws JournalException if the journal cannot be read
+     */
+    public Optional<LedgerEntry> poll() {
+        return Optional.ofNullable(reader.next(Long.MAX_VALUE));
+    }
+
+    /**
+     * Returns the position after the last entry or, after an empty poll, after the last record. Save it then too: a pool
+     * may go for days without an entry, and an old position is slower to resume from and may be pruned.
+     */
+    public LedgerPosition position() {
+        return reader.position();
+    }
+
+    @Override
+    public void close() {
+        reader.close();
+    }
+}

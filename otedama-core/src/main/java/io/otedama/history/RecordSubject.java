@@ -1,0 +1,66 @@
+package io.otedama.history;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.spi.AssignmentRecord;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.JoinRecord;
+import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.ReceiptRecord;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.WalletReceipt;
+import io.otedama.spi.WithdrawalRecord;
+import java.util.Objects;
+
+/**
+ * What a journal record that moved money refers to. The reference appears on public statements, so it never names a
+ * customer.
+ *
+ * @param reference a block hash or transaction id; empty if there is none
+ * @param number the block height or payment id; 0 if there is none
+ * @param reason the operator's text; empty if there is none
+ */
+record RecordSubject(String reference, long number, String reason) {
+    static final RecordSubject NONE = new RecordSubject("", 0, "");
+
+    /** Describes a record that the ledger has just applied, and that caused postings. */
+    static RecordSubject of(RecordView record, Accounting accounting) {
+        return switch (record.type()) {
+            case BLOCK -> {
+                BlockRecord block = (BlockRecord) new BlockRecord().wrap(record);
+                yield new RecordSubject(block.hash().toString(), block.height(), "");
+            }
+            case PAYMENT_STATUS -> {
+                PaymentStatusRecord payment = (PaymentStatusRecord) new PaymentStatusRecord().wrap(record);
+                yield new RecordSubject(payment.txid().toString(), payment.paymentId(), "");
+            }
+            case REVERSAL -> {
+                ReversalRecord reversal = (ReversalRecord) new ReversalRecord().wrap(record);
+                int height = Objects.requireNonNull(accounting.blocks().find(reversal.block()))
+                        .height();
+                yield new RecordSubject(reversal.block().toString(), height, reversal.reason());
+            }
+            case RECEIPT -> {
+                WalletReceipt receipt = ((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt();
+                yield new RecordSubject(receipt.txid().toString(), receipt.height(), "");
+            }
+            case ASSIGNMENT -> {
+                AssignmentRecord assignment = (AssignmentRecord) new AssignmentRecord().wrap(record);
+                long height = Objects.requireNonNull(
+                                accounting.earnings().find(assignment.txid(), assignment.address()))
+                        .paid()
+                        .height();
+                yield new RecordSubject(assignment.txid().toString(), height, assignment.reason());
+            }
+            case CORRECTION -> ofReason(((CorrectionRecord) new CorrectionRecord().wrap(record)).reason());
+            case WITHDRAWAL -> ofReason(((WithdrawalRecord) new WithdrawalRecord().wrap(record)).reason());
+            case JOIN -> ofReason(((JoinRecord) new JoinRecord().wrap(record)).reason());
+            default -> NONE;
+        };
+    }
+
+    private static RecordSubject ofReason(String reason) {
+        return new RecordSubject("", 0, reason);
+    }
+}

@@ -1,0 +1,29 @@
+-- Customer accounts. A store of an older schema has applied no record of one, so the defaults are right for its rows.
+ALTER TABLE account ADD COLUMN transferred INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE account ADD COLUMN registered INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE account ADD COLUMN watcher_hash TEXT;
+
+CREATE INDEX account_by_watcher ON account (watcher_hash) WHERE watcher_hash IS NOT NULL;
+
+-- The statement lines of transfers and settlements. A payout run adds an event for each customer, so these rows are
+-- ordered by account, unlike those of statement_line.
+CREATE TABLE account_line (
+    account_id INTEGER NOT NULL,
+    at_millis INTEGER NOT NULL,
+    sequence INTEGER NOT NULL,
+    kind INTEGER NOT NULL,
+    amount INTEGER NOT NULL,
+    PRIMARY KEY (account_id, at_millis, sequence, kind)
+) WITHOUT ROWID;
+
+-- What a named account moved to each payout address. A negative amount was returned by a correction.
+CREATE TABLE transfer (
+    account_id INTEGER NOT NULL,
+    sequence INTEGER NOT NULL,
+    address_id INTEGER NOT NULL,
+    amount INTEGER NOT NULL,
+    after_payment INTEGER NOT NULL,
+    PRIMARY KEY (account_id, sequence, address_id)
+) WITHOUT ROWID;
