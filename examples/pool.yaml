@@ -96,6 +96,12 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # Without a wallet: declares that you pay miners yourself. Otherwise their mature balances degrade health.
 # manualPayments: false
 
+# Customer accounts. The accounts themselves are stored in the journal; create them with the account command.
+# accounts:
+#   logins: addresses      # or names (NAME.WORKER), or both
+#   addressDelay: 172800   # seconds for which a change of payout address suspends an account's payouts
+#   workerSilence: 600     # seconds without a share after which a worker is reported offline
+
 # Payment policy. Amounts are in base units (satoshis).
 # payments:
 #   threshold: 1000000   # minimum payout

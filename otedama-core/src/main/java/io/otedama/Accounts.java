@@ -8,6 +8,7 @@ import io.otedama.account.Settlement;
 import io.otedama.accounting.Customers;
 import io.otedama.annotation.Internal;
 import io.otedama.engine.PoolAccounts;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.operator.PutAccountsAction;
 import io.otedama.operator.ResumeTransfersAction;
 import io.otedama.operator.SettlementAction;
@@ -55,6 +56,7 @@ public final class Accounts {
      * @param after the last name of the previous page; empty for the first page
      */
     public List<Account> list(String after, int limit) {
+        ConfigChecks.require(limit >= 0, "limit must not be negative");
         return accounts.customers().page(after, limit).stream()
                 .map(RegisteredAccount::settings)
                 .toList();
@@ -99,7 +101,8 @@ public final class Accounts {
     }
 
     private CompletableFuture<List<Account>> store(List<Account> all, boolean adopt) {
-        return accounts.apply(new PutAccountsAction(all, adopt))
+        List<Account> copy = List.copyOf(all);
+        return accounts.apply(() -> new PutAccountsAction(copy, adopt))
                 .thenApply(report -> report.accounts().stream()
                         .map(result -> result.account().settings())
                         .toList());
@@ -113,7 +116,7 @@ public final class Accounts {
      * @param total the total ever settled for this account and coin, in base units
      */
     public CompletableFuture<Settlement> settle(String name, String ticker, long total) {
-        return accounts.apply(ticker, new SettlementAction(name, total));
+        return accounts.apply(ticker, () -> new SettlementAction(name, total));
     }
 
     /**
@@ -122,13 +125,13 @@ public final class Accounts {
      */
     public CompletableFuture<String> newWatcherSecret(String name) {
         String secret = WatcherAction.newSecret();
-        return accounts.apply(new WatcherAction(name, WatcherAction.hash(secret)))
+        return accounts.apply(() -> new WatcherAction(name, WatcherAction.hash(secret)))
                 .thenApply(stored -> secret);
     }
 
     /** Revokes the account's watcher link, if it has one. */
     public CompletableFuture<Account> revokeWatcher(String name) {
-        return accounts.apply(new WatcherAction(name, "")).thenApply(RegisteredAccount::settings);
+        return accounts.apply(() -> new WatcherAction(name, "")).thenApply(RegisteredAccount::settings);
     }
 
     /** Returns the account that a watcher secret may read; empty if the secret is unknown or revoked. */
@@ -144,7 +147,7 @@ public final class Accounts {
      * @return whether their payouts were suspended
      */
     public CompletableFuture<Boolean> resumeTransfers() {
-        return accounts.apply(new ResumeTransfersAction());
+        return accounts.apply(() -> new ResumeTransfersAction());
     }
 
     /** Returns a live view of the accounts as the journal stores them. */

@@ -1,6 +1,7 @@
 package io.otedama;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Customers;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -12,6 +13,7 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook;
 import io.otedama.offline.BlockStatements;
+import io.otedama.payment.Payables;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.JournalSource;
@@ -220,6 +222,18 @@ public final class OfflineLedger {
      */
     public Set<Integer> refusedPayees(long epochMillis) {
         return accounting.payments().refused().since(epochMillis).keySet();
+    }
+
+    /** Returns the input of a payout plan, including named accounts. Payees rejected since the given time are skipped. */
+    @Internal
+    public Payables payables(long rejectedSinceMillis) {
+        return Payables.read(accounting, rejectedSinceMillis);
+    }
+
+    /** Returns the registered accounts. */
+    @Internal
+    public Customers customers() {
+        return accounting.customers();
     }
 
     /** Returns the pending payments. */

@@ -318,10 +318,9 @@ public record PoolConfig(
         checks.addAll(accounts.problems());
         if (accounts.logins().acceptsNames() && payout != null && paysFinderInCoinbase(payout)) {
             checks.add(
-                    "accounts.logins",
-                    "accepts named accounts, but " + payout.scheme()
-                            + " pays the finder in the coinbase, which can only pay an address",
-                    "Pay from the wallet instead, as with " + payout.scheme() + ":direct=no, or use addresses");
+                    "payout",
+                    "pays the finder in the coinbase, which cannot pay the named accounts that accounts.logins accepts",
+                    "Pay from the wallet instead, as with " + payout.scheme() + ":direct=no");
         }
     }
 

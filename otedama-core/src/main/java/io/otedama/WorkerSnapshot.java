@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param activity its device and recent rejections
  * @param logins the separate logins whose figures this snapshot adds up: one entry for each set of merged-mining
  *     addresses that the worker has used, under its {@link MergedName}; empty if it has never named one
+ * @param registered whether its account is a registered name, which earns every merge-mined coin
  */
 public record WorkerSnapshot(
         int id,
@@ -35,13 +36,46 @@ public record WorkerSnapshot(
         HashrateSnapshot hashrate,
         BestShares bestShares,
         WorkerActivity activity,
-        List<WorkerSnapshot> logins) {
+        List<WorkerSnapshot> logins,
+        boolean registered) {
 
     /** Fills in what a report from an older pool lacks. */
     public WorkerSnapshot {
         bestShares = Objects.requireNonNullElse(bestShares, BestShares.NONE);
         activity = Objects.requireNonNullElse(activity, WorkerActivity.NONE);
         logins = List.copyOf(Objects.requireNonNullElse(logins, List.of()));
+    }
+
+    /** Creates the snapshot of a worker whose account is not a registered name. */
+    public WorkerSnapshot(
+            int id,
+            String name,
+            String account,
+            boolean connected,
+            @Nullable Difficulty difficulty,
+            @Nullable Difficulty fixedDifficulty,
+            long acceptedShares,
+            long rejectedShares,
+            long lastShareMillis,
+            HashrateSnapshot hashrate,
+            BestShares bestShares,
+            WorkerActivity activity,
+            List<WorkerSnapshot> logins) {
+        this(
+                id,
+                name,
+                account,
+                connected,
+                difficulty,
+                fixedDifficulty,
+                acceptedShares,
+                rejectedShares,
+                lastShareMillis,
+                hashrate,
+                bestShares,
+                activity,
+                logins,
+                false);
     }
 
     /** Creates the snapshot of a single login. */
@@ -135,11 +169,13 @@ public record WorkerSnapshot(
 
     /**
      * Returns this worker's share of the work for a merge-mined chain: one snapshot for each address that it has named
-     * there, with that address as the account.
+     * there, with that address as the account. A registered name is its account on every chain.
      */
     public List<WorkerSnapshot> onChain(String ticker) {
         List<WorkerSnapshot> all = logins.isEmpty() ? List.of(this) : logins;
-        return WorkerSnapshots.combine(all, login -> MergedName.account(login.name, ticker)).stream()
+        return WorkerSnapshots.combine(
+                        all, login -> login.registered ? login.account : MergedName.account(login.name, ticker))
+                .stream()
                 .filter(worker -> !worker.account.isEmpty())
                 .toList();
     }

@@ -68,7 +68,8 @@ final class WorkerSnapshots {
                         sum(logins, HashrateSnapshot::oneDay)),
                 logins.stream().map(WorkerSnapshot::bestShares).reduce(BestShares.NONE, BestShares::and),
                 latest.activity(),
-                logins);
+                logins,
+                latest.registered());
     }
 
     private static double sum(List<WorkerSnapshot> logins, ToDoubleFunction<HashrateSnapshot> window) {

@@ -3,6 +3,7 @@ package io.otedama.account;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,8 @@ public record Account(
 
     /** Copies the map, with tickers in upper case and without entries that set nothing. */
     public Account {
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(schedule, "schedule");
         Map<String, Payout> byTicker = new HashMap<>();
         payouts.forEach((ticker, payout) -> {
             if (byTicker.put(key(ticker), payout) != null) {

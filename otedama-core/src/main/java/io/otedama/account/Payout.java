@@ -2,6 +2,7 @@ package io.otedama.account;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,12 @@ public record Payout(List<Part> payTo, @Nullable Long threshold) {
      *
      * @param basisPoints hundredths of a percent
      */
-    public record Part(String address, int basisPoints) {}
+    public record Part(String address, int basisPoints) {
+        /** Rejects a null address. */
+        public Part {
+            Objects.requireNonNull(address, "address");
+        }
+    }
 
     /** Copies the list. */
     public Payout {

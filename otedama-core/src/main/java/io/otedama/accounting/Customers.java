@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,11 @@ public final class Customers implements AccountDirectory {
     private final ConcurrentNavigableMap<String, RegisteredAccount> sorted = new ConcurrentSkipListMap<>();
 
     private final Map<String, String> nameByWatcherHash = new ConcurrentHashMap<>();
+
+    // These three let metrics count without a pass over all accounts.
+    private final AtomicInteger heldCount = new AtomicInteger();
+    private final AtomicInteger closedCount = new AtomicInteger();
+    private final Map<String, RegisteredAccount> withAddressChanges = new ConcurrentHashMap<>();
 
     private final AtomicLong revision = new AtomicLong();
 
@@ -56,7 +62,18 @@ public final class Customers implements AccountDirectory {
         if (!account.watcherHash().isEmpty()) {
             nameByWatcherHash.put(account.watcherHash(), account.name());
         }
+        if (replaced != null) {
+            count(replaced, -1);
+        }
+        count(account, 1);
+        withAddressChanges.compute(
+                account.name(), (name, old) -> account.addressChanges().isEmpty() ? null : account);
         revision.incrementAndGet();
+    }
+
+    private void count(RegisteredAccount account, int sign) {
+        heldCount.addAndGet(account.settings().held() ? sign : 0);
+        closedCount.addAndGet(account.settings().closed() ? sign : 0);
     }
 
     @Override
@@ -87,6 +104,22 @@ public final class Customers implements AccountDirectory {
 
     public int size() {
         return byName.size();
+    }
+
+    public int heldCount() {
+        return heldCount.get();
+    }
+
+    public int closedCount() {
+        return closedCount.get();
+    }
+
+    /** Returns the number of accounts whose payouts in any coin wait for an address change at the given time. */
+    public long delayedCount(long nowMillis) {
+        return withAddressChanges.values().stream()
+                .filter(account ->
+                        account.addressChanges().values().stream().anyMatch(change -> change.isPending(nowMillis)))
+                .count();
     }
 
     void write(StateWriter out) {

@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.spi.AccountRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.MergedName;
@@ -56,17 +57,23 @@ public record MergedBooks(MergedJournal journal, Accounting books) implements Au
     }
 
     /**
-     * Returns records that register the workers that the pool's ledger knows and this one lacks, because the start of
-     * the journal was deleted before this coin was merge-mined. A ledger that is already counting shares is left
-     * unchanged.
+     * Returns records that register the accounts and workers that the pool's ledger knows and this one lacks, because
+     * the start of the journal was deleted before this coin was merge-mined. A ledger that is already counting shares
+     * gets no workers.
      */
     public List<RecordView> introductions(Accounting pool, long nowMillis) {
         List<RecordView> missing = new ArrayList<>();
+        pool.customers().all().stream()
+                .filter(books.customers()::isNewer)
+                .forEach(account -> missing.add(MergedRecord.of(chain(), AccountRecord.of(nowMillis, account))));
         if (!books.schemes().hasModernTerms()) {
-            pool.workers().names().forEach((id, name) -> {
-                String account = MergedName.account(name, ticker());
+            WorkerAccounts workers = pool.workers();
+            workers.names().forEach((id, name) -> {
+                boolean isRegistered = workers.isRegistered(id);
+                String account =
+                        isRegistered ? pool.accounts().name(workers.account(id)) : MergedName.account(name, ticker());
                 if (!account.isEmpty() && books.workers().name(id).isEmpty()) {
-                    missing.add(MergedRecord.of(chain(), WorkerRecord.of(nowMillis, id, name, account)));
+                    missing.add(MergedRecord.of(chain(), WorkerRecord.of(nowMillis, id, name, account, isRegistered)));
                 }
             });
         }

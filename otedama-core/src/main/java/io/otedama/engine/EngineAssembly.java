@@ -29,6 +29,7 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.security.Guard;
 import io.otedama.security.GuardKeeper;
 import io.otedama.session.ClientCensus;
+import io.otedama.session.FrontEnd;
 import io.otedama.session.SessionEvents;
 import io.otedama.session.SessionKeeper;
 import io.otedama.session.SessionTerms;
@@ -43,6 +44,7 @@ import io.otedama.upstream.WorkSources;
 import io.otedama.watch.AttackWatch;
 import io.otedama.watch.NodeWait;
 import io.otedama.watch.PortWatch;
+import io.otedama.watch.SilenceWatch;
 import io.otedama.watch.WorkWatch;
 import java.util.List;
 import java.util.Objects;
@@ -160,6 +162,7 @@ final class EngineAssembly {
         awaitFirstJob();
         submission.resume();
         attacks.start();
+        watchWorkers(accounting);
         ports.open(settings.frontEnds);
         health.start(errors);
         outcomes.start(accounting, sources, health, meters, errors);
@@ -167,6 +170,7 @@ final class EngineAssembly {
         PoolAccounts accounts = new PoolAccounts(
                 accounting.coins(), accounting.customers(), settings.config.accounts(), settings.clock);
         shutdown.add(Phase.STOP_PAYOUTS, accounts);
+        meters.watch(accounting.customers(), settings.clock);
         return new RunningPool(
                 accounting.coins(),
                 new PoolStatistics(pow, accounting, mergedBlocks, jobs, workers, meters, health),
@@ -370,6 +374,21 @@ final class EngineAssembly {
         } else {
             nodeWait.awaitFirstJob(jobs, () -> upstreams.health().detail());
         }
+    }
+
+    private void watchWorkers(PoolAccounting accounting) {
+        SilenceWatch silence = new SilenceWatch(
+                workers,
+                settings.config.accounts().workerSilence(),
+                () -> settings.frontEnds.stream().anyMatch(FrontEnd::isAccepting),
+                events,
+                settings.clock);
+        shutdown.add(Phase.STOP_MONITORING, silence);
+        meters.gauge(
+                "workers.silent",
+                "Workers that have had no share accepted for accounts.workerSilence, for at most 30 days",
+                silence::silentWorkers);
+        silence.start(accounting.previousRunMillis(), errors);
     }
 
     private void startPayouts(PoolAccounting accounting) {

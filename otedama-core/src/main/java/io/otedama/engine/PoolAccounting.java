@@ -17,6 +17,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.host.HostLedgerStore;
+import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
 import io.otedama.operator.AccountScope;
@@ -50,6 +51,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -81,6 +83,7 @@ final class PoolAccounting {
 
     private List<MergedBooks> merged = List.of();
     private List<MergedBooks> removed = List.of();
+    private long previousRunMillis;
     private volatile boolean projectionsStarted;
     private final List<ComponentHealth> removedCoinWarnings = new ArrayList<>();
 
@@ -155,7 +158,7 @@ final class PoolAccounting {
                     mergedCoins().get(i).accounting(),
                     Set.of(settings.merged.get(i).address())));
         }
-        return new AccountScope(scopes, settings.config.accounts().addressDelay());
+        return new AccountScope(scopes, settings.config.accounts().addressDelay(), events::publish);
     }
 
     private static AccountScope.Coin scopeOf(CoinAccounting coin, Set<String> poolAddresses) {
@@ -170,9 +173,14 @@ final class PoolAccounting {
 
     private void publishBlockEvent(long epochMillis, TrackedBlock block, Status status) {
         if (status == Status.FOUND) {
-            String finder = finders.of(block).map(Worker::displayName).orElse("");
-            events.publish(
-                    new PoolEvent.BlockFound(epochMillis, block.height(), block.hash(), finder, block.coinbaseValue()));
+            Optional<Worker> finder = finders.of(block);
+            events.publish(new PoolEvent.BlockFound(
+                    epochMillis,
+                    block.height(),
+                    block.hash(),
+                    finder.map(Worker::displayName).orElse(""),
+                    block.coinbaseValue(),
+                    finder.map(Worker::account).orElse("")));
         } else {
             events.publish(new PoolEvent.BlockStatusChanged(
                     epochMillis, block.height(), block.hash(), PoolEvent.Status.valueOf(status.name())));
@@ -225,23 +233,38 @@ final class PoolAccounting {
         if (snapshots != null) {
             settings.journal.retain(settings.journal.firstSequence()); // until the next verified snapshot
         }
-        new JournalReplay(accounting, filter, workers, pipeline.hashrate())
-                .run(ProgressJournal.logged(settings.journal, "the ledger"), from);
+        JournalReplay replay = new JournalReplay(accounting, filter, workers, pipeline.hashrate());
+        replay.run(ProgressJournal.logged(settings.journal, "the ledger"), from);
+        previousRunMillis = replay.lastMiningMillis();
         BooksStart.checkOrigin(accounting, settings.config.name(), chain);
         long now = settings.clock.epochMillis();
-        List<RecordView> workerRecords = openMerged(start, now);
+        List<RecordView> introductions = openMerged(start, now);
         forEachCoin(CoinAccounting::read);
         // at least the current time, so that boot numbers increase even if the journal was lost
         long boot = Math.max(accounting.bootNumber() + 1, now);
         pipeline.start(); // from here on, only the pipeline's threads may access the ledgers
         pipeline.write(bootRecord(boot, now));
-        workerRecords.forEach(pipeline::write);
+        writeAll(introductions);
         forEachCoin(CoinAccounting::open);
         pipeline.ask(PoolAccounting::owners).forEach((name, account) -> workers.belong(name, Owner.of(account)));
         if (snapshots != null) {
             snapshots.start(startedFrom);
         }
         return boot;
+    }
+
+    /** Lets the journal flush the records together, because there may be one for each account. */
+    private void writeAll(List<RecordView> records) {
+        records.stream()
+                .map(pipeline::publish)
+                .toList()
+                .forEach(written ->
+                        FutureResults.await(written, "could not write a merged coin's accounts to the journal"));
+    }
+
+    /** Returns when the previous run last issued a job or credited a share; 0 if the journal does not show it. */
+    long previousRunMillis() {
+        return previousRunMillis;
     }
 
     private BootRecord bootRecord(long boot, long now) {
@@ -261,7 +284,7 @@ final class PoolAccounting {
     }
 
     /**
-     * Opens the merge-mined ledgers, and returns records that re-register workers that were pruned from the journal.
+     * Opens the merge-mined ledgers, and returns records that re-register accounts and workers that were pruned from the journal.
      */
     private List<RecordView> openMerged(BooksStart start, long now) {
         CoinsStart coinsStart = new CoinsStart(settings.journal, pipeline.merged());

@@ -46,14 +46,14 @@ public final class PoolAccounts implements AutoCloseable {
         return clock;
     }
 
-    /** Applies an action to the primary coin's ledger. */
-    public <R> CompletableFuture<R> apply(OperatorAction<R> action) {
-        return submit(() -> coins.get(0).operatorLedger().apply(action));
+    /** Applies an action to the primary coin's ledger. If the action cannot be created, the future fails. */
+    public <R> CompletableFuture<R> apply(Supplier<OperatorAction<R>> action) {
+        return submit(() -> coins.get(0).operatorLedger().apply(action.get()));
     }
 
     /** Applies an action to the ledger of the coin with this ticker. */
-    public <R> CompletableFuture<R> apply(String ticker, OperatorAction<R> action) {
-        return submit(() -> ledgerOf(ticker).apply(action));
+    public <R> CompletableFuture<R> apply(String ticker, Supplier<OperatorAction<R>> action) {
+        return submit(() -> ledgerOf(ticker).apply(action.get()));
     }
 
     private OperatorLedger ledgerOf(String ticker) {

@@ -260,7 +260,7 @@ public final class PoolSetup implements Cloneable {
         merged.forEach(coin -> chains.put(coin.ticker(), coin.chain()));
         boolean isCustom = authenticator != null; // an application's authenticator may parse the password itself
         MinerAuthenticator all =
-                isCustom && chains.isEmpty() ? primary : new MergedAuthenticator(primary, chains, !isCustom);
+                isCustom && chains.isEmpty() ? primary : new MergedAuthenticator(primary, chains, !isCustom, accounts);
         MinerAuthenticator checked = new HostAuthenticator(
                 config.payout() == null ? all : new OwnAccounts(all, upstreams.earningsAccounts()), errors);
         return minerPassword == null ? checked : minerPassword.protect(checked);

@@ -89,7 +89,9 @@ public final class PoolStatistics {
                 worker.statistics().lastShareMillis(),
                 worker.statistics().hashrate().snapshot(nowMillis),
                 worker.statistics().bestShares(),
-                worker.statistics().activity());
+                worker.statistics().activity(),
+                List.of(),
+                worker.isRegistered());
     }
 
     /** Returns the status of each merge-mined coin in configuration order. Blocks on the ledger. */

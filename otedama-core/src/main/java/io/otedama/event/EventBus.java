@@ -30,6 +30,12 @@ public final class EventBus implements AutoCloseable {
     /** The separate capacity for logins and disconnects, so that a wave of reconnects cannot displace a found block. */
     public static final int MAX_WAITING_OF_MINERS = 65_536;
 
+    /** The separate capacity for the events of accounts, of which an outage or a bulk change causes thousands. */
+    private static final int MAX_WAITING_OF_ACCOUNTS = 65_536;
+
+    /** The part of that capacity that {@link #hasRoomForWorkerEvents} leaves to address changes. */
+    private static final int RESERVED_FOR_ADDRESS_CHANGES = MAX_WAITING_OF_ACCOUNTS - MAX_WAITING;
+
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
     /** How many times {@link #close} checks for progress within its timeout. */
@@ -39,9 +45,11 @@ public final class EventBus implements AutoCloseable {
 
     private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
     private final ErrorHandler errors;
-    private final ThreadPoolExecutor executor = Threads.pool("otedama-events", 1, MAX_WAITING + MAX_WAITING_OF_MINERS);
+    private final ThreadPoolExecutor executor =
+            Threads.pool("otedama-events", 1, MAX_WAITING + MAX_WAITING_OF_MINERS + MAX_WAITING_OF_ACCOUNTS);
     private final Semaphore permits = new Semaphore(MAX_WAITING);
     private final Semaphore minerEventPermits = new Semaphore(MAX_WAITING_OF_MINERS);
+    private final Semaphore accountEventPermits = new Semaphore(MAX_WAITING_OF_ACCOUNTS);
     private final AtomicBoolean minerDropReported = new AtomicBoolean();
     private final Duration closeTimeout;
     private final AtomicLong deliveries = new AtomicLong();
@@ -69,7 +77,7 @@ public final class EventBus implements AutoCloseable {
         if (listeners.isEmpty()) {
             return;
         }
-        Semaphore capacity = event instanceof PoolEvent.MinerEvent ? minerEventPermits : permits;
+        Semaphore capacity = capacityFor(event);
         if (!capacity.tryAcquire()) {
             reportDropped(event);
             return;
@@ -79,6 +87,18 @@ public final class EventBus implements AutoCloseable {
         } catch (RejectedExecutionException closed) {
             capacity.release();
         }
+    }
+
+    private Semaphore capacityFor(PoolEvent event) {
+        if (event instanceof PoolEvent.MinerEvent) {
+            return minerEventPermits;
+        }
+        return event instanceof PoolEvent.AccountEvent ? accountEventPermits : permits;
+    }
+
+    /** Returns false while the listeners are behind. Such events can wait, so they need not be dropped. */
+    public boolean hasRoomForWorkerEvents() {
+        return accountEventPermits.availablePermits() > RESERVED_FOR_ADDRESS_CHANGES;
     }
 
     /**
@@ -98,8 +118,9 @@ public final class EventBus implements AutoCloseable {
     private void reportDropped(PoolEvent event) {
         boolean isMinerEvent = event instanceof PoolEvent.MinerEvent;
         if (!isMinerEvent || minerDropReported.compareAndSet(false, true)) {
+            int capacity = event instanceof PoolEvent.AccountEvent ? MAX_WAITING_OF_ACCOUNTS : MAX_WAITING;
             errors.onError(
-                    "events: listeners are " + (isMinerEvent ? MAX_WAITING_OF_MINERS : MAX_WAITING)
+                    "events: listeners are " + (isMinerEvent ? MAX_WAITING_OF_MINERS : capacity)
                             + " events behind, dropped " + (isMinerEvent ? "logins and disconnects" : event),
                     new RejectedExecutionException("the event queue is full; make the listeners faster"),
                     false);

@@ -6,6 +6,7 @@ import io.otedama.security.detect.AlarmKind;
 import io.otedama.spi.BlockRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * An event that a pool publishes to its {@link PoolListener}s, such as a new job, a found block or a ban. Immutable.
@@ -26,9 +27,20 @@ public sealed interface PoolEvent {
      *
      * @param worker the worker that found it
      * @param coinbaseValue subsidy plus fees, in base units
+     * @param account the account of that worker; empty if it is unknown
      */
-    record BlockFound(long epochMillis, int height, Hash256 hash, String worker, long coinbaseValue)
-            implements PoolEvent {}
+    record BlockFound(long epochMillis, int height, Hash256 hash, String worker, long coinbaseValue, String account)
+            implements PoolEvent {
+        /** Fills in the account that a report from an older pool lacks. */
+        public BlockFound {
+            account = Objects.requireNonNullElse(account, "");
+        }
+
+        /** Creates the event without an account. */
+        public BlockFound(long epochMillis, int height, Hash256 hash, String worker, long coinbaseValue) {
+            this(epochMillis, height, hash, worker, coinbaseValue, "");
+        }
+    }
 
     /**
      * All nodes have responded to the submission of a block. If one of them is down, this event waits the ten minutes
@@ -140,6 +152,49 @@ public sealed interface PoolEvent {
 
     /** The connection of a worker closed. There is one for each {@link MinerLoggedIn}. */
     record MinerDisconnected(long epochMillis, String worker, String account, String address) implements MinerEvent {}
+
+    /** An event that the holder of one account may want to be notified of. */
+    sealed interface AccountEvent extends PoolEvent {
+        /** Returns the account's name or address. */
+        String account();
+    }
+
+    /** A worker went offline or came back. Unlike a {@link MinerEvent}, it depends on shares and not on connections. */
+    sealed interface WorkerEvent extends AccountEvent {
+        /** Returns the worker's name, without merged-mining addresses. */
+        String worker();
+    }
+
+    /**
+     * A worker has had no share accepted for {@code accounts.workerSilence}, while the pool was accepting miners.
+     *
+     * @param lastShareMillis the time of its last accepted share, in epoch milliseconds
+     */
+    record WorkerSilent(long epochMillis, String worker, String account, long lastShareMillis) implements WorkerEvent {}
+
+    /**
+     * A worker that was reported by {@link WorkerSilent} has had a share accepted again.
+     *
+     * @param silentSinceMillis the {@code lastShareMillis} of that event
+     */
+    record WorkerResumed(long epochMillis, String worker, String account, long silentSinceMillis)
+            implements WorkerEvent {}
+
+    /**
+     * The payout addresses of a named account were changed for one coin. Tell the customer, who can undo a change by a
+     * thief until it takes effect. The first addresses of a new account publish nothing.
+     *
+     * @param addresses the new addresses; empty if they were removed
+     * @param effectiveMillis when payouts resume, in epoch milliseconds; {@code epochMillis} after a return to the
+     *     addresses that were last in effect
+     */
+    record PayoutAddressChanged(
+            long epochMillis, String account, String ticker, List<String> addresses, long effectiveMillis)
+            implements AccountEvent {
+        public PayoutAddressChanged {
+            addresses = List.copyOf(addresses);
+        }
+    }
 
     /**
      * A step of a payment to miners, published once it is durable in the journal. The usual steps are {@link

@@ -19,8 +19,8 @@ public final class NameAuthenticator implements MinerAuthenticator {
     /** The reason for rejecting an account that is unknown or closed. */
     static final String NO_SUCH_ACCOUNT = "unknown or closed account";
 
-    /** No address is shorter, so shorter names need no attempt to parse them. */
-    private static final int MIN_ADDRESS_CHARS = 25;
+    /** The length from which a user name is taken for an address first. Shorter names are spared that cost. */
+    private static final int USUAL_ADDRESS_CHARS = 25;
 
     private final AccountDirectory accounts;
     private final AddressAuthenticator addresses;
@@ -39,15 +39,17 @@ public final class NameAuthenticator implements MinerAuthenticator {
     public Admission admit(String user, String password) {
         String login = user.strip(); // A miner's web form keeps spaces that were pasted with the name.
         String written = MinerAuthenticator.accountOf(login);
-        Admission asAddress = written.length() < MIN_ADDRESS_CHARS ? unknown : addresses.admit(login, password);
+        String name = written.toLowerCase(Locale.ROOT);
+        boolean isOpen = accounts.isOpenName(name);
+        boolean resemblesAddress = written.length() >= USUAL_ADDRESS_CHARS;
+        Admission asAddress = isOpen && !resemblesAddress ? unknown : addresses.admit(login, password);
         // An address wins, or somebody could register its lower-case spelling and take its miners' work.
         if (asAddress instanceof Admitted) {
             return acceptsAddresses ? asAddress : unknown;
         }
-        String name = written.toLowerCase(Locale.ROOT);
-        if (accounts.isOpenName(name)) {
+        if (isOpen) {
             return Admission.admitted(Owner.of(name), name + login.substring(written.length()));
         }
-        return acceptsAddresses ? asAddress : unknown;
+        return acceptsAddresses && resemblesAddress ? asAddress : unknown;
     }
 }

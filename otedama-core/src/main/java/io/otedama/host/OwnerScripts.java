@@ -1,5 +1,6 @@
 package io.otedama.host;
 
+import io.otedama.account.AccountDirectory;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
@@ -25,6 +26,7 @@ public final class OwnerScripts {
     private final Network chain;
     private final BooksGate gate;
     private final PoolClock clock;
+    private final AccountDirectory registered;
     private final boolean isJournaled;
     private final Map<String, Owner> latest;
     private final Map<String, Owner> journaled;
@@ -39,6 +41,7 @@ public final class OwnerScripts {
         this.chain = chain;
         this.gate = gate;
         this.clock = clock;
+        this.registered = gate.ask(Accounting::customers);
         // False while a cluster has a node of an older version.
         this.isJournaled = gate.ask(Accounting::tracksRestores);
         this.latest = Collections.synchronizedMap(RecentMap.byUse(maxAccounts));
@@ -83,7 +86,8 @@ public final class OwnerScripts {
      */
     public byte @Nullable [] forCoinbase(String account) {
         Owner owner = latest.get(account);
-        if (owner == null) {
+        // An adopted name may still have the script of an earlier login.
+        if (owner == null || registered.isRegisteredName(account)) {
             return null;
         }
         if (isJournaled && !owner.equals(journaled.getOrDefault(account, Owner.of(account)))) {

@@ -1,5 +1,6 @@
 package io.otedama.host;
 
+import io.otedama.accounting.Customers;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.error.ErrorHandler;
 import io.otedama.job.JobTable;
@@ -82,6 +83,16 @@ public final class PoolMeters implements AutoCloseable {
                 "block.orphaned",
                 "Blocks of this pool that were orphaned",
                 () -> accounting.count(EnumSet.of(Status.ORPHANED, Status.LOST)));
+    }
+
+    public void watch(Customers customers, PoolClock clock) {
+        gauge("accounts.registered", "Registered customer accounts, including closed ones", customers::size);
+        gauge("accounts.held", "Customer accounts whose payouts are held", customers::heldCount);
+        gauge("accounts.closed", "Customer accounts whose logins are rejected", customers::closedCount);
+        gauge(
+                "accounts.delayed",
+                "Customer accounts whose payouts wait for a change of address to take effect",
+                () -> customers.delayedCount(clock.epochMillis()));
     }
 
     private static double height(@Nullable MiningJob job) {

@@ -18,7 +18,6 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -58,24 +57,56 @@ public final class StoredLedger {
 
     /** See {@link OperatorLedger#preview}. */
     public <R> R preview(JournalSource journal, OperatorAction<R> action) {
+        return preview(journal, action, AccountSetup.unconfigured(chain));
+    }
+
+    /** Like {@link #preview(JournalSource, OperatorAction)}, for an action on the primary coin that spans all coins. */
+    public <R> R preview(JournalSource journal, OperatorAction<R> action, AccountSetup setup) {
         CoinRecords records = records(journal);
         try (Accounting accounting = replay(records).latest()) {
-            return ledger(new ReadOnlyGate(accounting, records.journal()), records)
+            BooksGate gate = new ReadOnlyGate(accounting, records.journal());
+            return ledger(gate, records, setup, other -> readOnlyGate(other, journal))
                     .preview(action);
+        }
+    }
+
+    private BooksGate readOnlyGate(Network other, JournalSource journal) {
+        StoredLedger ledger = new StoredLedger(other, snapshots, progress, notes);
+        CoinRecords records = ledger.records(journal);
+        try (Accounting accounting = ledger.replay(records).latest()) { // A closed ledger can still be queried.
+            return new ReadOnlyGate(accounting, records.journal());
         }
     }
 
     /** See {@link OperatorLedger#apply}. */
     public <R> R apply(ShareJournal journal, OperatorAction<R> action) {
+        return apply(journal, action, AccountSetup.unconfigured(chain));
+    }
+
+    /** Like {@link #apply(ShareJournal, OperatorAction)}, for an action on the primary coin that spans all coins. */
+    public <R> R apply(ShareJournal journal, OperatorAction<R> action, AccountSetup setup) {
         try (OfflineLedgerWriter writer = openWriter(journal)) {
+            OperatorLedger ledger = ledger(
+                    writer.gate(),
+                    records(journal),
+                    setup,
+                    other -> writer.merged(other, journal, snapshots).gate());
             writer.pipeline().start();
-            return ledger(writer.gate(), records(journal)).apply(action);
+            return ledger.apply(action);
         }
     }
 
-    private OperatorLedger ledger(BooksGate gate, CoinRecords records) {
-        AccountScope scope = new AccountScope(
-                List.of(new AccountScope.Coin(chain, gate, false, Set.of())), AccountScope.DEFAULT_ADDRESS_DELAY);
+    /** @param otherGates opens the ledger of another coin of the pool */
+    private OperatorLedger ledger(
+            BooksGate gate, CoinRecords records, AccountSetup setup, Function<Network, BooksGate> otherGates) {
+        List<AccountScope.Coin> coins = setup.coins().stream()
+                .map(coin -> new AccountScope.Coin(
+                        coin.chain(),
+                        coin.chain().name().equals(chain.name()) ? gate : otherGates.apply(coin.chain()),
+                        coin.hasWallet(),
+                        coin.poolAddresses()))
+                .toList();
+        AccountScope scope = new AccountScope(coins, setup.addressDelay());
         return new OperatorLedger(new CoinLedger(chain, gate, replay(records), PoolClock.system(), null, () -> scope));
     }
 

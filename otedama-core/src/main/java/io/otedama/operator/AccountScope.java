@@ -1,21 +1,26 @@
 package io.otedama.operator;
 
 import io.otedama.chain.Network;
+import io.otedama.event.PoolEvent;
 import io.otedama.pipeline.BooksGate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The part of a pool's configuration against which customer accounts are checked. An account spans all coins.
  *
  * @param coins the primary coin, then the merge-mined coins
  * @param addressDelay how long a change of payout addresses suspends that coin's payouts for the account
+ * @param events receives the events that a change causes
  */
-public record AccountScope(List<Coin> coins, Duration addressDelay) {
-    /** The default of {@link #addressDelay}. */
-    public static final Duration DEFAULT_ADDRESS_DELAY = Duration.ofDays(2);
+public record AccountScope(List<Coin> coins, Duration addressDelay, Consumer<PoolEvent> events) {
+    /** Creates a scope whose changes publish no events, as in a stopped pool. */
+    public AccountScope(List<Coin> coins, Duration addressDelay) {
+        this(coins, addressDelay, event -> {});
+    }
 
     /**
      * One mined coin.

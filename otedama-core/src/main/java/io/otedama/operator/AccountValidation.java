@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
 final class AccountValidation {
     private static final Pattern NAME = Pattern.compile("[a-z0-9_-]{1," + Account.MAX_NAME_CHARS + "}");
 
+    /** Shorter names are not tried as an address on every known chain, which is slow. */
+    private static final int MIN_ADDRESS_CHARS = 25;
+
     private final AccountScope scope;
 
     AccountValidation(AccountScope scope) {
@@ -46,7 +49,7 @@ final class AccountValidation {
         ConfigChecks checks = new ConfigChecks("");
         if (isAddress) {
             checkAddressAccount(checks, account);
-        } else {
+        } else if (stored.version() == 0) { // A chain definition that is added later must not invalidate a name.
             checkName(checks, account.name());
         }
         if (account.feeBasisPoints() != null) {
@@ -78,6 +81,17 @@ final class AccountValidation {
                 "is neither a valid account name nor an address of a mined chain",
                 "Use 1 to " + Account.MAX_NAME_CHARS + " lower-case letters, digits, hyphens and underscores");
         checks.require(!AccountTable.isOwn(name), "name", "is an account of the pool", "Choose another name");
+        checks.require(
+                !startsWithAddress(name),
+                "name",
+                "is an address of a chain that this pool does not mine, or an address with a worker name",
+                "Choose another name");
+    }
+
+    /** Such a name could take the earnings of that address, now or once its chain is merge-mined. */
+    private static boolean startsWithAddress(String name) {
+        String start = name.split("_", -1)[0];
+        return start.length() >= MIN_ADDRESS_CHARS && Address.fault(start).isEmpty();
     }
 
     private static void checkAddressAccount(ConfigChecks checks, Account account) {

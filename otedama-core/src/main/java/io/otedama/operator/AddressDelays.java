@@ -6,10 +6,9 @@ import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** Decides which coins' payouts a change of an account delays, and until when. */
 final class AddressDelays {
@@ -21,19 +20,25 @@ final class AddressDelays {
      */
     static Map<String, AddressChange> after(RegisteredAccount stored, Account next, long nowMillis, Duration delay) {
         Map<String, AddressChange> pending = new HashMap<>(stored.pendingChanges(nowMillis));
-        Set<String> tickers = new HashSet<>(next.payouts().keySet());
-        tickers.addAll(stored.settings().payouts().keySet());
-        for (String ticker : tickers) {
-            List<Payout.Part> before = stored.settings().payout(ticker).payTo();
-            List<Payout.Part> after = next.payout(ticker).payTo();
-            if (!after.equals(before)) {
-                AddressChange running = pending.remove(ticker);
-                List<Payout.Part> effective = running == null ? before : running.previous();
-                if (!after.equals(effective)) {
-                    pending.put(ticker, new AddressChange(effective, nowMillis + delay.toMillis()));
-                }
+        for (String ticker : changedCoins(stored.settings(), next)) {
+            AddressChange running = pending.remove(ticker);
+            List<Payout.Part> effective =
+                    running == null ? stored.settings().payout(ticker).payTo() : running.previous();
+            if (!next.payout(ticker).payTo().equals(effective)) {
+                pending.put(ticker, new AddressChange(effective, nowMillis + delay.toMillis()));
             }
         }
         return pending;
+    }
+
+    /** Returns the tickers of the coins whose payout addresses or parts differ, in alphabetical order. */
+    static List<String> changedCoins(Account before, Account after) {
+        return Stream.concat(before.payouts().keySet().stream(), after.payouts().keySet().stream())
+                .distinct()
+                .filter(ticker -> !before.payout(ticker)
+                        .payTo()
+                        .equals(after.payout(ticker).payTo()))
+                .sorted()
+                .toList();
     }
 }

@@ -2,12 +2,14 @@ package io.otedama.operator;
 
 import io.otedama.account.Account;
 import io.otedama.account.AddressChange;
+import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Customers;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StaleVersionException;
+import io.otedama.event.PoolEvent;
 import io.otedama.spi.AccountRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Creates or replaces customer accounts. If one of them is invalid or stale, none is written. Run it on the primary
@@ -31,8 +34,11 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt)
     /** @param accounts in the order of the request */
     public record Report(List<Result> accounts) {}
 
-    /** @param isChanged false if the stored account already had these settings, so that nothing is written */
-    public record Result(RegisteredAccount account, boolean isChanged) {}
+    /**
+     * @param isChanged false if the stored account already had these settings, so that nothing is written
+     * @param changedPayTo see {@link AccountRecord#changedPayTo()}
+     */
+    public record Result(RegisteredAccount account, boolean isChanged, List<String> changedPayTo) {}
 
     /** Copies the list and limits its size. */
     public PutAccountsAction {
@@ -72,9 +78,27 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt)
         long now = ledger.clock().epochMillis();
         ledger.writeAll(report.accounts().stream()
                 .filter(Result::isChanged)
-                .map(result -> AccountRecord.of(now, result.account()))
+                .map(result -> AccountRecord.of(now, result.account(), result.changedPayTo()))
                 .toList());
+        report.accounts().stream()
+                .flatMap(result -> eventsOf(result, now))
+                .forEach(ledger.accountScope().events());
         return report;
+    }
+
+    private static Stream<PoolEvent> eventsOf(Result result, long nowMillis) {
+        RegisteredAccount account = result.account();
+        return result.changedPayTo().stream()
+                .map(ticker -> new PoolEvent.PayoutAddressChanged(
+                        nowMillis,
+                        account.name(),
+                        ticker,
+                        account.settings().payout(ticker).payTo().stream()
+                                .map(Payout.Part::address)
+                                .toList(),
+                        account.pendingChange(ticker, nowMillis)
+                                .map(AddressChange::effectiveMillis)
+                                .orElse(nowMillis)));
     }
 
     private Result planOrLocateErrors(Plan plan, Account account, int index) {
@@ -130,7 +154,7 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt)
                     : new RegisteredAccount(Account.named(name), address.isPresent(), Map.of(), "");
             Account next = validation.validate(requested, stored.settings(), stored.isAddress());
             if (existing != null && next.withVersion(stored.version()).equals(stored.settings())) {
-                return new Result(stored, false);
+                return new Result(stored, false, List.of());
             }
             if (next.version() != stored.version()) {
                 throw new StaleVersionException(name, next.version(), stored.version());
@@ -142,13 +166,14 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt)
                         "is already in the ledger, and may have a balance",
                         "Choose another name. If this customer owns those earnings, adopt the name instead");
             }
-            Map<String, AddressChange> changes = existing != null || adopts
-                    ? AddressDelays.after(stored, next, nowMillis, scope.addressDelay())
-                    : Map.of();
+            boolean hasHistory = existing != null || adopts;
+            Map<String, AddressChange> changes =
+                    hasHistory ? AddressDelays.after(stored, next, nowMillis, scope.addressDelay()) : Map.of();
             return new Result(
                     new RegisteredAccount(
                             next.withVersion(stored.version() + 1), stored.isAddress(), changes, stored.watcherHash()),
-                    true);
+                    true,
+                    hasHistory ? AddressDelays.changedCoins(stored.settings(), next) : List.of());
         }
     }
 }

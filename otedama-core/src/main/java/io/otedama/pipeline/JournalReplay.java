@@ -43,6 +43,7 @@ public final class JournalReplay {
     private long lastJob = -1;
     private @Nullable Hash256 lastPrevious;
     private long records;
+    private long lastMiningMillis;
 
     public JournalReplay(
             Accounting accounting, DuplicateFilter filter, WorkerTable workers, HashrateEstimate poolHashrate) {
@@ -88,6 +89,11 @@ public final class JournalReplay {
         restoreCounts();
         restoreBestShares();
         return records;
+    }
+
+    /** Returns the time of the last job or share that was replayed; 0 if there was none. */
+    public long lastMiningMillis() {
+        return lastMiningMillis;
     }
 
     private void restoreWorkers() {
@@ -143,6 +149,7 @@ public final class JournalReplay {
             }
             case JOB -> {
                 job.wrap(record);
+                lastMiningMillis = job.epochMillis();
                 Hash256 previous = job.previousBlock();
                 previousBlocks.put(job.jobNumber(), previous);
                 lastJob = -1;
@@ -175,6 +182,7 @@ public final class JournalReplay {
             filter.add(previous, hash);
         }
         long shareMillis = share.epochMillis();
+        lastMiningMillis = shareMillis;
         poolHashrate.add(shareMillis, share.workHi(), share.workLo());
         workers.reserve(share.workerId()); // Reserve the id even if the record with the worker's name has been pruned.
         Worker worker = byId.get(share.workerId());

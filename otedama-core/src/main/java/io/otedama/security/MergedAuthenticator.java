@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.account.AccountDirectory;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
@@ -11,6 +12,7 @@ import io.otedama.spi.MinerAuthenticator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,6 +32,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
     private final MinerAuthenticator primary;
     private final Map<String, Network> chains;
     private final boolean optionsOnly;
+    private final AccountDirectory registered;
 
     /**
      * Creates a wrapper for passwords that may hold secrets.
@@ -50,6 +53,18 @@ public final class MergedAuthenticator implements MinerAuthenticator {
      *     are warned about options that are not understood
      */
     public MergedAuthenticator(MinerAuthenticator primary, Map<String, Network> chains, boolean optionsOnly) {
+        this(primary, chains, optionsOnly, AccountDirectory.EMPTY);
+    }
+
+    /**
+     * Creates a wrapper for a pool with customer accounts.
+     *
+     * @param registered the accounts that earn every coin under their names. Their logins cannot give addresses, or
+     *     whoever configures a customer's ASIC could take its merged coins
+     */
+    public MergedAuthenticator(
+            MinerAuthenticator primary, Map<String, Network> chains, boolean optionsOnly, AccountDirectory registered) {
+        this.registered = registered;
         this.primary = primary;
         this.chains = new LinkedHashMap<>(chains);
         this.optionsOnly = optionsOnly;
@@ -83,7 +98,27 @@ public final class MergedAuthenticator implements MinerAuthenticator {
             return admission;
         }
         addresses.readPassword(password);
-        return withAddresses(admitted, admitted.worker() == null ? name : admitted.worker(), addresses);
+        String worker = admitted.worker() == null ? name : admitted.worker();
+        return registered.isRegisteredName(admitted.owner().account())
+                ? withoutAddresses(admitted, worker, addresses)
+                : withAddresses(admitted, worker, addresses);
+    }
+
+    private Admission withoutAddresses(Admitted admitted, String worker, MergedAddresses addresses) {
+        String ignoredWarning = addresses.byTicker.isEmpty() && addresses.ambiguityError.isEmpty()
+                ? ""
+                : "merged-mining addresses are ignored: your account earns every coin";
+        String unrecognisedWarning =
+                optionsOnly ? PasswordList.remark(addresses.unknown, List.of()) : admitted.remark();
+        return Admission.admitted(admitted.owner(), worker, PasswordList.join(unrecognisedWarning, ignoredWarning));
+    }
+
+    /** Returns the index at which a user name's account ends. A registered name may have parts that resemble addresses. */
+    private int accountEnd(String user) {
+        String account = MinerAuthenticator.accountOf(user);
+        return registered.isOpenName(account.strip().toLowerCase(Locale.ROOT))
+                ? account.length()
+                : WorkerNames.accountEnd(user);
     }
 
     private Admission withAddresses(Admitted admitted, String name, MergedAddresses addresses) {
@@ -176,7 +211,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
 
         /** Extracts the addresses from a user name, and returns the rest of the name. */
         String readName(String user) {
-            Matcher parts = NAME_SUFFIX.matcher(user).region(WorkerNames.accountEnd(user), user.length());
+            Matcher parts = NAME_SUFFIX.matcher(user).region(accountEnd(user), user.length());
             StringBuilder rest = new StringBuilder();
             while (parts.find()) {
                 String bareAddress = parts.group(3);

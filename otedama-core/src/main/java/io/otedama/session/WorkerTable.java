@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,7 +132,8 @@ public final class WorkerTable {
         accounts = directory;
     }
 
-    AccountDirectory accounts() {
+    /** Returns where registered accounts are looked up. */
+    public AccountDirectory accounts() {
         return accounts;
     }
 
@@ -223,6 +225,11 @@ public final class WorkerTable {
 
     public int size() {
         return byName.size();
+    }
+
+    /** Visits the workers in no particular order, without copying them. */
+    public void forEach(Consumer<Worker> visitor) {
+        byName.values().forEach(visitor);
     }
 
     /** Returns a copy of the workers, in no particular order. */

@@ -32,6 +32,7 @@ import java.util.TreeMap;
  * text    hash of the watcher secret
  * 4       number of payouts; for each: ticker (text), threshold (8 bytes, or -1 for the pool's), list of addresses
  * 4       number of address changes; for each: ticker (text), end of the delay (8 bytes), list of previous addresses
+ * 4       number of coins whose payout addresses this version changes; for each: ticker (text)
  * </pre>
  */
 @Internal
@@ -43,9 +44,20 @@ public final class AccountRecord extends RecordView {
 
     public AccountRecord() {}
 
-    /** Creates a record in a buffer of its own. */
+    /** Creates a record that changes no payout addresses, in a buffer of its own. */
     public static AccountRecord of(long epochMillis, RegisteredAccount account) {
-        byte[] body = encodeBody(account);
+        return of(epochMillis, account, List.of());
+    }
+
+    /**
+     * Creates a record in a buffer of its own.
+     *
+     * @param changedPayTo see {@link #changedPayTo()}
+     */
+    public static AccountRecord of(long epochMillis, RegisteredAccount account, List<String> changedPayTo) {
+        RecordBody.Writer out = encode(account).putInt(changedPayTo.size());
+        changedPayTo.forEach(out::putText);
+        byte[] body = out.toBytes();
         ByteBuffer bytes = LittleEndian.bytes(HEADER_BYTES + body.length);
         AccountRecord record = new AccountRecord();
         record.begin(bytes, RecordType.ACCOUNT, bytes.capacity(), epochMillis);
@@ -53,12 +65,30 @@ public final class AccountRecord extends RecordView {
         return record;
     }
 
+    /**
+     * Returns the tickers of the coins whose payout addresses differ from the previous version's, so that a reader can
+     * notify without knowing that version. It is empty for a new account, unless that adopts a name.
+     */
+    public List<String> changedPayTo() {
+        RecordBody.Reader in = new RecordBody.Reader(buffer, offset + HEADER_BYTES);
+        var unused = decode(in);
+        List<String> tickers = new ArrayList<>();
+        for (int i = in.getInt(); i > 0; i--) {
+            tickers.add(in.getText());
+        }
+        return tickers;
+    }
+
     public RegisteredAccount account() {
         return decode(new RecordBody.Reader(buffer, offset + HEADER_BYTES));
     }
 
-    /** Returns the record's body, which is also the account's form in the ledger state. */
+    /** Returns the fields that describe the account, which are also its form in the ledger state. */
     public static byte[] encodeBody(RegisteredAccount account) {
+        return encode(account).toBytes();
+    }
+
+    private static RecordBody.Writer encode(RegisteredAccount account) {
         Account settings = account.settings();
         RecordBody.Writer out = new RecordBody.Writer()
                 .putLong(settings.version())
@@ -79,7 +109,7 @@ public final class AccountRecord extends RecordView {
             out.putText(ticker).putLong(change.effectiveMillis());
             writeParts(out, change.previous());
         });
-        return out.toBytes();
+        return out;
     }
 
     /** Reverses {@link #encodeBody}. */

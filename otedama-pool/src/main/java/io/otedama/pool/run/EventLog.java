@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs block, ban and alarm events. Runs on the pool's event thread. */
+/** Logs blocks, bans, alarms and changes of payout addresses. Runs on the pool's event thread. */
 public final class EventLog implements PoolListener {
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
 
@@ -51,6 +51,12 @@ public final class EventLog implements PoolListener {
                     .log("{} block {} is {}", block.chain(), block.height(), block.status());
         } else if (event instanceof PoolEvent.JobIssued job && job.newBlock()) {
             LOG.info("mining block {}", job.height());
+        } else if (event instanceof PoolEvent.PayoutAddressChanged changed) {
+            LOG.atInfo()
+                    .addKeyValue("account", changed.account())
+                    .addKeyValue("addresses", changed.addresses())
+                    .addKeyValue("effective", Instant.ofEpochMilli(changed.effectiveMillis()))
+                    .log("{} payout addresses changed", changed.ticker());
         } else {
             logAlarmOrBan(event);
         }

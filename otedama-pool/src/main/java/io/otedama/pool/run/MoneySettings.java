@@ -1,5 +1,6 @@
 package io.otedama.pool.run;
 
+import io.otedama.account.AccountPolicy;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.settings.MergedSettings;
@@ -28,6 +29,7 @@ final class MoneySettings {
         values.put("address", normalizeAddress(Objects.toString(settings.address(), "")));
         addPayout(values, settings.payout());
         addWallet(values, "", settings.wallet());
+        addAccounts(values, settings.engine().accounts());
         values.putAll(settings.coin().selectingKeys());
         // Leave out the login's parameters, which may be secrets.
         values.put("login", Objects.toString(settings.plugins().login(), ""));
@@ -54,6 +56,17 @@ final class MoneySettings {
         values.put("payout", terms == null ? "" : GatewayRun.describePayout(terms.withDefaults()));
         if (terms != null && terms.donationBasisPoints() > 0) {
             values.put("payout donation-to", normalizeAddress(terms.donationAccount()));
+        }
+    }
+
+    /** Defaults are left out, so that the settings still match those of a cluster node that runs an older version. */
+    private static void addAccounts(Map<String, String> values, AccountPolicy policy) {
+        AccountPolicy defaults = AccountPolicy.defaults();
+        if (policy.logins() != defaults.logins()) {
+            values.put("accounts.logins", policy.logins().name().toLowerCase(Locale.ROOT));
+        }
+        if (!policy.addressDelay().equals(defaults.addressDelay())) {
+            values.put("accounts.addressDelay", policy.addressDelay().toSeconds() + " s");
         }
     }
 

@@ -125,9 +125,10 @@ class OtedamaBuilderTest {
             new Key("manualPayments", "true", b -> b.manualPayments(true)),
             new Key(
                     "accounts",
-                    "{logins: both, addressDelay: 3600}",
-                    b -> b.accounts(
-                            AccountPolicy.defaults().withLogins(Logins.BOTH).withAddressDelay(Duration.ofHours(1)))),
+                    "{logins: addresses, addressDelay: 3600}",
+                    b -> b.accounts(AccountPolicy.defaults()
+                            .withLogins(Logins.ADDRESSES)
+                            .withAddressDelay(Duration.ofHours(1)))),
             new Key("walletPassphrase", "secret", b -> b.walletPassphrase("secret")),
             new Key(
                     "payments",
