@@ -3,6 +3,7 @@ package io.otedama;
 import io.otedama.chain.Hash256;
 import java.math.BigInteger;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A breakdown of how one block's reward was distributed among accounts. Immutable.
@@ -38,6 +39,19 @@ public record BlockStatement(
      * @param direct the amount of this block's reward that the coinbase pays it directly
      * @param carried an additional amount that the coinbase pays it to settle debt from earlier blocks; not part of
      *     this block's reward
+     * @param feeBasisPoints the account's own fee, if it applied to {@code owed}; null if the pool's fee did
      */
-    public record Line(String account, long shares, BigInteger weight, long owed, long direct, long carried) {}
+    public record Line(
+            String account,
+            long shares,
+            BigInteger weight,
+            long owed,
+            long direct,
+            long carried,
+            @Nullable Integer feeBasisPoints) {
+        /** Creates the line of an account that paid the pool's fee. */
+        public Line(String account, long shares, BigInteger weight, long owed, long direct, long carried) {
+            this(account, shares, weight, owed, direct, carried, null);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.otedama;
 
 import io.otedama.payment.PayoutStatus;
+import io.otedama.payout.PayoutTerms;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param needsApproval whether a payout run waits for the operator's approval
  * @param feeBasisPoints the pool fee
  * @param upstreamFraction the part of the hashrate that goes to upstream pools, 0 to 1. It finds no blocks for this pool
+ * @param value what {@code reward} is derived from; null while there is no work, and in the report of an older pool
  */
 public record CoinOutlook(
         String ticker,
@@ -30,7 +32,62 @@ public record CoinOutlook(
         PayoutStatus.@Nullable Next nextPayout,
         boolean needsApproval,
         int feeBasisPoints,
-        double upstreamFraction) {
+        double upstreamFraction,
+        @Nullable BlockValue value) {
+
+    /**
+     * The value of the block that miners are working on. Amounts are in base units.
+     *
+     * @param fees its transaction fees
+     * @param paidFees the part of those fees that miners are paid for: none under {@code pps}, and at most {@code
+     *     maxFees} under {@code fpps}
+     * @param perShare whether every share is paid at a fixed price, whatever blocks the pool finds
+     * @param dayFeeRatio the transaction fees of the last day's jobs divided by their subsidy, weighted by time; null
+     *     if they are unknown, as for a merge-mined coin
+     */
+    public record BlockValue(
+            long subsidy,
+            long fees,
+            long paidFees,
+            boolean perShare,
+            int donationBasisPoints,
+            @Nullable Double dayFeeRatio) {
+
+        /** Returns what all miners together would receive from this block if each paid this fee. */
+        public long reward(int feeBasisPoints) {
+            long paid = subsidy + paidFees;
+            return Math.max(
+                    0, paid - PayoutTerms.part(paid, feeBasisPoints) - PayoutTerms.part(paid, donationBasisPoints));
+        }
+    }
+
+    /** Creates an outlook without the details of the block's value. */
+    public CoinOutlook(
+            String ticker,
+            String scheme,
+            boolean hasAddresses,
+            int maturity,
+            double blockHashes,
+            long reward,
+            boolean coinbasePays,
+            PayoutStatus.@Nullable Next nextPayout,
+            boolean needsApproval,
+            int feeBasisPoints,
+            double upstreamFraction) {
+        this(
+                ticker,
+                scheme,
+                hasAddresses,
+                maturity,
+                blockHashes,
+                reward,
+                coinbasePays,
+                nextPayout,
+                needsApproval,
+                feeBasisPoints,
+                upstreamFraction,
+                null);
+    }
 
     /** Creates the outlook of a pool without upstreams. */
     public CoinOutlook(
@@ -69,6 +126,34 @@ public record CoinOutlook(
             boolean coinbasePays,
             PayoutStatus.@Nullable Next nextPayout) {
         this(ticker, scheme, hasAddresses, maturity, blockHashes, reward, coinbasePays, nextPayout, false, 0);
+    }
+
+    /** Returns the outlook of an account that pays this fee instead of the pool's. */
+    public CoinOutlook withFee(int basisPoints) {
+        long ownReward = value == null || scheme.isEmpty() ? reward : value.reward(basisPoints);
+        return new CoinOutlook(
+                ticker,
+                scheme,
+                hasAddresses,
+                maturity,
+                blockHashes,
+                ownReward,
+                coinbasePays,
+                nextPayout,
+                needsApproval,
+                basisPoints,
+                upstreamFraction,
+                value);
+    }
+
+    /**
+     * Returns the current price of work after fee and donation: the base units that one hash per second earns in a day.
+     * Null unless shares are paid at a fixed price.
+     */
+    public @Nullable Double hashPrice() {
+        return value != null && value.perShare() && blockHashes > 0
+                ? TimeUnit.DAYS.toSeconds(1) / blockHashes * reward
+                : null;
     }
 
     /** Returns whether any of the hashrate works on the pool's own blocks. */

@@ -137,6 +137,36 @@ public final class AccountAmounts {
         return result;
     }
 
+    /** Returns the sums of both maps. */
+    AccountAmounts plus(AccountAmounts other) {
+        Builder sums = new Builder();
+        int mine = 0;
+        int theirs = 0;
+        while (mine < accounts.length || theirs < other.accounts.length) {
+            int account = Math.min(accountAt(mine), other.accountAt(theirs));
+            long myAmount = accountAt(mine) == account ? amounts[mine++] : 0;
+            long theirAmount = other.accountAt(theirs) == account ? other.amounts[theirs++] : 0;
+            sums.add(account, Math.addExact(myAmount, theirAmount));
+        }
+        return sums.build();
+    }
+
+    private int accountAt(int index) {
+        return index < accounts.length ? accounts[index] : Integer.MAX_VALUE;
+    }
+
+    /** Returns a copy in which {@code excess} is taken from the positive amounts, highest account number first. */
+    AccountAmounts reducedBy(long excess) {
+        long[] reduced = amounts.clone();
+        long left = excess;
+        for (int i = reduced.length - 1; i >= 0 && left > 0; i--) {
+            long taken = Math.min(left, Math.max(0, reduced[i]));
+            reduced[i] -= taken;
+            left -= taken;
+        }
+        return new AccountAmounts(accounts, reduced);
+    }
+
     /** Passes every entry to the receiver, in ascending account order. */
     public void forEach(Receiver receiver) {
         for (int i = 0; i < accounts.length; i++) {
@@ -153,7 +183,7 @@ public final class AccountAmounts {
         return accounts.length == 0;
     }
 
-    private boolean contains(int account) {
+    boolean contains(int account) {
         return Arrays.binarySearch(accounts, account) >= 0;
     }
 
@@ -189,12 +219,25 @@ public final class AccountAmounts {
      * heap.
      */
     static AccountAmounts read(StateReader in) {
-        IntArrayList accounts = new IntArrayList();
-        LongStream.Builder amounts = LongStream.builder();
+        Builder entries = new Builder();
         for (int i = in.getInt(); i > 0; i--) {
-            accounts.addInt(in.getInt());
-            amounts.add(in.getLong());
+            entries.add(in.getInt(), in.getLong());
         }
-        return new AccountAmounts(accounts.toIntArray(), amounts.build().toArray());
+        return entries.build();
+    }
+
+    /** Collects entries, which must be added in ascending account order. */
+    static final class Builder {
+        private final IntArrayList accounts = new IntArrayList();
+        private final LongStream.Builder amounts = LongStream.builder();
+
+        void add(int account, long amount) {
+            accounts.addInt(account);
+            amounts.add(amount);
+        }
+
+        AccountAmounts build() {
+            return new AccountAmounts(accounts.toIntArray(), amounts.build().toArray());
+        }
     }
 }

@@ -81,6 +81,7 @@ public final class Accounting implements AutoCloseable {
 
     private final Ledger ledger;
     private final PaymentBook payments;
+    private final OwnFees ownFees;
     private final ActiveSchemes schemes;
 
     private final CarriedDebts carriedDebts;
@@ -114,16 +115,17 @@ public final class Accounting implements AutoCloseable {
     public Accounting(JournalSource journal, PostingListener postings) {
         ledger = new Ledger(accounts, postings);
         payments = new PaymentBook(ledger, rules::keepsHistory);
-        schemes = new ActiveSchemes(rules, accounts, ledger, journal, workers, this::hasOpenRounds);
+        ownFees = new OwnFees(accounts, ledger, customers);
+        schemes = new ActiveSchemes(rules, accounts, ledger, journal, workers, ownFees, this::hasOpenRounds);
         carriedDebts = new CarriedDebts(ledger);
         reversals = new Reversals(ledger, carriedDebts);
         overpayments = new Overpayments(accounts, ledger);
         restoreStatus = new RestoreStatus(journal);
-        earnings = new Earnings(rules, accounts, ledger, schemes, overpayments);
+        earnings = new Earnings(rules, accounts, ledger, schemes, ownFees, overpayments);
 
         transfers = new Transfers(accounts, ledger, customers);
         decisions = new Decisions(rules, accounts, ledger, schemes, payments, carriedDebts, overpayments, transfers);
-        weigher = new BlockWeigher(rules, schemes, accounts, ledger, journal.isPoolPaid());
+        weigher = new BlockWeigher(rules, schemes, accounts, ledger, ownFees, journal.isPoolPaid());
         lifecycle = new BlockLifecycle(rules, accounts, ledger, splits, carriedDebts, weigher);
     }
 
@@ -195,7 +197,12 @@ public final class Accounting implements AutoCloseable {
         poolName = boot.poolName();
         genesis = boot.genesis();
         boolean isUpgrade = boot.tracksRestores() && !rules.tracksRestores();
+        boolean startsAccounts = boot.supportsAccounts() && !rules.supportsAccounts();
         rules.onBoot(boot);
+        schemes.rewards().onBoot();
+        if (startsAccounts) {
+            schemes.onAccountsSupported();
+        }
         earnings.onBoot(isUpgrade);
     }
 
@@ -218,10 +225,19 @@ public final class Accounting implements AutoCloseable {
 
     private void applyAccount(AccountRecord record) {
         RegisteredAccount account = record.account();
-        if (customers.isNewer(account)) {
+        if (!customers.isNewer(account)) {
+            decisions.reject(record);
+            return;
+        }
+        Integer previousFee = OwnFees.of(customers.find(account.name()));
+        Integer fee = OwnFees.of(account);
+        if (Objects.equals(previousFee, fee)) {
             customers.put(account);
         } else {
-            decisions.reject(record);
+            schemes.changeOwnFee(accounts.find(account.name()), () -> {
+                customers.put(account);
+                ownFees.onChange(previousFee, fee);
+            });
         }
     }
 
@@ -252,7 +268,7 @@ public final class Accounting implements AutoCloseable {
                 record instanceof ShareRecord shareRecord ? shareRecord : (ShareRecord) shareView.wrap(record);
         int worker = share.workerId();
         int account = workers.account(worker);
-        credited.set(share, account, schemes.subsidyOf(share.jobNumber()));
+        schemes.rewards().load(credited, share, account);
         credits.credit(worker, credited.workHi(), credited.workLo());
         if (share.isUpstream()) {
             earnings.onShare(share, account);
@@ -331,6 +347,11 @@ public final class Accounting implements AutoCloseable {
     /** Returns the registered accounts. Unlike the rest of the ledger, they may be read on any thread. */
     public Customers customers() {
         return customers;
+    }
+
+    /** Returns the last day's transaction fees. Unlike the rest of the ledger, they may be read on any thread. */
+    public RecentFees recentFees() {
+        return schemes.rewards().recentFees();
     }
 
     /** Returns what has left named accounts. */
@@ -648,6 +669,7 @@ public final class Accounting implements AutoCloseable {
         }
         if (format >= LedgerRules.ACCOUNTS) {
             customers.read(in);
+            ownFees.onRestored();
             transfers.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,13 +56,17 @@ public final class ActiveSchemes implements ReserveAccount {
     private final SchemeTails.Source source;
     private final BooleanSupplier openRounds;
     private final PayoutPauses pauses = new PayoutPauses();
-    private final JobSubsidies subsidies = new JobSubsidies();
+    private final ShareRewards rewards;
+    private final ShareCredits shareCredits;
     private final List<ReplacedScheme> replaced = new ArrayList<>();
     private @Nullable SchemeInstance current;
     private @Nullable JobTerms jobTerms;
     private Hash256 previousBlock = Hash256.ZERO;
     private long deposited;
     private boolean hasModernTerms;
+
+    /** Whether the current scheme pays per share, and accounts may have their own fees. */
+    private boolean convertsCredits;
 
     /** @param openRounds whether any block has a round that may still count towards another block */
     ActiveSchemes(
@@ -70,12 +75,19 @@ public final class ActiveSchemes implements ReserveAccount {
             Ledger ledger,
             JournalSource journal,
             ShareOwners owners,
+            OwnFees ownFees,
             BooleanSupplier openRounds) {
         this.rules = rules;
         this.openRounds = openRounds;
         this.accounts = accounts;
         this.ledger = ledger;
         this.source = new SchemeTails.Source(journal, owners, pauses, new TailReader());
+        this.rewards = new ShareRewards(rules, journal.isPoolPaid());
+        this.shareCredits = new ShareCredits(this, ownFees);
+    }
+
+    ShareRewards rewards() {
+        return rewards;
     }
 
     /** Returns the reader that prefetches the tails of payout windows. */
@@ -140,7 +152,65 @@ public final class ActiveSchemes implements ReserveAccount {
             if (current != null) {
                 current.book().onShare(share);
             }
+            if (convertsCredits) {
+                shareCredits.onShare(share.account());
+            }
         }
+    }
+
+    private boolean needsConversion(PayoutBook book) {
+        return rules.supportsAccounts() && hasModernTerms && book.bearsRisk();
+    }
+
+    private ReserveAccount currentReserve() {
+        return convertsCredits ? shareCredits : this;
+    }
+
+    /** Prepares a running per-share scheme for own fees, when the journal starts to allow them. */
+    void onAccountsSupported() {
+        convertsCredits = current != null && needsConversion(current.book());
+        if (current == null || !convertsCredits) {
+            return;
+        }
+        PayoutTerms terms = current.terms();
+        if (FeeRates.of(terms).takesAll()) { // It has priced every share at 0, so nothing is lost.
+            endCurrent();
+            open(terms);
+            publishTerms();
+        }
+        IntStream.range(0, accounts.size()).forEach(shareCredits::onShare);
+    }
+
+    /**
+     * Changes an account's own fee. Its earlier shares are credited at the old fee first.
+     *
+     * @param account its number, or -1 if the ledger does not know it yet
+     */
+    void changeOwnFee(int account, Runnable change) {
+        if (convertsCredits && account >= 0 && hasUncreditedShares(account)) {
+            publishTerms();
+        }
+        int highestKept = shareCredits.highestKept();
+        change.run();
+        if (convertsCredits && shareCredits.highestKept() != highestKept) {
+            publishTerms(); // The reserve now covers a different amount of work.
+        }
+    }
+
+    private boolean hasUncreditedShares(int owner) {
+        return ledger.joins() == 0
+                ? shareCredits.uncredited().get(owner)
+                : shareCredits.uncredited().stream().anyMatch(account -> ledger.owner(account) == owner);
+    }
+
+    /**
+     * Returns the base units that the reserve owes for shares that have not been credited yet. If accounts have their
+     * own fees, it is an upper bound.
+     */
+    public long unsettled() {
+        PayoutBook book = book();
+        long unsettled = book == null ? 0 : book.unsettled();
+        return convertsCredits ? shareCredits.maxCost(unsettled) : unsettled;
     }
 
     void onConfig(ConfigRecord record) {
@@ -275,9 +345,10 @@ public final class ActiveSchemes implements ReserveAccount {
 
     private void endCurrent() {
         if (current != null) {
-            current.book().end(this);
+            current.book().end(currentReserve());
             current.close();
             current = null;
+            convertsCredits = false;
         }
     }
 
@@ -288,6 +359,13 @@ public final class ActiveSchemes implements ReserveAccount {
         int deductedBasisPoints =
                 hasModernTerms ? next.feeBasisPoints() + next.donationBasisPoints() : next.feeBasisPoints();
         SchemeInstance opened = SchemeInstance.open(next, deductedBasisPoints, source);
+        FeeRates rates = FeeRates.of(next);
+        convertsCredits = needsConversion(opened.book());
+        if (convertsCredits && rates.takesAll()) {
+            opened.close();
+            opened = SchemeInstance.open(next, rates.donation(), source);
+        }
+        shareCredits.reset(rates);
         current = opened;
         return opened.book();
     }
@@ -299,13 +377,8 @@ public final class ActiveSchemes implements ReserveAccount {
         deposited = required;
     }
 
-    /** Returns the block subsidy of a job, in base units. */
-    long subsidyOf(long jobNumber) {
-        return subsidies.of(jobNumber);
-    }
-
     void onJob(JobRecord job) {
-        subsidies.onJob(job.jobNumber(), job.subsidy());
+        rewards.onJob(job);
         JobTerms newTerms = new JobTerms(job.bits(), job.networkWork(), job.subsidy());
         boolean changed = !newTerms.equals(jobTerms) || !job.ownTip().equals(previousBlock);
         jobTerms = newTerms;
@@ -323,7 +396,8 @@ public final class ActiveSchemes implements ReserveAccount {
             }
             removeReplaced(ReplacedScheme::isPaid);
             if (current != null) {
-                current.book().onTerms(jobTerms, this);
+                current.book().onTerms(jobTerms, currentReserve());
+                shareCredits.onSettled();
             }
         }
     }
@@ -394,7 +468,7 @@ public final class ActiveSchemes implements ReserveAccount {
 
     void write(StateWriter out, boolean hasKeepWorkFormat) {
         SchemeInstance current = this.current;
-        subsidies.write(out);
+        rewards.write(out);
         out.putHash(previousBlock).putLong(deposited).putBoolean(jobTerms != null);
         if (jobTerms != null) {
             out.putInt(jobTerms.bits()).putWork(jobTerms.networkWork()).putLong(jobTerms.subsidy());
@@ -414,10 +488,13 @@ public final class ActiveSchemes implements ReserveAccount {
             out.putInt(terms.donationBasisPoints()).putText(terms.donationAccount());
             current.book().write(out);
         }
+        if (convertsCredits) {
+            shareCredits.write(out);
+        }
     }
 
     void read(StateReader in, boolean hasKeepWorkFormat) {
-        subsidies.read(in);
+        rewards.read(in);
         previousBlock = in.getHash();
         deposited = in.getLong();
         if (in.getBoolean()) {
@@ -437,6 +514,9 @@ public final class ActiveSchemes implements ReserveAccount {
             PayoutTerms terms = new PayoutTerms(
                     scheme, PayoutTerms.parametersOf(parameters), in.getInt(), in.getInt(), in.getText());
             open(terms).read(in);
+        }
+        if (convertsCredits) {
+            shareCredits.read(in);
         }
     }
 }

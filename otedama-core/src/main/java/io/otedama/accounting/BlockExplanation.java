@@ -1,6 +1,7 @@
 package io.otedama.accounting;
 
 import io.otedama.payout.BlockWeights;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs and the result of dividing one block's reward, as the {@code ledger explain} command shows them.
@@ -14,6 +15,7 @@ import io.otedama.payout.BlockWeights;
  * @param shares the amounts credited to accounts and the amounts that the coinbase pays directly, including the fee,
  *     the donation, the rounding remainder and the reserve's part
  * @param carried the unpaid balances from earlier blocks that this block's coinbase also pays
+ * @param ownFees the accounts' own fees when the block was weighed, in basis points
  */
 public record BlockExplanation(
         int finder,
@@ -22,4 +24,11 @@ public record BlockExplanation(
         long firstShare,
         long lastShare,
         BlockShares shares,
-        AccountAmounts carried) {}
+        AccountAmounts carried,
+        AccountAmounts ownFees) {
+
+    /** Returns the own fee that applied to an account's part, in basis points; null if the pool's fee did. */
+    public @Nullable Integer ownFee(int account) {
+        return ownFees.contains(account) && !shares.direct().contains(account) ? (int) ownFees.get(account) : null;
+    }
+}

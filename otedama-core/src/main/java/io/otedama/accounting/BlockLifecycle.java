@@ -175,7 +175,11 @@ final class BlockLifecycle {
             // of accounts each.
             return;
         }
-        BlockShares shares = BlockShares.of(block, weigher.weights(block, basis.orphans()), accounts);
+        BlockShares shares = BlockShares.of(
+                block,
+                weigher.weights(block, basis.orphans()),
+                () -> weigher.weightsWithoutFee(block, basis.orphans()),
+                accounts);
         if (!shares.equals(block.shares)) {
             post(block.shares, -1);
             block.shares = shares;
@@ -316,7 +320,8 @@ final class BlockLifecycle {
                 firstShare,
                 block.lastShare,
                 block.shares,
-                carriedDebts.amounts(hash)));
+                carriedDebts.amounts(hash),
+                block.ownFees));
     }
 
     void write(StateWriter out, int format) {

@@ -7,6 +7,7 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
 import io.otedama.payout.PayoutTerms;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -14,7 +15,8 @@ import java.util.stream.IntStream;
  *
  * <p>The fee is {@code floor(reward * basis points / 10000)}, and the donation is computed in the same way. Of the
  * rest, the coinbase may pay some accounts directly. What remains is owed to the other accounts, and is divided by
- * their weights with the largest remainder method.
+ * their weights with the largest remainder method. The parts of accounts with their own fees are then {@linkplain
+ * FeeRates converted}, against the pool's fee.
  *
  * <p>Unpaid balances from earlier blocks that the coinbase also pays ({@link CarriedDebts}) are not included, because
  * they were credited with those blocks.
@@ -25,7 +27,12 @@ import java.util.stream.IntStream;
 public record BlockShares(AccountAmounts owed, AccountAmounts direct) {
     public static final BlockShares NONE = new BlockShares(AccountAmounts.NONE, AccountAmounts.NONE);
 
-    static BlockShares of(UnsettledBlock block, BlockWeights weights, AccountTable accounts) {
+    /** @param weightsWithoutFee supplies the weights before the pool's fee was deducted from them */
+    static BlockShares of(
+            UnsettledBlock block,
+            BlockWeights weights,
+            Supplier<BlockWeights> weightsWithoutFee,
+            AccountTable accounts) {
         if (block.value < 0 || block.value > Amount.MAX_UNITS) {
             throw new IllegalArgumentException("a block of " + block.value + " base units");
         }
@@ -39,7 +46,16 @@ public record BlockShares(AccountAmounts owed, AccountAmounts direct) {
         rest = Math.subtractExact(rest, direct.total());
         AccountAmounts parts = rest > 0 ? AccountAmounts.divide(rest, weights, direct, accounts) : AccountAmounts.NONE;
         AccountAmounts owed = parts.isEmpty() ? AccountAmounts.NONE.plus(AccountTable.ROUNDING, rest) : parts;
-        return new BlockShares(owed.plus(AccountTable.POOL, fee).plus(block.terms.donationAccount(), donation), direct);
+        long restWithoutFee = Math.max(0, rest + fee);
+        AccountAmounts converted = block.rates()
+                .apply(
+                        owed,
+                        block.ownFees,
+                        fee + owed.get(AccountTable.POOL),
+                        () -> AccountAmounts.divide(restWithoutFee, weightsWithoutFee.get(), direct, accounts));
+        fee += owed.total() - converted.total();
+        return new BlockShares(
+                converted.plus(AccountTable.POOL, fee).plus(block.terms.donationAccount(), donation), direct);
     }
 
     /** Returns the block reward. */

@@ -30,17 +30,24 @@ final class BlockWeigher {
     private final ActiveSchemes activeSchemes;
     private final AccountTable accounts;
     private final Ledger ledger;
+    private final OwnFees ownFees;
     private final boolean isPoolPaid;
 
     /**
      * @param isPoolPaid as {@link io.otedama.spi.JournalSource#isPoolPaid()}
      */
     BlockWeigher(
-            LedgerRules rules, ActiveSchemes activeSchemes, AccountTable accounts, Ledger ledger, boolean isPoolPaid) {
+            LedgerRules rules,
+            ActiveSchemes activeSchemes,
+            AccountTable accounts,
+            Ledger ledger,
+            OwnFees ownFees,
+            boolean isPoolPaid) {
         this.rules = rules;
         this.activeSchemes = activeSchemes;
         this.accounts = accounts;
         this.ledger = ledger;
+        this.ownFees = ownFees;
         this.isPoolPaid = isPoolPaid;
     }
 
@@ -104,13 +111,19 @@ final class BlockWeigher {
         activeSchemes.replaced().stream()
                 .filter(replaced -> replaced.book().isRoundBased())
                 .forEach(replaced -> replaced.prepaid().endRound());
-        return new UnsettledBlock(
+        UnsettledBlock block = new UnsettledBlock(
                 hash,
                 finder,
                 terms,
                 rules.weighsWhenFound() ? weighing : combineByLegacyRules(weighing, terms),
                 firstShare,
                 sequence);
+        // A round-based block may later take over the round of an orphan, with accounts that are not in its own.
+        block.ownFees = terms.roundBased()
+                ? ownFees.ofAll()
+                : ownFees.ofWeighed(
+                        weighing.schemes().stream().map(SchemePart::weights).toList());
+        return block;
     }
 
     private BlockTerms terms(PayoutBook current, PayoutTerms terms) {
@@ -149,7 +162,15 @@ final class BlockWeigher {
      * @param orphans the orphaned blocks whose rounds count towards it
      */
     BlockWeights weights(UnsettledBlock block, List<UnsettledBlock> orphans) {
-        BlockWeighing weighing = block.weighing;
+        return weights(block, block.weighing, orphans);
+    }
+
+    /** Like {@link #weights(UnsettledBlock, List)}, but never deducts the pool's fee from the weights. */
+    BlockWeights weightsWithoutFee(UnsettledBlock block, List<UnsettledBlock> orphans) {
+        return weights(block, block.weighing.withoutShareFee(), orphans);
+    }
+
+    private BlockWeights weights(UnsettledBlock block, BlockWeighing weighing, List<UnsettledBlock> orphans) {
         List<BlockWeights> schemes = weighing.schemes().stream()
                 .map(part -> part.isRound() ? withRounds(part, weighing, orphans) : part.weights())
                 .toList();

@@ -28,6 +28,10 @@ record BlockWeighing(
                 List.of(new SchemePart(SchemePart.CURRENT, isRound, false, weights)), true, isScaled, 0, false);
     }
 
+    BlockWeighing withoutShareFee() {
+        return new BlockWeighing(schemes, isLegacy, isScaled, 0, scalesReserve);
+    }
+
     /**
      * Returns whether {@code scheme} is the scheme that an earlier block identified by {@code lastShare}.
      *

@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.account.RegisteredAccount;
 import io.otedama.job.CoinbaseRoom;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -7,6 +8,7 @@ import io.otedama.payout.BlockWeights;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * room for. Each of those accounts receives its share of the block in full. Their earlier balances are deducted from
  * the pool's own output, largest first, until that output is used up; they are never taken from another account's
  * share. The balance of an account that does not fit grows with every block until it is among the largest.
+ *
+ * <p>Registered names have no claim, because only transfers move their money. A held address has a claim to its share of
+ * the block, but not to its earlier balance.
  *
  * @param claims one claim per account, largest first
  * @param computedAt the sequence of the last journal record that they reflect
@@ -67,11 +72,22 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
             long debt = paysDebts ? accounting.ledger().balance(account, Bucket.PAYABLE) : 0;
             Claim claim = new Claim(account, accounting.accounts().name(account), shares.get(account), debt);
             if (claim.total() >= MIN_OUTPUT && accounting.accounts().isMiner(account)) {
-                claims.add(claim);
+                allowed(claim, accounting.customers().find(claim.address)).ifPresent(claims::add);
             }
         }
         claims.sort(LARGEST_FIRST);
         return new CoinbaseClaims(List.copyOf(claims), accounting.lastSequence());
+    }
+
+    /** Returns the part of a claim that the account's settings allow a coinbase to pay. */
+    private static Optional<Claim> allowed(Claim claim, @Nullable RegisteredAccount registered) {
+        if (registered == null
+                || (registered.isAddress() && !registered.settings().held())) {
+            return Optional.of(claim);
+        }
+        return registered.isAddress() && claim.share >= MIN_OUTPUT
+                ? Optional.of(new Claim(claim.account, claim.address, claim.share, 0))
+                : Optional.empty();
     }
 
     /** Returns a copy without the accounts that have no output script. */

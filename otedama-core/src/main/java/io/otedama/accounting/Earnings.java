@@ -52,6 +52,7 @@ public final class Earnings {
     private final AccountTable accounts;
     private final Ledger ledger;
     private final ActiveSchemes schemes;
+    private final OwnFees ownFees;
     private final Overpayments overpayments;
 
     /** Entries are never removed, because an upstream may pay long after it was removed from the settings. */
@@ -67,11 +68,17 @@ public final class Earnings {
     private @Nullable ReceiptShares lastShared;
 
     Earnings(
-            LedgerRules rules, AccountTable accounts, Ledger ledger, ActiveSchemes schemes, Overpayments overpayments) {
+            LedgerRules rules,
+            AccountTable accounts,
+            Ledger ledger,
+            ActiveSchemes schemes,
+            OwnFees ownFees,
+            Overpayments overpayments) {
         this.rules = rules;
         this.accounts = accounts;
         this.ledger = ledger;
         this.schemes = schemes;
+        this.ownFees = ownFees;
         this.overpayments = overpayments;
     }
 
@@ -221,7 +228,7 @@ public final class Earnings {
             WalletReceipt paid, long firstDay, long lastDay, PayoutTerms terms, boolean isAdditional) {
         EarningsAccount account = accountOf(paid);
         return EarningsMatch.days(account.periods(), account.rule().cutoffHour(), firstDay, lastDay)
-                .map(match -> ReceiptShares.of(paid, match, terms, accounts))
+                .map(match -> ReceiptShares.of(paid, match, terms, ownFees, accounts))
                 .map(shares -> isAdditional
                         ? shares
                         : shares.withAlreadyPaid(overpayments.alreadyPaid(credits(shares, terms, CHOSEN_BY_OPERATOR))));
@@ -242,7 +249,7 @@ public final class Earnings {
         PayoutTerms terms = Objects.requireNonNull(schemes.terms());
         accountOf(paid).settle(periods, match.work(), paid.amount());
         waiting.onDistributed(paid, match);
-        ReceiptShares shares = ReceiptShares.of(paid, match.work(), terms, accounts);
+        ReceiptShares shares = ReceiptShares.of(paid, match.work(), terms, ownFees, accounts);
         String donee = terms.donationAccount();
         ledger.post(AccountTable.POOL, Bucket.PAYABLE, shares.fee());
         ledger.post(

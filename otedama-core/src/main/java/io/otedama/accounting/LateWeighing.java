@@ -32,8 +32,10 @@ public record LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
 
     /** Returns the records to append to the journal, in order. */
     public List<RecordView> records(long epochMillis) {
-        StateWriter out = new StateWriter().putInt(LedgerRules.KEEP_HISTORY);
-        block.write(out, LedgerRules.KEEP_HISTORY);
+        // Own fees exist only once every reader of the journal knows the format that stores them.
+        int format = block.ownFees.isEmpty() ? LedgerRules.KEEP_HISTORY : LedgerRules.ACCOUNTS;
+        StateWriter out = new StateWriter().putInt(format);
+        block.write(out, format);
         EndedRounds.write(out, rounds);
         byte[] all = out.toBytes();
         long lastSequence = rounds == null ? WeighingRecord.NO_MOMENT : rounds.lastSequence();

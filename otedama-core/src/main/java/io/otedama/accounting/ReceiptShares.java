@@ -3,8 +3,10 @@ package io.otedama.accounting;
 import io.otedama.ledger.AccountTable;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.WalletReceipt;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /**
  * How one payment from an upstream pool (a receipt) is divided among accounts. Amounts are in base units; fee, donation
@@ -12,6 +14,7 @@ import java.util.TreeMap;
  *
  * @param fromMillis the start of the work that it pays for
  * @param toMillis the end of that work
+ * @param fee the pool's fee, after the parts of accounts with their own fees were {@linkplain FeeRates converted}
  * @param expected the expected value of that work by ledger account, rounded down
  * @param alreadyPaid how much of each account's credit was offset against {@link Overpayments}
  */
@@ -25,17 +28,25 @@ public record ReceiptShares(
         AccountAmounts expected,
         AccountAmounts alreadyPaid) {
 
-    static ReceiptShares of(WalletReceipt receipt, EarningsMatch match, PayoutTerms terms, AccountTable accounts) {
+    static ReceiptShares of(
+            WalletReceipt receipt, EarningsMatch match, PayoutTerms terms, OwnFees ownFees, AccountTable accounts) {
         Map<Integer, Long> expected = new TreeMap<>();
         match.weights().forEach((value, account) -> expected.put(account, EarningsPeriod.toBaseUnits(value)));
         long amount = receipt.amount();
+        long fee = PayoutTerms.part(amount, terms.feeBasisPoints());
+        long rest = terms.minersPart(amount);
+        LongFunction<AccountAmounts> divide =
+                total -> AccountAmounts.divide(total, match.weights(), AccountAmounts.NONE, accounts);
+        AccountAmounts parts = divide.apply(rest);
+        AccountAmounts converted = FeeRates.of(terms)
+                .apply(parts, ownFees.ofWeighed(List.of(match.weights())), fee, () -> divide.apply(rest + fee));
         return new ReceiptShares(
                 receipt,
                 match.fromHour() * EarningsPeriod.HOUR_MILLIS,
                 match.toHour() * EarningsPeriod.HOUR_MILLIS,
-                PayoutTerms.part(amount, terms.feeBasisPoints()),
+                fee + parts.total() - converted.total(),
                 PayoutTerms.part(amount, terms.donationBasisPoints()),
-                AccountAmounts.divide(terms.minersPart(amount), match.weights(), AccountAmounts.NONE, accounts),
+                converted,
                 AccountAmounts.of(expected),
                 AccountAmounts.NONE);
     }

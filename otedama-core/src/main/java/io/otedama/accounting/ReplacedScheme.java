@@ -80,6 +80,7 @@ final class ReplacedScheme {
                         share.workLo(),
                         share.bits(),
                         share.subsidy())
+                .withFees(share.fees())
                 .by(0, share.epochMillis());
     }
 

@@ -19,6 +19,9 @@ final class UnsettledBlock {
     BlockTerms terms;
     BlockWeighing weighing;
 
+    /** The accounts' own fees in basis points, as they were when the block was weighed. */
+    AccountAmounts ownFees = AccountAmounts.NONE;
+
     /** The weights before the rounds of a late block were excluded; the same as {@code weighing} if none were. */
     private BlockWeighing fullWeighing;
 
@@ -88,6 +91,11 @@ final class UnsettledBlock {
         return excludedRounds != null && isRoundsOnly ? excludedRounds.lastSequence() + 1 : firstShare;
     }
 
+    /** Returns the pool's fee and donation, whether the fee is deducted from the reward or from the weights. */
+    FeeRates rates() {
+        return new FeeRates(terms.feeBasisPoints() + weighing.shareFee(), terms.donationBasisPoints());
+    }
+
     /** Returns whether this block's round would count for a later block if this one is orphaned. */
     boolean hasOpenRound() {
         return terms.roundBased() && !consumed;
@@ -117,6 +125,7 @@ final class UnsettledBlock {
             if (isSplitLost) {
                 terms = NO_TERMS;
                 weighing = UNASSIGNED_WEIGHING;
+                ownFees = AccountAmounts.NONE;
                 excludedRounds = null;
             }
             hasDetails = true;
@@ -142,6 +151,9 @@ final class UnsettledBlock {
                 fullWeighing.write(out, format);
             }
         }
+        if (format >= LedgerRules.ACCOUNTS) {
+            ownFees.write(out);
+        }
     }
 
     static UnsettledBlock read(StateReader in, int format) {
@@ -161,6 +173,9 @@ final class UnsettledBlock {
         block.excludedRounds = format >= LedgerRules.KEEP_HISTORY ? EndedRounds.read(in) : null;
         if (block.excludedRounds != null) {
             block.fullWeighing = BlockWeighing.read(in, format, terms.roundBased());
+        }
+        if (format >= LedgerRules.ACCOUNTS) {
+            block.ownFees = AccountAmounts.read(in);
         }
         return block;
     }

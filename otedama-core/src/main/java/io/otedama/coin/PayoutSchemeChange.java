@@ -4,10 +4,12 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.ActiveSchemes;
 import io.otedama.accounting.UnpaidWork;
 import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
 import java.util.Optional;
@@ -86,6 +88,34 @@ public final class PayoutSchemeChange {
                 || accounting.schemes().unpaidWork(terms) == UnpaidWork.PAID_BESIDE) {
             throw addressNeeded();
         }
+    }
+
+    /**
+     * Checks that every cluster node can replay the shares of these terms.
+     *
+     * @param terms null if the pool keeps all rewards
+     * @param bootFormat the format of the BOOT record that this start will write
+     * @throws ConfigurationException if the scheme needs transaction fees and the ledger will not record them
+     */
+    public static void requireFormat(Accounting accounting, @Nullable PayoutTerms terms, int bootFormat) {
+        BootRecord boot = new BootRecord()
+                .encode(LittleEndian.bytes(MAX_RECORD_BYTES), 0, 0, Hash256.ZERO, "")
+                .withRules(bootFormat);
+        if (terms != null && terms.paysFees() && !boot.supportsAccounts() && !accounting.supportsAccounts()) {
+            throw new ConfigurationException(
+                    "payout",
+                    "is " + terms.scheme() + ", but a cluster node runs an older version that does not record"
+                            + " transaction fees",
+                    "Keep the previous scheme until every cluster node is upgraded");
+        }
+    }
+
+    /** Explains why a pool with these terms rejects the jobs that miners declare; empty if its scheme accepts them. */
+    public static Optional<String> declaredJobsNotice(@Nullable PayoutTerms terms) {
+        return terms == null || !terms.paysFees()
+                ? Optional.empty()
+                : Optional.of("Stratum V2 job declaration is disabled: " + terms.scheme()
+                        + " pays for the transaction fees of the pool's own jobs, and a declared job may bring less");
     }
 
     /** Returns the error that {@link #allowWithoutAddress} throws. */

@@ -1,9 +1,12 @@
 package io.otedama.engine;
 
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Customers;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.DirectSplits;
 import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.host.OwnerScripts;
+import io.otedama.spi.Admission;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.MinerAuthenticator;
@@ -14,8 +17,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param splits supplies the outputs beside the pool's own
  * @param ownerScripts null unless the application authenticates miners whom the coinbase pays
+ * @param customers the registered accounts, whose names no coinbase pays
  */
-record Coinbases(CoinbaseSplitSource splits, @Nullable OwnerScripts ownerScripts) {
+record Coinbases(CoinbaseSplitSource splits, @Nullable OwnerScripts ownerScripts, Customers customers) {
+    private static final String NAME_IN_SOLO_POOL = "this pool pays in the coinbase, so log in with an address";
+
     /**
      * Chooses the source of coinbase outputs for the payout scheme. After a restore, also prepares the scan for
      * coinbase payouts that the backup lacks. The ledger must be open.
@@ -32,11 +38,36 @@ record Coinbases(CoinbaseSplitSource splits, @Nullable OwnerScripts ownerScripts
             throw PayoutSchemeChange.addressNeeded();
         }
         boolean paysOwners = splits.perOwner() || splits instanceof DirectSplits;
-        return new Coinbases(splits, settings.authenticator != null && paysOwners ? scripts : null);
+        return new Coinbases(
+                splits,
+                settings.authenticator != null && paysOwners ? scripts : null,
+                primary.gate().ask(Accounting::customers));
     }
 
-    /** Makes the authenticator record each owner's payout script, if coinbases need it. */
+    /**
+     * Makes the authenticator record each owner's payout script, if coinbases need it, and reject the owners that their
+     * own coinbase could not pay.
+     */
     MinerAuthenticator decorate(MinerAuthenticator authenticator) {
-        return ownerScripts == null ? authenticator : ownerScripts.wrap(authenticator);
+        MinerAuthenticator checked = splits.perOwner() ? withoutNames(authenticator) : authenticator;
+        return ownerScripts == null ? checked : ownerScripts.wrap(checked);
+    }
+
+    private MinerAuthenticator withoutNames(MinerAuthenticator delegate) {
+        return new MinerAuthenticator() {
+            @Override
+            public Admission admit(String user, String password) {
+                Admission admission = delegate.admit(user, password);
+                return admission instanceof Admission.Admitted admitted
+                                && customers.isRegisteredName(admitted.owner().account())
+                        ? Admission.refused(NAME_IN_SOLO_POOL)
+                        : admission;
+            }
+
+            @Override
+            public int maxNameChars() {
+                return delegate.maxNameChars();
+            }
+        };
     }
 }

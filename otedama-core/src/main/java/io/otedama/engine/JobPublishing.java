@@ -7,6 +7,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.DirectSplits;
+import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.internal.ByteArrays;
@@ -27,6 +28,7 @@ import io.otedama.spi.JobVariant;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.PoolClock;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,6 +72,7 @@ final class JobPublishing implements JobPublisher {
         this.shareMultiplier = pow.shareMultiplier();
         this.pipeline = accounting.pipeline();
         this.primary = accounting.primary();
+        accounting.coins().get(0).trackFees();
         this.jobs = jobs;
         this.events = events;
         this.splitsFromLedger = splits instanceof DirectSplits && !splits.perOwner();
@@ -79,9 +82,13 @@ final class JobPublishing implements JobPublisher {
                 "job.announce.latency", "Time from building a job until all front ends have been notified");
     }
 
-    /** @param customJobs accepts miner-selected jobs; null if the pool does not support them */
+    /** @param customJobs accepts miner-selected jobs; null if the pool does not support them. They are also
+     *     rejected if the payout scheme cannot price them */
     void attach(PipelineIngress ingress, @Nullable CustomJobs customJobs) {
-        ingress.offer(customJobs == null ? null : customJobs.withSubsidy(this::subsidy));
+        Optional<String> refusal =
+                PayoutSchemeChange.declaredJobsNotice(primary.coin().terms());
+        refusal.ifPresent(LOG::info);
+        ingress.offer(customJobs == null || refusal.isPresent() ? null : customJobs.withSubsidy(this::subsidy));
         this.ingress = ingress;
     }
 
@@ -91,7 +98,7 @@ final class JobPublishing implements JobPublisher {
                 && (template.bits() != bits || !template.previousBlock().equals(previousBlock))) {
             bits = template.bits();
             previousBlock = template.previousBlock();
-            long subsidy = subsidy(template.height(), template.coinbaseValue() - template.fees());
+            long subsidy = subsidy(template);
             ByteBuffer bytes = LittleEndian.bytes(JobRecord.BYTES);
             JobRecord record = new JobRecord().encode(bytes, clock.epochMillis(), number, template, subsidy);
             var unused = pipeline.publish(record, null);
@@ -128,17 +135,15 @@ final class JobPublishing implements JobPublisher {
     private CoinAccounting.NextBlock nextBlock(Job job) {
         BlockTemplate template = job.upstream() == null ? null : nodeTemplate;
         return template == null
-                ? new CoinAccounting.NextBlock(job.networkTarget(), job.coinbaseValue(), job.subsidy())
-                : new CoinAccounting.NextBlock(
-                        job.networkTarget(), template.coinbaseValue(), template.coinbaseValue() - template.fees());
+                ? new CoinAccounting.NextBlock(job.networkTarget(), job.coinbaseValue(), subsidy(job))
+                : new CoinAccounting.NextBlock(job.networkTarget(), template.coinbaseValue(), subsidy(template));
     }
 
     private JobRecord record(Job job) {
         UpstreamWork upstream = job.upstream();
         if (upstream != null) {
             BlockTemplate template = nodeTemplate;
-            long subsidy =
-                    template == null ? 0 : subsidy(template.height(), template.coinbaseValue() - template.fees());
+            long subsidy = template == null ? 0 : subsidy(template);
             return JobRecord.ofUpstream(clock.epochMillis(), job, upstream.earningsAccount(), template, subsidy);
         }
         long splitId = job.variant(ClientClass.STANDARD).splitId();
@@ -159,6 +164,10 @@ final class JobPublishing implements JobPublisher {
      */
     private long subsidy(Job job) {
         return subsidy(job.height(), job.subsidy());
+    }
+
+    private long subsidy(BlockTemplate template) {
+        return subsidy(template.height(), template.coinbaseValue() - template.fees());
     }
 
     private long subsidy(int height, long reported) {

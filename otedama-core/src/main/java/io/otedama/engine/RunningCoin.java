@@ -3,7 +3,12 @@ package io.otedama.engine;
 import io.otedama.BlockForecast;
 import io.otedama.BlockForecast.Portion;
 import io.otedama.CoinOutlook;
+import io.otedama.CoinOutlook.BlockValue;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Customers;
 import io.otedama.accounting.PendingWeights;
+import io.otedama.accounting.RecentFees;
 import io.otedama.accounting.UnsettledWork;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.CoinAccounting.NextBlock;
@@ -27,7 +32,9 @@ import java.math.MathContext;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongBinaryOperator;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One coin of a running pool: its accounting, its query store, and the estimates that miners see. Thread-safe. */
@@ -35,6 +42,10 @@ public final class RunningCoin {
     private final CoinAccounting accounting;
     private final OperatorLedger operatorLedger;
     private final boolean bearsRisk;
+    private final LongBinaryOperator paidFees;
+
+    /** Null until the pool issues jobs, and for a merge-mined coin. */
+    private volatile @Nullable RecentFees recentFees;
 
     /** Null until the pool has started, and for a coin without a query store. */
     private volatile @Nullable Projection projection;
@@ -45,6 +56,7 @@ public final class RunningCoin {
         this.accounting = accounting;
         PayoutTerms terms = accounting.coin().terms();
         this.bearsRisk = terms != null && terms.bearsRisk();
+        this.paidFees = terms == null ? (subsidy, fees) -> fees : terms.paidFees();
         OfflineReplay replay = new OfflineReplay(
                 accounting.history().journal(), accounting.history().snapshots());
         this.operatorLedger = new OperatorLedger(new CoinLedger(
@@ -67,8 +79,14 @@ public final class RunningCoin {
         return Optional.ofNullable(projection).map(started -> started.store().query());
     }
 
+    /** Adds the last day's transaction fees to the outlook. The ledger must be open. */
+    void trackFees() {
+        recentFees = accounting.gate().ask(Accounting::recentFees);
+    }
+
     public CoinOutlook outlook(double upstreamFraction) {
         NextBlock next = accounting.nextBlock();
+        BlockValue value = next == null ? null : valueOf(next);
         MinedCoin coin = accounting.coin();
         PayoutTerms terms = coin.terms();
         return new CoinOutlook(
@@ -77,30 +95,60 @@ public final class RunningCoin {
                 terms != null && coin.hasAddresses(),
                 coin.maturity(),
                 next == null ? 0 : 0x1p256 / (next.target().toBigInteger().doubleValue() + 1),
-                reward(next),
+                terms == null || value == null ? 0 : value.reward(terms.feeBasisPoints()),
                 accounting.coinbasePays(),
                 payouts().map(PayoutRun::next).orElse(null),
                 coin.wallet() != null && coin.payments().approval() == PaymentPolicy.Approval.HELD,
                 terms == null ? 0 : terms.feeBasisPoints(),
-                upstreamFraction);
+                upstreamFraction,
+                value);
     }
 
-    /** Returns what all miners together receive from a block. */
-    private long reward(@Nullable NextBlock next) {
+    private BlockValue valueOf(NextBlock next) {
         PayoutTerms terms = accounting.coin().terms();
-        return terms == null || next == null ? 0 : terms.minersPart(bearsRisk ? next.subsidy() : next.value());
+        RecentFees recent = recentFees;
+        long subsidy = Math.min(next.subsidy(), next.value());
+        long fees = next.value() - subsidy;
+        return new BlockValue(
+                subsidy,
+                fees,
+                paidFees.applyAsLong(subsidy, fees),
+                bearsRisk,
+                terms == null ? 0 : terms.donationBasisPoints(),
+                recent == null ? null : recent.ratio());
+    }
+
+    /** Returns, for each account, what all miners together would receive from a block if they paid its fee. */
+    private ToLongFunction<String> rewards() {
+        PayoutTerms terms = accounting.coin().terms();
+        NextBlock next = accounting.nextBlock();
+        if (terms == null || next == null) {
+            return account -> 0;
+        }
+        BlockValue value = valueOf(next);
+        long atPoolFee = value.reward(terms.feeBasisPoints());
+        Customers customers = accounting.gate().ask(Accounting::customers);
+        return account -> {
+            RegisteredAccount registered = customers.find(account);
+            // A coinbase pays an address at the pool's fee.
+            Integer ownFee = registered == null || (registered.isAddress() && accounting.coinbasePays())
+                    ? null
+                    : registered.settings().feeBasisPoints();
+            return ownFee == null ? atPoolFee : value.reward(ownFee);
+        };
     }
 
     /** Estimates how a block found now would be shared. Blocks on the ledger. */
     public BlockForecast forecast() {
         return forecast(
                 accounting.gate().ask(PendingWeights::of),
-                reward(accounting.nextBlock()),
+                rewards(),
                 accounting.gate().ask(UnsettledWork::of).byMiner());
     }
 
     /** Divides the reward by the weights, on the caller's thread rather than the ledger's. */
-    private static BlockForecast forecast(PendingWeights pending, long reward, Map<String, Long> unsettled) {
+    private static BlockForecast forecast(
+            PendingWeights pending, ToLongFunction<String> rewards, Map<String, Long> unsettled) {
         BigInteger total = pending.total();
         BigInteger earned = pending.miners().values().stream().reduce(BigInteger.ZERO, BigInteger::add);
         if (earned.signum() == 0) {
@@ -108,8 +156,10 @@ public final class RunningCoin {
         }
         Map<String, Portion> accounts = new HashMap<>();
         pending.miners().forEach((account, weight) -> {
-            long amount =
-                    BigInteger.valueOf(reward).multiply(weight).divide(total).longValueExact();
+            long amount = BigInteger.valueOf(rewards.applyAsLong(account))
+                    .multiply(weight)
+                    .divide(total)
+                    .longValueExact();
             accounts.put(account, new Portion(fraction(weight, earned), amount));
         });
         return new BlockForecast(accounts, fraction(total.subtract(pending.retained()), total), unsettled);

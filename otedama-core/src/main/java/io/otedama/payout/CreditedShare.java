@@ -14,6 +14,7 @@ public final class CreditedShare {
     private long workLo;
     private int bits;
     private long subsidy;
+    private long fees;
     private long epochMillis;
     private int workerId;
     private IntFunction<String> workerNames;
@@ -43,7 +44,7 @@ public final class CreditedShare {
                 .by(share.workerId(), share.epochMillis());
     }
 
-    /** Sets the share's values, except for the worker and the time, which {@link #by} sets. */
+    /** Sets the share's values, except for the worker and the time, which {@link #by} sets. The fees become 0. */
     public CreditedShare set(long sequenceNumber, int accountId, long hi, long lo, int compactBits, long jobSubsidy) {
         sequence = sequenceNumber;
         account = accountId;
@@ -51,6 +52,13 @@ public final class CreditedShare {
         workLo = lo;
         bits = compactBits;
         subsidy = jobSubsidy;
+        fees = 0;
+        return this;
+    }
+
+    /** Sets the transaction fees of the share's job, in base units, and returns this instance. */
+    public CreditedShare withFees(long jobFees) {
+        fees = jobFees;
         return this;
     }
 
@@ -64,6 +72,7 @@ public final class CreditedShare {
     public CreditedShare set(CreditedShare other) {
         workerNames = other.workerNames;
         return set(other.sequence, other.account, other.workHi, other.workLo, other.bits, other.subsidy)
+                .withFees(other.fees)
                 .by(other.workerId, other.epochMillis);
     }
 
@@ -116,5 +125,16 @@ public final class CreditedShare {
      */
     public long subsidy() {
         return subsidy;
+    }
+
+    /**
+     * Returns the transaction fees of the share's own job in base units: its coinbase value minus {@link #subsidy()}.
+     * It is 0 for a share from a {@link ShareTail}, on a merge-mined coin, and for shares that were journaled before
+     * every node of the pool ran a version that records fees.
+     *
+     * @see PayoutBook#paysFees()
+     */
+    public long fees() {
+        return fees;
     }
 }

@@ -54,6 +54,24 @@ public interface PayoutBook {
         return !bearsRisk();
     }
 
+    /**
+     * Whether the reserve pays for the {@linkplain CreditedShare#fees() transaction fees} of a share's job, as in FPPS.
+     * The pool then rejects jobs that miners declare, because it cannot price them, and does not start in a cluster
+     * with a node that is too old to record fees.
+     */
+    default boolean paysFees() {
+        return false;
+    }
+
+    /**
+     * Returns how much of a job's transaction fees the price of a share includes, in base units. The engine uses it for
+     * the estimates of a scheme that {@linkplain #bearsRisk bears the risk}, on any thread, so it must depend only on
+     * the scheme's parameters.
+     */
+    default long paidFees(long subsidy, long fees) {
+        return paysFees() ? fees : 0;
+    }
+
     /** Called when the difficulty, the subsidy, the chain's tip or the reserve may have changed. */
     default void onTerms(JobTerms terms, ReserveAccount reserve) {}
 

@@ -18,8 +18,13 @@ public final class PayoutSchemes {
     /** The settings key to use in error messages about schemes. */
     private static final String KEY = "payout";
 
-    private static final List<PayoutScheme> BUILT_IN =
-            List.of(new SoloScheme(), new PropScheme(), new PplnsScheme(), new TidesScheme(), new PpsScheme());
+    private static final List<PayoutScheme> BUILT_IN = List.of(
+            new SoloScheme(),
+            new PropScheme(),
+            new PplnsScheme(),
+            new TidesScheme(),
+            new PpsScheme(),
+            new FppsScheme());
 
     private static final RegisteredSchemes REGISTERED = new RegisteredSchemes();
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]+");

@@ -1,5 +1,6 @@
 package io.otedama.payout;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
@@ -9,7 +10,9 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.LongBinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,7 +41,7 @@ public record PayoutTerms(
     /** The basis points of a whole block reward (100%). */
     public static final int ALL_BASIS_POINTS = 10_000;
 
-    private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,2})?) ?%");
+    private static final Pattern PERCENT = Pattern.compile("([0-9]{1,5}(?:\\.[0-9]{1,2})?) ?%");
 
     private static final String FEE = "fee";
     private static final String DONATION = "donation";
@@ -90,15 +93,22 @@ public record PayoutTerms(
 
     private static int basisPoints(String key, Map<String, String> given, ConfigChecks checks) {
         String text = given.containsKey(key) ? given.remove(key) : "0";
+        OptionalInt value = parseBasisPoints(text, ALL_BASIS_POINTS);
+        if (value.isEmpty()) {
+            checks.add("." + key, "is \"" + text + "\"", "Use 0 to 10000 basis points (100 is 1 %)");
+        }
+        return value.orElse(0);
+    }
+
+    /** Parses basis points or a percentage; empty if the text is neither, or exceeds {@code max}. */
+    static OptionalInt parseBasisPoints(String text, int max) {
         Matcher percent = PERCENT.matcher(text);
         String points = percent.matches()
                 ? new BigDecimal(percent.group(1)).movePointRight(2).toPlainString()
                 : text;
-        if (points.matches("[0-9]{1,5}") && Integer.parseInt(points) <= ALL_BASIS_POINTS) {
-            return Integer.parseInt(points);
-        }
-        checks.add("." + key, "is \"" + text + "\"", "Use 0 to 10000 basis points (100 is 1 %)");
-        return 0;
+        return points.matches("[0-9]{1,7}") && Integer.parseInt(points) <= max
+                ? OptionalInt.of(Integer.parseInt(points))
+                : OptionalInt.empty();
     }
 
     /** Returns every problem with these settings; empty if they are valid. */
@@ -162,6 +172,23 @@ public record PayoutTerms(
         return openBook().bearsRisk();
     }
 
+    /** Whether the price of a share includes the transaction fees of its job, as in FPPS. */
+    public boolean paysFees() {
+        return openBook().paysFees();
+    }
+
+    /** Returns a function from a job's subsidy and transaction fees to the fees that miners are paid for. */
+    @Internal
+    public LongBinaryOperator paidFees() {
+        PayoutBook book = openBook();
+        return book.bearsRisk() ? book::paidFees : (subsidy, fees) -> fees;
+    }
+
+    /** Returns whether each miner's coinbase pays that miner, as {@code solo} does by default. */
+    public boolean paysFinderInCoinbase() {
+        return openBook().direct() == PayoutBook.DirectPayment.OWNER;
+    }
+
     /** Returns whether the coinbase pays miners directly, as {@code solo} and {@code tides} do by default. */
     public boolean paysInCoinbase() {
         return openBook().direct() != PayoutBook.DirectPayment.NONE;
@@ -187,7 +214,7 @@ public record PayoutTerms(
      * @throws ConfigurationException if the scheme is unknown or rejects its parameters
      */
     public boolean paysFinderInFull() {
-        return feeBasisPoints == 0 && donationBasisPoints == 0 && openBook().direct() == PayoutBook.DirectPayment.OWNER;
+        return feeBasisPoints == 0 && donationBasisPoints == 0 && paysFinderInCoinbase();
     }
 
     private PayoutBook openBook() {

@@ -1,7 +1,5 @@
 package io.otedama.payout;
 
-import io.otedama.chain.Amount;
-
 /**
  * PPS (pay per share): every share is credited with its expected value, regardless of the blocks that the pool finds.
  *
@@ -27,8 +25,8 @@ public final class PpsScheme implements PayoutScheme {
 
     @Override
     public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
-        long deposit = parameters.whole("reserve", 0, 0, Amount.MAX_UNITS);
+        PayoutBook book = new PpsBook(parameters, context);
         parameters.finish();
-        return new PpsBook(deposit, context.feeBasisPoints());
+        return book;
     }
 }

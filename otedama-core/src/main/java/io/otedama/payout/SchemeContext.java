@@ -11,7 +11,8 @@ public interface SchemeContext {
     /**
      * Returns the pool's fee in basis points. For a scheme that {@linkplain PayoutBook#bearsRisk() bears the risk} it
      * includes the donation, and the scheme must leave both in the reserve. For all other schemes the engine deducts
-     * them.
+     * them. If fee and donation take everything, a scheme that bears the risk is told only the donation, and the engine
+     * deducts each account's fee from its credits.
      */
     int feeBasisPoints();
 }

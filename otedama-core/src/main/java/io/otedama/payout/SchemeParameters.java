@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -52,6 +53,17 @@ public final class SchemeParameters {
                         Long.toString(min),
                         Long.toString(max))
                 .longValue();
+    }
+
+    /** Reads basis points from 0 to {@code max}, which may also be written as a percentage. */
+    int basisPoints(String key, int defaultValue, int max) {
+        String text = take(key, Integer.toString(defaultValue));
+        OptionalInt value = PayoutTerms.parseBasisPoints(text, max);
+        if (value.isEmpty()) {
+            addProblem(key, text, "0% to " + max / 100 + "%, as a percentage or in basis points");
+        }
+        effective.put(key, Integer.toString(value.orElse(defaultValue)));
+        return value.orElse(defaultValue);
     }
 
     private BigDecimal number(

@@ -1,6 +1,7 @@
 package io.otedama.pool.settings;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.payout.FppsScheme;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Section;
@@ -53,8 +54,13 @@ public final class PayoutText {
         }
         String terms = PayoutSchemes.builtIn().contains(lowerCaseScheme)
                 ? lowerCaseScheme
-                        + KEY.matcher(parameters).replaceAll(key -> key.group().toLowerCase(Locale.ROOT))
+                        + KEY.matcher(parameters).replaceAll(key -> Matcher.quoteReplacement(builtInKey(key.group())))
                 : scheme + parameters;
         return PayoutTerms.parse(terms);
+    }
+
+    /** Returns the spelling of a key that the built-in schemes expect. */
+    private static String builtInKey(String key) {
+        return key.equalsIgnoreCase(FppsScheme.MAX_FEES) ? FppsScheme.MAX_FEES : key.toLowerCase(Locale.ROOT);
     }
 }

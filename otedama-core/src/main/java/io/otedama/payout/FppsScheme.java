@@ -1,0 +1,31 @@
+package io.otedama.payout;
+
+/**
+ * FPPS (full pay per share): like {@link PpsScheme}, but the price of a share includes transaction fees.
+ *
+ * <p>A share of difficulty d earns {@code (S+F)·d/D·(1-f)}, where f is the fee rate, and S, F and D are the subsidy, the
+ * transaction fees and the network difficulty of the share's own job. That is the share's exact expected value, so a
+ * miner gains nothing by choosing when to mine, as it would if F were an average of past blocks.
+ *
+ * <p>The parameter {@code reserve} is the operator's deposit in base units. The parameter {@code maxFees} limits F to a
+ * part of the subsidy, 100% by default. It bounds what the reserve loses to a mistaken fee, or to a miner who puts a
+ * huge fee into the mempool of the pool's node alone and withholds blocks.
+ */
+public final class FppsScheme implements PayoutScheme {
+    /** The name of the parameter that limits the transaction fees in a share's price. */
+    public static final String MAX_FEES = "maxFees";
+
+    public FppsScheme() {}
+
+    @Override
+    public String name() {
+        return "fpps";
+    }
+
+    @Override
+    public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
+        PayoutBook book = new FppsBook(parameters, context);
+        parameters.finish();
+        return book;
+    }
+}

@@ -1,0 +1,39 @@
+package io.otedama.payout;
+
+import io.otedama.chain.Amount;
+
+/** What the states of {@link PpsScheme} and {@link FppsScheme} have in common: blocks fill the reserve, which pays. */
+abstract class PerShareBook implements PayoutBook {
+    final ShareEarnings earnings;
+    private final long deposit;
+
+    PerShareBook(SchemeParameters parameters, SchemeContext context) {
+        this.deposit = parameters.whole("reserve", 0, 0, Amount.MAX_UNITS);
+        this.earnings = new ShareEarnings(context.feeBasisPoints());
+    }
+
+    @Override
+    public final void end(ReserveAccount reserve) {
+        earnings.settle(reserve);
+    }
+
+    @Override
+    public final long unsettled() {
+        return earnings.unsettled();
+    }
+
+    @Override
+    public final BlockWeights weigh(int finder) {
+        return BlockWeights.reserve();
+    }
+
+    @Override
+    public final boolean bearsRisk() {
+        return true;
+    }
+
+    @Override
+    public final long deposit() {
+        return deposit;
+    }
+}
