@@ -5,6 +5,7 @@ import io.otedama.event.PoolListener;
 import io.otedama.gateway.GatewayBuilder.GatewayParts;
 import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.FailureThrottle;
+import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.http.AccessRule;
 import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.ApiRequest;
@@ -19,6 +20,7 @@ import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RequestLimit;
 import io.otedama.gateway.http.RequestPools;
 import io.otedama.gateway.http.StaticPages;
+import io.otedama.gateway.route.AccountRoutes;
 import io.otedama.gateway.route.ControlRoutes;
 import io.otedama.gateway.route.HealthProbe;
 import io.otedama.gateway.route.KeyRoutes;
@@ -128,8 +130,9 @@ final class GatewayAssembly implements AutoCloseable {
                 : parts.requestLimit();
         return new ApiContext(
                 coins,
-                new AccessRule(config.access(), views::site, coins::canonicalName),
+                new AccessRule(config.access(), views::site, coins::canonicalName, pool::accountDirectory),
                 authenticator,
+                new Watchers(pool::accountDirectory),
                 new FailureThrottle(parts.clock(), config.limits().refusedCredentials()),
                 new GuardedRequests(pool).combineWith(limit),
                 new OriginRule(config.origins()),
@@ -146,6 +149,7 @@ final class GatewayAssembly implements AutoCloseable {
                         new ControlRoutes(pool).routes(),
                         new PayoutRoutes().routes(),
                         new LedgerRoutes(pool, parts.clock()).routes(),
+                        new AccountRoutes(pool, parts.clock()).routes(),
                         new KeyRoutes(authenticator, parts.clock()).routes(),
                         new MetaRoutes(events, new HealthProbe(pool, parts.clock()), parts.metrics(), config.access())
                                 .routes())

@@ -42,7 +42,7 @@ class AccessTableTest {
         String expiredKey = key("read", "admin:read", "admin:write");
         String expiredToken = token(1, "read", "admin:read", "admin:write");
         CLOCK.advance(Duration.ofMinutes(3));
-        for (String scope : new String[] {"read", "admin:read", "admin:write", "miner"}) {
+        for (String scope : new String[] {"read", "admin:read", "admin:write", "accounts:write", "miner"}) {
             VALID_CREDENTIALS.put(scope, key(scope));
             VALID_CREDENTIALS.put(scope + " token", token(600, scope));
         }
@@ -55,6 +55,7 @@ class AccessTableTest {
         INVALID_CREDENTIALS.put("a token without its signature", token.substring(0, token.lastIndexOf('.') + 1));
         INVALID_CREDENTIALS.put("a revoked token", revokedToken());
         INVALID_CREDENTIALS.put("a deleted key", deletedKey());
+        INVALID_CREDENTIALS.put("an unknown watcher secret", "otw_nonsense");
         INVALID_CREDENTIALS.put("nonsense", "nonsense");
     }
 
@@ -155,6 +156,9 @@ class AccessTableTest {
             case OPEN -> true;
             case POOL, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> scope.equals("read") || scope.equals("miner");
             case MINERS -> scope.equals("read");
+            case OWN_ACCOUNT -> scope.equals("miner");
+            case ACCOUNTS_READ -> scope.startsWith("admin:") || scope.equals("accounts:write");
+            case ACCOUNTS_WRITE -> scope.equals("admin:write") || scope.equals("accounts:write");
             case ADMIN_READ -> scope.equals("admin:read");
             case ADMIN_WRITE -> scope.equals("admin:write");
         };

@@ -61,6 +61,7 @@ class OpenApiTest {
         adminCases();
         payoutCases();
         credentialCases();
+        accountCases();
     }
 
     @AfterAll
@@ -99,6 +100,7 @@ class OpenApiTest {
         get("/api/v1/events");
         get("/api/v1/events", "/api/v1/events?after=x", 400);
         get("/api/v1/blocks", "/api/v1/blocks?limit=501", 400);
+        get("/api/v1/blocks", "/api/v1/blocks?status=LOST,", 400);
         get("/api/v1/blocks", "/api/v1/blocks?cursor=nonsense", 400);
         get("/api/v1/blocks/{hash}", "/api/v1/blocks/" + rig.pool.found, 200);
         get("/api/v1/blocks/{hash}", "/api/v1/blocks/" + "0".repeat(64), 404);
@@ -214,6 +216,52 @@ class OpenApiTest {
         addCase("DELETE", admin + "tokens/{id}", admin + "tokens/some-id", null, 204);
     }
 
+    /** These change nothing, because other tests share the pool. */
+    private static void accountCases() {
+        String accounts = "/api/v1/admin/accounts";
+        get(accounts);
+        get(accounts + "/{name}", accounts + "/nobody", 404);
+        addCase("PUT", accounts + "/{name}", accounts + "/carol", "{\"version\":0,\"dryRun\":true}", 200);
+        addCase("PUT", accounts + "/{name}", accounts + "/carol", "{\"version\":1}", 409);
+        addCase("PUT", accounts + "/{name}", accounts + "/carol", "{\"version\":0,\"held\":1}", 400);
+        addCase("POST", accounts + "/{name}/settle", accounts + "/nobody/settle", "{\"total\":0}", 404);
+        addCase("POST", accounts + "/resume", accounts + "/resume", "{\"dryRun\":true}", 200);
+        get("/api/v1/watcher", "/api/v1/watcher", 403);
+    }
+
+    private static void checkAccountActions(Map<String, Set<String>> seen) {
+        RigPool rigPool = RigPool.withWallet(builder -> builder);
+        try (GatewayRig gatewayRig = GatewayRig.over(rigPool)) {
+            String account = "/api/v1/admin/accounts/{name}";
+            String payTo =
+                    "\"payouts\":{\"BTC\":{\"payTo\":[{\"address\":\"" + RigPool.BOB + "\",\"basisPoints\":10000}]}}";
+            List<Case> cases = List.of(
+                    carols("PUT " + account, "{\"version\":0,\"feeBasisPoints\":350}", 200),
+                    carols("POST " + account + "/settle", "{\"total\":0}", 200),
+                    carols("PUT " + account, "{\"version\":1," + payTo + "}", 200),
+                    carols("POST " + account + "/watcher", null, 201),
+                    carols("DELETE " + account + "/watcher", null, 204),
+                    carols("GET " + account, null, 200),
+                    carols("GET /api/v1/admin/accounts", null, 200),
+                    carols("GET /api/v1/miners/{account}", null, 200));
+            for (Case c : cases) {
+                check(gatewayRig, c.operation, c.path, c.body, c.status);
+                seen.put(c.operation, Set.of(String.valueOf(c.status)));
+            }
+            String watcher =
+                    "otw_" + rigPool.pool.accounts().newWatcherSecret("carol").join();
+            HttpResponse<String> watched = gatewayRig.getAs(watcher, "/api/v1/watcher");
+            assertThat(DOCUMENT.errors("GET /api/v1/watcher", watched)).isEmpty();
+            seen.put("GET /api/v1/watcher", Set.of(String.valueOf(watched.statusCode())));
+        } finally {
+            rigPool.pool.close();
+        }
+    }
+
+    private static Case carols(String operation, @Nullable String body, int status) {
+        return new Case(operation, operation.split(" ", 2)[1].replaceAll("\\{[a-z]+}", "carol"), body, status);
+    }
+
     private static String correction(String from, long amount, boolean dryRun) {
         return "{\"from\":\"" + from + "\",\"to\":\"" + RigPool.BOB + "\",\"amount\":" + amount
                 + ",\"reason\":\"a test\",\"dryRun\":" + dryRun + "}";
@@ -234,6 +282,7 @@ class OpenApiTest {
         seen.computeIfAbsent("DELETE " + keys + "/{id}", o -> new TreeSet<>()).add("204");
         checkPaymentActions(seen);
         checkLedgerActions(seen);
+        checkAccountActions(seen);
         Set<String> operations = DOCUMENT.operations();
         operations.remove(LIVE);
         assertThat(seen.keySet()).as("operations with a case").isEqualTo(operations);

@@ -89,6 +89,19 @@ final class RigPool {
         return new RigPool(false, null, settings);
     }
 
+    /** A new pool with a query store and a funded wallet that pays on request, but without history. */
+    static RigPool withWallet(UnaryOperator<PoolBuilder> settings) {
+        FakeWallet wallet = new FakeWallet();
+        wallet.fund(10_000_000_000L);
+        PaymentPolicy policy = PaymentPolicy.defaults()
+                .withThreshold(10_000)
+                .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(1));
+        return new RigPool(
+                false,
+                builder ->
+                        settings.apply(builder.store(new InMemoryQueryStore()).payments(wallet, policy)));
+    }
+
     static RigPool shared() {
         return Shared.POOL;
     }

@@ -1,5 +1,6 @@
 package io.otedama.gateway;
 
+import io.otedama.Accounts;
 import io.otedama.CoinOutlook;
 import io.otedama.LedgerCorrections;
 import io.otedama.Pool;
@@ -137,6 +138,11 @@ final class RigSource implements PoolSource {
     @Override
     public List<CoinOutlook> outlooks() {
         return pool.outlooks();
+    }
+
+    @Override
+    public Optional<Accounts> accounts() {
+        return Optional.of(pool.accounts());
     }
 
     @Override

@@ -43,7 +43,9 @@ class RoutesPageTest {
             case OPEN -> "open";
             case POOL -> "pool";
             case MINERS, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> "miners";
-            case ADMIN_READ -> "admin:read";
+            case OWN_ACCOUNT -> "miner";
+            case ACCOUNTS_WRITE -> "accounts:write";
+            case ADMIN_READ, ACCOUNTS_READ -> "admin:read";
             case ADMIN_WRITE -> "admin:write";
         };
     }

@@ -23,7 +23,7 @@ public record Caller(String id, @Nullable String subject, Set<Scope> scopes, lon
     }
 
     public boolean has(Scope scope) {
-        return scopes.contains(scope);
+        return scopes.stream().anyMatch(own -> own.includes(scope));
     }
 
     /** Returns whether the caller may create such a credential: it must hold all of its scopes for at least as long. */

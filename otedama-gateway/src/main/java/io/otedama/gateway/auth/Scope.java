@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A permission that a credential grants. No scope implies another. */
+/** A permission that a credential grants. No scope implies another, except as {@link #includes} says. */
 public enum Scope {
     /** Reading everything except the admin routes. */
     READ("read"),
@@ -17,12 +17,19 @@ public enum Scope {
     /** Reading the admin routes. */
     ADMIN_READ("admin:read"),
     /** Making changes through the admin routes. */
-    ADMIN_WRITE("admin:write");
+    ADMIN_WRITE("admin:write"),
+    /** Reading and changing customer accounts and their watcher links, but nothing in the ledger. */
+    ACCOUNTS_WRITE("accounts:write");
 
     private final String wireName;
 
     Scope(String wireName) {
         this.wireName = wireName;
+    }
+
+    /** Returns whether a credential with this scope also has the other. */
+    boolean includes(Scope other) {
+        return this == other || (this == ADMIN_WRITE && other == ACCOUNTS_WRITE);
     }
 
     /** Returns the name used in tokens, requests and files. */

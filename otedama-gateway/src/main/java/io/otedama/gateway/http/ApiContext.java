@@ -5,6 +5,7 @@ import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.auth.InvalidCredentialException;
+import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.security.TokenBucket;
 import io.otedama.spi.PoolClock;
@@ -19,6 +20,7 @@ public record ApiContext(
         CoinList coins,
         AccessRule access,
         Authenticator authenticator,
+        Watchers watchers,
         FailureThrottle throttle,
         RequestLimit limit,
         OriginRule origins,
@@ -32,6 +34,9 @@ public record ApiContext(
      */
     public Caller authenticate(String credential, InetAddress address) {
         long waitSeconds = throttle.waitSeconds(address);
+        if (Watchers.isWatcher(credential)) {
+            return watchers.verify(credential).orElseThrow(() -> rejectWatcher(address, waitSeconds));
+        }
         if (waitSeconds > 0 && !authenticator.isListed(credential)) {
             throw throttledError(waitSeconds);
         }
@@ -45,6 +50,23 @@ public record ApiContext(
                     ? throttledError(waitSeconds)
                     : new ProblemException(ProblemType.UNAUTHORIZED, String.valueOf(e.getMessage()));
         }
+    }
+
+    private ProblemException rejectWatcher(InetAddress address, long waitSeconds) {
+        if (!watchers.canVerify()) {
+            return ApiRequest.notStarted();
+        }
+        if (waitSeconds > 0) {
+            return throttledError(waitSeconds);
+        }
+        throttle.onRejected(address);
+        return new ProblemException(
+                ProblemType.UNAUTHORIZED, "The watcher link is unknown or was revoked. Ask the operator for a new one");
+    }
+
+    /** Returns false once the caller's credential has been revoked or has expired. Cheap enough for every second. */
+    public boolean isStillValid(Caller caller) {
+        return Watchers.isWatcher(caller) ? watchers.isStillValid(caller) : authenticator.isStillValid(caller);
     }
 
     /** Counts a request of this client. Returns 0 if it is allowed, otherwise the nanoseconds to wait. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.error.PoolException;
 import io.otedama.error.StoreException;
 import io.otedama.gateway.auth.Caller;
+import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.view.HistoryViews.BusyException;
 import io.otedama.gateway.view.PictureCache.NotStartedException;
 import io.otedama.security.RepeatLog;
@@ -71,7 +72,9 @@ final class ApiDispatcher {
                     rateLimitError,
                     apiContext.access().of(context));
             Context loop = Vertx.currentContext();
-            boolean queued = apiContext.pools().offer(route, credential != null, () -> {
+            // Watcher links are handed to every customer, so they share the visitors' threads and rate limit.
+            boolean hasOwnThreads = credential != null && !Watchers.isWatcher(credential);
+            boolean queued = apiContext.pools().offer(route, hasOwnThreads, () -> {
                 ReplyWriter.Rendered rendered = process(clientRequest, route, path, query, body);
                 loop.runOnContext(ignored -> ReplyWriter.write(context, rendered));
             });
@@ -164,6 +167,7 @@ final class ApiDispatcher {
             NAME_PARAMETERS.forEach(name -> path.computeIfPresent(
                     name, (n, spelling) -> apiContext.access().canonicalName(restoreDots(spelling))));
             clientRequest.access.require(route.permission(), caller, path.get("account"));
+            path.computeIfPresent("account", (n, account) -> clientRequest.access.accountToRead(caller, account));
             JsonNode json = body == null ? null : Json.object(body);
             RequestKeyValidator.validate(route, queryEntries, json);
             Map<String, String> query = new HashMap<>();

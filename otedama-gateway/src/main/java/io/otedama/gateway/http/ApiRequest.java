@@ -54,6 +54,11 @@ public record ApiRequest(
         return caller.has(Scope.READ) || caller.has(Scope.ADMIN_READ);
     }
 
+    /** Returns whether a block or ranking may name this account to the caller. */
+    public boolean showsName(String account) {
+        return access.showsName(caller, account);
+    }
+
     /** Returns a path parameter, which the route must declare. */
     public String param(String name) {
         return Objects.requireNonNull(path.get(name), () -> "the route has no parameter " + name);

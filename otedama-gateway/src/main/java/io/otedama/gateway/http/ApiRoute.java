@@ -102,6 +102,11 @@ public record ApiRoute(
         return method.equals("GET");
     }
 
+    /** Returns a copy that requires another permission. */
+    public ApiRoute requiring(Permission newPermission) {
+        return new ApiRoute(method, path, newPermission, keys, query, handler);
+    }
+
     /** Returns a copy with another handler. */
     public ApiRoute withHandler(Handler newHandler) {
         return new ApiRoute(method, path, permission, keys, query, newHandler);

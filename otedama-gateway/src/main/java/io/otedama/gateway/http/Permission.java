@@ -21,10 +21,16 @@ public enum Permission {
     /** Requires the {@code admin:read} scope. */
     ADMIN_READ,
     /** Requires the {@code admin:write} scope. */
-    ADMIN_WRITE;
+    ADMIN_WRITE,
+    /** Requires the {@code admin:read} or {@code accounts:write} scope: a change needs the account's current version. */
+    ACCOUNTS_READ,
+    /** Requires the {@code accounts:write} scope. */
+    ACCOUNTS_WRITE,
+    /** Requires the {@code miner} scope, which a watcher link has. */
+    OWN_ACCOUNT;
 
     /** Returns whether this is an admin permission. */
     public boolean isAdmin() {
-        return this == ADMIN_READ || this == ADMIN_WRITE;
+        return this == ADMIN_READ || this == ADMIN_WRITE || this == ACCOUNTS_READ || this == ACCOUNTS_WRITE;
     }
 }

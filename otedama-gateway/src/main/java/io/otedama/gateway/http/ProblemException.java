@@ -1,11 +1,30 @@
 package io.otedama.gateway.http;
 
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** Ends a request with an RFC 9457 problem response. Its message is sent to the client. */
 public final class ProblemException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ProblemType type;
     private final long retryAfterSeconds;
+    private final transient List<FieldError> errors;
+
+    /**
+     * An invalid field of a request.
+     *
+     * @param field its path in the body, such as {@code payouts.BTC.payTo[0].address}
+     */
+    public record FieldError(String field, String detail) {}
+
+    /** Creates a 400 Bad Request error that lists each invalid field. */
+    public static ProblemException invalid(List<FieldError> errors) {
+        String detail = errors.stream()
+                .map(error -> error.field() + ": " + error.detail())
+                .collect(Collectors.joining(". "));
+        return new ProblemException(ProblemType.BAD_REQUEST, detail, 0, errors);
+    }
 
     /** @param detail the message for the client, which must not contain secrets */
     public ProblemException(ProblemType type, String detail) {
@@ -14,7 +33,12 @@ public final class ProblemException extends RuntimeException {
 
     /** @param retryAfterSeconds when a retry may succeed; 0 if unknown */
     public ProblemException(ProblemType type, String detail, long retryAfterSeconds) {
+        this(type, detail, retryAfterSeconds, List.of());
+    }
+
+    private ProblemException(ProblemType type, String detail, long retryAfterSeconds, List<FieldError> errors) {
         super(detail, null, false, false);
+        this.errors = List.copyOf(errors);
         this.type = type;
         this.retryAfterSeconds = retryAfterSeconds;
     }
@@ -25,5 +49,9 @@ public final class ProblemException extends RuntimeException {
 
     public long retryAfterSeconds() {
         return retryAfterSeconds;
+    }
+
+    public List<FieldError> errors() {
+        return errors;
     }
 }

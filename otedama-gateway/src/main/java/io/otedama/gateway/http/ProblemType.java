@@ -13,6 +13,8 @@ public enum ProblemType {
     NO_WALLET(404, "No payout wallet"),
     METHOD_NOT_ALLOWED(405, "Method not allowed"),
     CONFLICT(409, "Not possible in the current state"),
+    STALE_VERSION(409, "The account has changed"),
+    NAME_IN_LEDGER(409, "The name is already in the ledger"),
     BODY_TOO_LARGE(413, "The body is too large"),
     NOT_JSON(415, "The body must be JSON"),
     TOO_MANY_REQUESTS(429, "Too many requests"),

@@ -1,5 +1,6 @@
 package io.otedama.gateway.http;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.otedama.gateway.auth.Caller;
 import io.otedama.internal.Sha256;
 import io.vertx.core.buffer.Buffer;
@@ -7,6 +8,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +36,13 @@ public final class ReplyWriter {
      * @param detail what went wrong with this request, without secrets
      * @param instance the request's path
      */
-    private record Problem(String type, String title, int status, String detail, String instance) {}
+    private record Problem(
+            String type,
+            String title,
+            int status,
+            String detail,
+            String instance,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProblemException.FieldError> errors) {}
 
     /** A response that is ready to be written. */
     @SuppressWarnings("ArrayRecordComponent") // The array is never compared.
@@ -56,8 +64,8 @@ public final class ReplyWriter {
 
     static Rendered render(ProblemException e, String path) {
         ProblemType type = e.type();
-        byte[] body =
-                Json.bytes(new Problem(type.urn(), type.title(), type.status(), String.valueOf(e.getMessage()), path));
+        byte[] body = Json.bytes(
+                new Problem(type.urn(), type.title(), type.status(), String.valueOf(e.getMessage()), path, e.errors()));
         return new Rendered(type.status(), body, "application/problem+json", "no-store", null, e.retryAfterSeconds());
     }
 

@@ -18,6 +18,9 @@ final class RequestKeyValidator {
     /** Clients request the first page with an empty cursor, and forms send an empty search field. */
     private static final Set<String> MAY_BE_EMPTY = Set.of("cursor", "after", "search");
 
+    /** Body fields in which null restores the pool's default, whereas omitting them keeps the current value. */
+    private static final Set<String> MAY_BE_NULL = Set.of("feeBasisPoints");
+
     private RequestKeyValidator() {}
 
     /**
@@ -55,7 +58,7 @@ final class RequestKeyValidator {
             });
             // An explicit null is not the same as an omitted field: the client meant something by it.
             for (Map.Entry<String, JsonNode> field : body.properties()) {
-                if (field.getValue().isNull()) {
+                if (field.getValue().isNull() && !MAY_BE_NULL.contains(field.getKey())) {
                     throw ApiRequest.badRequest("'" + field.getKey() + "' is null: give it a value, or leave it out");
                 }
             }

@@ -59,6 +59,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
     private volatile boolean blocksChanged = true;
 
     // Confined to the reporter thread.
+    private final AccountReports accounts;
     private int secondsUntilLists;
 
     private @Nullable PoolSnapshot lastSnapshot;
@@ -68,6 +69,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
         this.pool = pool;
         this.store = store;
         this.about = about;
+        this.accounts = new AccountReports(store);
     }
 
     public void start() {
@@ -113,13 +115,23 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
         }
         PoolSnapshot snapshot = snapshot();
         secondsUntilLists--;
-        if (snapshot != null && secondsUntilLists <= 0) {
-            byte[] lists = ReportFormat.write(new PoolReport.Lists(
-                    snapshot.workers(), snapshot.blocks(), List.copyOf(pool.merged()), forecasts(), accountIssues()));
-            store.report(LISTS_REPORT, lists);
-            secondsUntilLists = Math.min(MAX_LISTS_INTERVAL_SECONDS, lists.length / BYTES_PER_SECOND + 1);
+        PoolReport.Lists lists = snapshot == null || secondsUntilLists > 0
+                ? null
+                : new PoolReport.Lists(
+                        snapshot.workers(),
+                        snapshot.blocks(),
+                        List.copyOf(pool.merged()),
+                        forecasts(),
+                        accountIssues());
+        PoolReport state = buildReport(snapshot);
+        // The accounts are read last and written first, so that no gateway learns a name before it knows it is private.
+        accounts.publish(pool.accountDirectory());
+        if (lists != null) {
+            byte[] content = ReportFormat.write(lists);
+            store.report(LISTS_REPORT, content);
+            secondsUntilLists = Math.min(MAX_LISTS_INTERVAL_SECONDS, content.length / BYTES_PER_SECOND + 1);
         }
-        store.report(STATE_REPORT, ReportFormat.write(buildReport(snapshot)));
+        store.report(STATE_REPORT, ReportFormat.write(state));
     }
 
     /** Returns a new snapshot, or the previous one if the ledger does not respond; null before the pool has started. */

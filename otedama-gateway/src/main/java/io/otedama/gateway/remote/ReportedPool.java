@@ -10,6 +10,8 @@ import io.otedama.PoolState;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
+import io.otedama.gateway.view.AbsentAccounts;
+import io.otedama.gateway.view.AccountDirectory;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.SourceView;
@@ -58,11 +60,13 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     private final Thread thread = Threads.of("otedama-reports", this::pollLoop);
     private volatile @Nullable PoolReport latest;
     private volatile PoolReport.Lists lists = PoolReport.Lists.NONE;
+    private volatile ReportedAccounts accounts;
     private volatile boolean closed;
 
     // Confined to the polling thread.
     private long latestNumber;
     private long listsNumber;
+    private long accountsNumber;
 
     /**
      * @param store the store of the pool's main coin, used for reading; its owner closes it after closing this object
@@ -71,6 +75,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     public ReportedPool(QueryStore store, ReportStore reports) {
         this.store = store;
         this.reports = reports;
+        this.accounts = new ReportedAccounts(store);
     }
 
     public void start() {
@@ -100,16 +105,18 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     }
 
     /**
-     * Reads any new reports. The lists come first, so that a listener that is notified of a block can already look it
-     * up.
+     * Reads any new reports in the reverse order of their publication, and applies them in that order. The accounts
+     * then cover every name in the other two, and a listener that is notified of a block can already look it up.
      */
     private void poll() throws IOException {
+        Optional<ReportStore.Report> newer = reports.newest(PoolReporter.STATE_REPORT, latestNumber);
         Optional<ReportStore.Report> newerLists = reports.newest(PoolReporter.LISTS_REPORT, listsNumber);
+        pollAccounts();
         if (newerLists.isPresent()) {
             listsNumber = newerLists.get().number();
             lists = ReportFormat.read(newerLists.get().content(), PoolReport.Lists.class);
         }
-        Optional<ReportStore.Report> newer = reports.newest(PoolReporter.STATE_REPORT, latestNumber);
+
         if (newer.isPresent()) {
             latestNumber = newer.get().number();
             PoolReport previous = latest;
@@ -119,6 +126,21 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
                     .filter(Objects::nonNull) // Null is an event type that only a newer version knows.
                     .forEach(event -> listeners.forEach(listener -> listener.onEvent(event)));
         }
+    }
+
+    private void pollAccounts() throws IOException {
+        Optional<ReportStore.Report> index = reports.newest(AccountReports.INDEX_REPORT, accountsNumber);
+        if (index.isPresent()) {
+            accounts =
+                    accounts.updatedTo(ReportFormat.read(index.get().content(), AccountReports.Index.class), reports);
+            accountsNumber = index.get().number();
+        }
+    }
+
+    @Override
+    public AccountDirectory accountDirectory() {
+        PoolReport report = latest;
+        return report == null || report.figures() == null ? AbsentAccounts.UNKNOWN : accounts;
     }
 
     private static List<PoolEvent> eventsSince(@Nullable PoolReport previous, PoolReport report) {

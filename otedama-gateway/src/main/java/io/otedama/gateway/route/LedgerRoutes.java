@@ -194,11 +194,15 @@ public final class LedgerRoutes {
     }
 
     private Treasury treasury(ApiRequest request) {
+        return coinOf(pool, request).treasury();
+    }
+
+    /** Returns the coin that the request selects. */
+    static PoolCoin coinOf(PoolSource pool, ApiRequest request) {
         String chain = request.coin().name().chain();
         return pool.coins().stream()
                 .filter(coin -> coin.isCalled(chain))
                 .findFirst()
-                .map(PoolCoin::treasury)
                 .orElseThrow(ApiRequest::notStarted);
     }
 

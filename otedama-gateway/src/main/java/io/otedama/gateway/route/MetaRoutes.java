@@ -66,7 +66,7 @@ public final class MetaRoutes {
         int limit = request.limit();
         CoinViews coin = request.coin();
         boolean allCoins = request.text(ApiRoute.COIN).isEmpty();
-        boolean showNames = request.access().allows(Permission.MINERS, request.caller(), null);
+
         boolean includeJobs = request.choice("jobs", TRUE_OR_FALSE).equals("true");
         boolean includeAlarms = request.caller().has(Scope.ADMIN_READ);
         List<EventView> found = events.after(lastSeenId.orElse(0L)).events().stream()
@@ -75,7 +75,7 @@ public final class MetaRoutes {
                                 .equals(coin.name().chain()))
                 .filter(event -> includeJobs || !event.isJob())
                 .filter(event -> includeAlarms || !event.isOperatorOnly())
-                .map(event -> showNames ? event : event.withoutNames())
+                .map(event -> request.showsName(event.account()) ? event : event.withoutNames())
                 .toList();
         return lastSeenId.isPresent()
                 ? Page.first(found.stream(), limit, last -> Long.toString(last.id()))

@@ -37,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,7 @@ public final class MinerRoutes {
                 ApiRoute.get(
                         "/api/v1/addresses/{address}",
                         Permission.POOL,
-                        request -> request.coin().address(request.param("address"))),
+                        request -> request.coin().address(request.param("address"), listed(request))),
                 ApiRoute.get("/api/v1/payments", Permission.POOL, this::payments)
                         .paginated(),
                 ApiRoute.get("/api/v1/hashrate", Permission.POOL, this::hashrate)
@@ -103,11 +104,18 @@ public final class MinerRoutes {
         String sort = request.choice("sort", SortedPages.MINER_SORTS);
         String search = request.text("search").orElse("");
         int limit = request.limit();
-        return ApiRequest.page(() -> SortedPages.ofMiners(picture, sort, search, request.cursor(), limit));
+        return ApiRequest.page(
+                () -> SortedPages.ofMiners(picture, listed(request), sort, search, request.cursor(), limit));
+    }
+
+    private static Predicate<String> listed(ApiRequest request) {
+        return request.access().listed(request.caller());
     }
 
     private MinerDetailView miner(ApiRequest request) {
-        return request.coin().miner(request.param("account")).orElseThrow(MinerRoutes::unknownAccount);
+        String account = request.param("account");
+        MinerDetailView miner = request.coin().miner(account).orElseThrow(MinerRoutes::unknownAccount);
+        return request.access().hasCredentialFor(request.caller(), account) ? miner : miner.withoutSettings();
     }
 
     static ProblemException unknownAccount() {
@@ -138,9 +146,11 @@ public final class MinerRoutes {
         List<WorkerSnapshot> ascending = subset == null
                 ? picture.workers(order)
                 : subset.stream().sorted(order.comparatorAt(now)).toList();
+        Predicate<String> listed = listed(request);
+        Predicate<WorkerSnapshot> filter = SortedPages.matching(search).and(worker -> listed.test(worker.account()));
         return ApiRequest.page(
-                        () -> SortedPages.ofWorkers(ascending, order, descending, search, request.cursor(), limit, now))
-                .map(worker -> redact(request, worker));
+                        () -> SortedPages.ofWorkers(ascending, order, descending, filter, request.cursor(), limit, now))
+                .map(worker -> redact(request, picture.view(worker)));
     }
 
     private static WorkerView redact(ApiRequest request, WorkerView worker) {
@@ -148,7 +158,8 @@ public final class MinerRoutes {
     }
 
     private WorkerView.Detail worker(ApiRequest request) {
-        Optional<WorkerView.Detail> found = views.worker(request.param("name"));
+        Optional<WorkerView.Detail> found = views.worker(request.param("name"))
+                .filter(entry -> listed(request).test(entry.worker().account()));
         String account = found.map(entry -> entry.worker().account()).orElse(null);
         request.access().require(Permission.ACCOUNT, request.caller(), account);
         return found.map(entry -> new WorkerView.Detail(redact(request, entry.worker()), entry.difficultyExplanation()))
@@ -193,8 +204,12 @@ public final class MinerRoutes {
 
     private SeriesView hashrate(ApiRequest request) {
         Optional<String> account = request.text("account");
-        account.ifPresent(name -> request.access().require(Permission.ACCOUNT, request.caller(), name));
-        return series(request, account.orElse(null));
+        if (account.isEmpty()) {
+            return series(request, null);
+        }
+        request.access().require(Permission.ACCOUNT, request.caller(), account.get());
+        SeriesView series = series(request, request.access().accountToRead(request.caller(), account.get()));
+        return new SeriesView(account.get(), series.bucketMillis(), series.items());
     }
 
     private SeriesView hashrateOf(ApiRequest request) {
@@ -273,6 +288,10 @@ public final class MinerRoutes {
     private Stream<MinerCoinView> balances(ApiRequest request, CoinViews coinViews, List<WorkerSnapshot> workers) {
         OfflineCoin coin = coinViews.name();
         Map<String, List<WorkerSnapshot>> byAddress = new LinkedHashMap<>();
+        String account = request.param("account");
+        if (coinViews.isRegisteredName(account)) { // It earns every coin under its name, and needs no address.
+            return Stream.of(coinView(request, coinViews, MinerTotals.of(account, workers), 0));
+        }
         for (WorkerSnapshot worker : workers) {
             for (WorkerSnapshot onChain : worker.onChain(coin.ticker())) {
                 byAddress
@@ -290,14 +309,25 @@ public final class MinerRoutes {
             return Stream.of(
                     new MinerCoinView(coin.chain(), coin.ticker(), null, null, none, withoutAddress, List.of()));
         }
-        return byAddress.entrySet().stream().limit(MAX_ADDRESSES).map(entry -> {
-            MinerView.Balance balance = balance(request, coinViews, entry.getKey());
-            Prospects prospects = coinViews.prospects(MinerTotals.of(entry.getKey(), entry.getValue()), balance);
-            boolean isVisible = request.access().allows(Permission.ACCOUNT, request.caller(), entry.getKey());
-            List<AccountNotice> notices = isVisible ? coinViews.notices(entry.getKey()) : List.of();
-            return new MinerCoinView(
-                    coin.chain(), coin.ticker(), entry.getKey(), balance, prospects, withoutAddress, notices);
-        });
+        return byAddress.entrySet().stream()
+                .filter(entry -> listed(request).test(entry.getKey()))
+                .limit(MAX_ADDRESSES)
+                .map(entry ->
+                        coinView(request, coinViews, MinerTotals.of(entry.getKey(), entry.getValue()), withoutAddress));
+    }
+
+    private MinerCoinView coinView(ApiRequest request, CoinViews coin, MinerTotals miner, int withoutAddress) {
+        String account = miner.account();
+        MinerView.Balance balance = balance(request, coin, account);
+        boolean isVisible = request.access().allows(Permission.ACCOUNT, request.caller(), account);
+        return new MinerCoinView(
+                coin.name().chain(),
+                coin.name().ticker(),
+                account,
+                balance,
+                coin.prospects(miner, balance),
+                withoutAddress,
+                isVisible ? coin.notices(account) : List.of());
     }
 
     /**

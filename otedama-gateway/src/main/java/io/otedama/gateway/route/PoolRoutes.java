@@ -16,12 +16,18 @@ import io.otedama.gateway.view.PoolViews;
 import io.otedama.gateway.view.Rankings;
 import io.otedama.gateway.view.RoundView;
 import io.otedama.gateway.view.RoundView.LuckView;
+import io.otedama.internal.Calls;
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.StoredCredits;
 import io.otedama.spi.StoredRound;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Routes for the pool as a whole: its state and health, blocks, rounds, luck, rankings and merge-mined coins. */
@@ -40,6 +46,7 @@ public final class PoolRoutes {
                 ApiRoute.list("/api/v1/nodes", Permission.POOL, this::nodes),
                 ApiRoute.list("/api/v1/components", Permission.POOL, this::components),
                 ApiRoute.get("/api/v1/blocks", Permission.POOL, this::blocks)
+                        .withQueryParameters("status")
                         .paginated()
                         .withCoins(),
                 ApiRoute.get("/api/v1/blocks/{hash}", Permission.POOL, request -> redact(request, block(request)))
@@ -61,9 +68,10 @@ public final class PoolRoutes {
         if (!views.site().leaderboard()) {
             throw ApiRequest.notFound("The operator has turned the leaderboard off");
         }
-        boolean showNames = request.access().allows(Permission.MINERS, request.caller(), null);
+
         return views.leaders().stream()
-                .map(leader -> showNames ? leader : leader.withoutName())
+                .map(leader ->
+                        leader.account() != null && request.showsName(leader.account()) ? leader : leader.withoutName())
                 .toList();
     }
 
@@ -98,11 +106,20 @@ public final class PoolRoutes {
     private Page<BlockView> blocks(ApiRequest request) {
         int limit = request.limit();
         String cursor = request.cursor();
-        return ApiRequest.page(() -> request.coin().blocks(cursor, limit)).map(block -> redact(request, block));
+        Set<Status> statuses = request.text("status").map(PoolRoutes::statuses).orElse(EnumSet.allOf(Status.class));
+        return ApiRequest.page(() -> request.coin().blocks(statuses, cursor, limit))
+                .map(block -> redact(request, block));
+    }
+
+    private static Set<Status> statuses(String list) {
+        return Calls.parsed(() ->
+                        Stream.of(list.split(",", -1)).map(Status::valueOf).collect(Collectors.toSet()))
+                .orElseThrow(() -> ApiRequest.badRequest(
+                        "status must be a comma-separated list of " + EnumSet.allOf(Status.class)));
     }
 
     private static BlockView redact(ApiRequest request, BlockView block) {
-        return request.access().allows(Permission.MINERS, request.caller(), null) ? block : block.withoutNames();
+        return request.showsName(block.finder()) ? block : block.withoutNames();
     }
 
     private BlockView block(ApiRequest request) {
@@ -117,7 +134,11 @@ public final class PoolRoutes {
 
     private CreditViews.OfBlock credits(ApiRequest request) {
         BlockView block = block(request);
-        return CreditViews.ofBlock(request.coin(), block, request.store().credits(hash(request)));
+        StoredCredits credits = request.store().credits(hash(request));
+        List<String> accounts =
+                credits.credits().stream().map(StoredCredits.Credit::account).toList();
+        return CreditViews.ofBlock(
+                request.coin(), block, credits, request.access().concealedAmong(request.caller(), accounts));
     }
 
     private Page<RoundView> rounds(ApiRequest request) {

@@ -113,13 +113,13 @@ public final class PublicPoolRoutes {
     }
 
     private List<FoundBlock> blocks(ApiRequest request) {
-        boolean showNames = request.access().allows(Permission.MINERS, request.caller(), null);
+
         PoolPicture picture = views.coin().picture();
         return picture.blocks().stream()
                 .filter(block ->
                         block.status() != BlockRecord.Status.ORPHANED && block.status() != BlockRecord.Status.LOST)
                 .map(block -> picture.worker(block.workerId())
-                        .filter(worker -> showNames)
+                        .filter(worker -> request.showsName(worker.account()))
                         .map(worker -> toFoundBlock(block, worker))
                         .orElseGet(() -> new FoundBlock(block.height(), "", "", "")))
                 .toList();

@@ -5,6 +5,10 @@ import io.otedama.CoinOutlook;
 import io.otedama.LedgerCorrections;
 import io.otedama.OfflineCoin;
 import io.otedama.PoolHealth;
+import io.otedama.account.AddressChange;
+import io.otedama.account.Logins;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.account.Schedule;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -25,8 +29,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +48,8 @@ public final class CoinViews {
 
     /** How long a forecast is cached. Each one costs the pipeline a pass over all accounts. */
     private static final long FORECAST_MAX_AGE_NS = 5_000_000_000L;
+
+    private static final String NAMES_ARE_PRIVATE = "A named account is visible only with its watcher link or a token";
 
     private final PoolSource pool;
     private final CoinList.Source source;
@@ -108,12 +117,12 @@ public final class CoinViews {
     }
 
     /**
-     * Returns a page of blocks, newest first.
+     * Returns a page of the blocks that have one of these statuses, newest first.
      *
      * @param cursor the cursor from the previous page, or null for the first page
      * @throws IllegalArgumentException if the cursor does not belong to this list
      */
-    public Page<BlockView> blocks(@Nullable String cursor, int limit) {
+    public Page<BlockView> blocks(Set<Status> statuses, @Nullable String cursor, int limit) {
         PoolPicture picture = picture();
         List<BlockBook.Entry> all = picture.blocks();
         int from = all.size();
@@ -124,7 +133,8 @@ public final class CoinViews {
             }
         }
         Stream<BlockBook.Entry> older = IntStream.iterate(from - 1, index -> index >= 0, index -> index - 1)
-                .mapToObj(all::get);
+                .mapToObj(all::get)
+                .filter(block -> statuses.contains(block.status()));
         return Page.first(older, limit, last -> Cursor.of(last.hash().toString()))
                 .map(block -> view(picture, block));
     }
@@ -180,8 +190,9 @@ public final class CoinViews {
         PoolQuery store = query().orElse(null);
         Optional<StoredAccount> storedAccount =
                 store == null ? Optional.empty() : store.account(account).filter(StoredAccount::miner);
-        MinerTotals totals = picture().miner(account);
-        if (totals.workers().isEmpty() && storedAccount.isEmpty()) {
+        PoolPicture picture = picture();
+        MinerTotals totals = picture.miner(account);
+        if (totals.workers().isEmpty() && storedAccount.isEmpty() && !isRegisteredName(account)) {
             return Optional.empty();
         }
 
@@ -191,7 +202,19 @@ public final class CoinViews {
                 prospects(totals, balanceView),
                 totals.workers(),
                 notices(account),
+                picture.countDropped(totals.workers()),
+                settings(account),
                 clock.epochMillis()));
+    }
+
+    public boolean isRegisteredName(String account) {
+        RegisteredAccount registered = pool.accountDirectory().find(account);
+        return registered != null && !registered.isAddress();
+    }
+
+    private AccountView.@Nullable Settings settings(String account) {
+        RegisteredAccount registered = pool.accountDirectory().find(account);
+        return registered == null ? null : AccountView.Settings.of(registered, name().ticker(), clock.epochMillis());
     }
 
     /** Returns how failed outcome checks affect an account of this coin. */
@@ -204,7 +227,33 @@ public final class CoinViews {
     /** Returns the expected earnings of an account's workers in this coin. */
     public Prospects prospects(MinerTotals miner, MinerView.@Nullable Balance balance) {
         BlockForecast nextBlock = miner.account().isEmpty() ? BlockForecast.NONE : forecast.get();
-        return Prospects.of(outlook().orElse(null), nextBlock, miner, balance, clock.epochMillis());
+        CoinOutlook coin = outlook().orElse(null);
+        RegisteredAccount registered =
+                miner.account().isEmpty() ? null : pool.accountDirectory().find(miner.account());
+        long now = clock.epochMillis();
+        Prospects.Payout payout = coin == null
+                ? null
+                : registered == null
+                        ? Prospects.Payout.of(coin, miner.account(), balance)
+                        : Prospects.Payout.ofRegistered(
+                                coin, registered, balance, earliestPayoutMillis(registered, now));
+        return Prospects.of(coin, nextBlock, miner, payout, now);
+    }
+
+    /** Returns the time before which an account's schedule or an address change rules out a payout; 0 if none does. */
+    private long earliestPayoutMillis(RegisteredAccount account, long nowMillis) {
+        long delayed = account.pendingChange(name().ticker(), nowMillis)
+                .map(AddressChange::effectiveMillis)
+                .orElse(0L);
+        Schedule schedule = account.settings().schedule();
+        if (schedule == Schedule.EVERY_RUN) {
+            return delayed;
+        }
+        long scheduled = query().flatMap(store -> store.payments(account.name(), PoolQuery.NEWEST, 1).stream()
+                        .findFirst())
+                .map(last -> schedule.nextMillis(last.decidedMillis()))
+                .orElse(0L);
+        return Math.max(delayed, scheduled);
     }
 
     private BlockForecast readForecast() {
@@ -272,7 +321,31 @@ public final class CoinViews {
     public record AddressView(
             @Nullable String account, @Nullable String problem) {}
 
-    /** Checks a user name as a login for this coin would. */
+    Logins logins() {
+        return pool.accountDirectory().logins();
+    }
+
+    /**
+     * Checks a user name as a login for this coin would.
+     *
+     * @param visible the registered names that the caller may know of; any other is treated like an unknown one
+     */
+    public AddressView address(String userName, Predicate<String> visible) {
+        Logins logins = logins();
+        String name = userName.strip().split("\\.", 2)[0].toLowerCase(Locale.ROOT);
+        if (logins.acceptsNames() && isRegisteredName(name) && visible.test(name)) {
+            return new AddressView(name, null);
+        }
+        if (!logins.acceptsAddresses()) {
+            return new AddressView(null, "miners log in here with the name of their account. " + NAMES_ARE_PRIVATE);
+        }
+        AddressView address = address(userName);
+        return address.problem() == null || !logins.acceptsNames()
+                ? address
+                : new AddressView(null, address.problem() + ". " + NAMES_ARE_PRIVATE);
+    }
+
+    /** Checks a user name as a login with an address would. */
     public AddressView address(String userName) {
         Optional<Network> chain =
                 outlook().filter(CoinOutlook::hasAddresses).flatMap(coin -> Network.named(name().chain()));

@@ -11,6 +11,7 @@ import io.otedama.spi.StoredCredits;
 import io.otedama.spi.StoredCredits.Credit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,16 @@ public final class CreditViews {
 
     private CreditViews() {}
 
-    /** The credits of all accounts for one block. */
-    public record OfBlock(String hash, List<Credit> items, String explanation) {}
+    /**
+     * The credits of all accounts for one block.
+     *
+     * @param hidden the credits that {@code items} leaves out; null if there are none
+     */
+    public record OfBlock(
+            String hash, List<Credit> items, @Nullable Hidden hidden, String explanation) {}
+
+    /** The sum of the credits of the accounts that are concealed from the caller. */
+    public record Hidden(int accounts, long owed) {}
 
     /**
      * One account's credit for one block, or for one hour of shares under a per-share scheme.
@@ -47,8 +56,13 @@ public final class CreditViews {
             String explanation,
             @JsonIgnore long sequence) {}
 
-    public static OfBlock ofBlock(CoinViews coin, BlockView block, StoredCredits credits) {
-        return new OfBlock(block.hash(), credits.credits(), explain(coin, block, credits.credits()));
+    public static OfBlock ofBlock(CoinViews coin, BlockView block, StoredCredits credits, Set<String> concealed) {
+        List<Credit> all = credits.credits();
+        List<Credit> shown = all.stream()
+                .filter(credit -> !concealed.contains(credit.account()))
+                .toList();
+        Hidden hidden = concealed.isEmpty() ? null : new Hidden(all.size() - shown.size(), total(all) - total(shown));
+        return new OfBlock(block.hash(), shown, hidden, explain(coin, block, all));
     }
 
     private static String explain(CoinViews coin, BlockView block, List<Credit> credits) {

@@ -1,6 +1,7 @@
 package io.otedama.gateway.view;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.otedama.event.PoolEvent;
 import io.otedama.spi.PoolControl;
 import java.util.LinkedHashMap;
@@ -12,9 +13,14 @@ import java.util.Map;
  * @param id increases over time, also across restarts
  * @param at epoch milliseconds
  * @param details further fields, which depend on the type
+ * @param account the account of the worker that the event names, which decides who may see that name; otherwise empty
  */
 public record EventView(
-        long id, long at, String type, @JsonAnyGetter Map<String, Object> details) {
+        long id,
+        long at,
+        String type,
+        @JsonAnyGetter Map<String, Object> details,
+        @JsonIgnore String account) {
     public static final String BLOCK_FOUND = "block-found";
     public static final String BLOCK_SUBMITTED = "block-submitted";
     public static final String BLOCK_STATUS = "block-status";
@@ -28,15 +34,16 @@ public record EventView(
     private static final String WORKER = "worker";
 
     /**
-     * Returns false for events that name IP addresses or accounts: bans, logins and payments. Alarms arrive through
-     * {@link EventRing#onAlarm} instead.
+     * Returns whether the API publishes this type of event. The others name IP addresses or accounts. Alarms arrive
+     * through {@link EventRing#onAlarm} instead.
      */
     public static boolean isPublic(PoolEvent event) {
-        return !(event instanceof PoolEvent.Banned
-                || event instanceof PoolEvent.BanLifted
-                || event instanceof PoolEvent.Alarm
-                || event instanceof PoolEvent.MinerEvent
-                || event instanceof PoolEvent.PaymentEvent);
+        return changesBlocks(event)
+                || event instanceof PoolEvent.BlockSubmitted
+                || event instanceof PoolEvent.UpstreamBlock
+                || event instanceof PoolEvent.SourceChanged
+                || event instanceof PoolEvent.JobIssued
+                || event instanceof PoolEvent.StateChanged;
     }
 
     /** Returns whether the event changes the block list of any coin. */
@@ -49,8 +56,10 @@ public record EventView(
     static EventView of(long id, PoolEvent event) {
         Map<String, Object> details = new LinkedHashMap<>();
         String type;
+        String account = "";
         if (event instanceof PoolEvent.BlockFound found) {
             type = BLOCK_FOUND;
+            account = found.worker().split("\\.", 2)[0];
             details.put("hash", found.hash().toString());
             details.put("height", found.height());
             details.put(WORKER, found.worker());
@@ -89,7 +98,7 @@ public record EventView(
             type = STATE;
             details.put("state", ((PoolEvent.StateChanged) event).state());
         }
-        return new EventView(id, event.epochMillis(), type, details);
+        return new EventView(id, event.epochMillis(), type, details, account);
     }
 
     static EventView of(long id, PoolControl.Alarm alarm) {
@@ -97,7 +106,7 @@ public record EventView(
         details.put("kind", alarm.kind());
         details.put("subject", alarm.subject());
         details.put("detail", alarm.detail());
-        return new EventView(id, alarm.epochMillis(), ALARM, details);
+        return new EventView(id, alarm.epochMillis(), ALARM, details, "");
     }
 
     /**
@@ -126,7 +135,7 @@ public record EventView(
         }
         Map<String, Object> redacted = new LinkedHashMap<>(details);
         redacted.remove(WORKER);
-        return new EventView(id, at, type, redacted);
+        return new EventView(id, at, type, redacted, "");
     }
 
     /** Returns whether the event belongs to the WebSocket's block topic. */

@@ -12,13 +12,17 @@ import org.jspecify.annotations.Nullable;
  * @param silent at most 100 workers that are rejected, offline or idle: rejected ones first, then the most recent
  * @param silentCount how many there are in all
  * @param notices how failed outcome checks affect this account
+ * @param droppedCount how many of its workers have a {@link HashrateDrop}
+ * @param settings null unless the account is registered and the caller has a credential for it
  */
 public record MinerDetailView(
         @JsonUnwrapped MinerView miner,
         @JsonUnwrapped Prospects prospects,
         List<InactiveWorker> silent,
         int silentCount,
-        List<AccountNotice> notices) {
+        List<AccountNotice> notices,
+        int droppedCount,
+        AccountView.@Nullable Settings settings) {
 
     private static final int MAX_INACTIVE_WORKERS = 100;
 
@@ -27,6 +31,8 @@ public record MinerDetailView(
             Prospects prospects,
             List<WorkerSnapshot> workers,
             List<AccountNotice> notices,
+            int droppedCount,
+            AccountView.@Nullable Settings settings,
             long nowMillis) {
         List<InactiveWorker> silent = workers.stream()
                 .map(worker -> InactiveWorker.of(worker, nowMillis))
@@ -35,7 +41,17 @@ public record MinerDetailView(
                         .thenComparing(InactiveWorker::sinceAt, Comparator.reverseOrder()))
                 .toList();
         return new MinerDetailView(
-                miner, prospects, silent.stream().limit(MAX_INACTIVE_WORKERS).toList(), silent.size(), notices);
+                miner,
+                prospects,
+                silent.stream().limit(MAX_INACTIVE_WORKERS).toList(),
+                silent.size(),
+                notices,
+                droppedCount,
+                settings);
+    }
+
+    public MinerDetailView withoutSettings() {
+        return new MinerDetailView(miner, prospects, silent, silentCount, notices, droppedCount, null);
     }
 
     /**

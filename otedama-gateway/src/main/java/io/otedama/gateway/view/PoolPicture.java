@@ -110,6 +110,23 @@ public final class PoolPicture {
                 key -> workers.stream().sorted(order.comparatorAt(takenMillis)).toList());
     }
 
+    /** Returns a worker as the API shows it. */
+    public WorkerView view(WorkerSnapshot worker) {
+        return WorkerView.of(worker, multiplier(), takenMillis);
+    }
+
+    /** Returns how many of the workers have a {@link HashrateDrop}. */
+    int countDropped(List<WorkerSnapshot> subset) {
+        long multiplier = multiplier();
+        return (int) subset.stream()
+                .filter(worker -> HashrateDrop.of(worker, multiplier, takenMillis) != null)
+                .count();
+    }
+
+    private long multiplier() {
+        return PoolViews.multiplier(snapshot.algorithm());
+    }
+
     public synchronized Optional<WorkerSnapshot> worker(String name) {
         if (byName == null) {
             byName = index(WorkerSnapshot::name);

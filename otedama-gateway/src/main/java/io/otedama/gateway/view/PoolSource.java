@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import io.otedama.Accounts;
 import io.otedama.BlockForecast;
 import io.otedama.CoinOutlook;
 import io.otedama.LedgerCorrections;
@@ -114,6 +115,24 @@ public interface PoolSource {
     @Internal
     default Map<String, List<AccountIssue>> accountIssues(String ticker) {
         return engine().map(pool -> pool.accountIssues(ticker)).orElse(Map.of());
+    }
+
+    /**
+     * Returns the customer accounts of a pool in this JVM; empty before it has started. A source that wraps a pool must
+     * supply them, here or through {@link #engine}, or the gateway cannot keep their names private.
+     */
+    default Optional<Accounts> accounts() {
+        return engine().filter(pool -> !pool.coins().isEmpty()).map(Pool::accounts);
+    }
+
+    /** Returns the registered accounts, wherever the pool runs. Does not block. */
+    @Internal
+    default AccountDirectory accountDirectory() {
+        return accounts()
+                .map(AccountDirectory::of)
+                .orElseGet(() -> engine().isPresent() || state() == PoolState.NEW
+                        ? AbsentAccounts.UNKNOWN
+                        : AbsentAccounts.EMPTY);
     }
 
     /** Returns the coins of a pool in this JVM, its own first; empty before it has started. */

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param troubles current health issues with cause and remedy, but without their private details
  * @param notices the effect of those issues on miners
  * @param coins the pool's own coin, followed by the merge-mined ones
+ * @param logins what miners log in with: "addresses", "names" or "both"
  */
 public record PoolView(
         String name,
@@ -53,7 +54,8 @@ public record PoolView(
         List<MinerNotice> notices,
         List<CoinView> coins,
         List<StratumEndpoint> endpoints,
-        Site site) {
+        Site site,
+        String logins) {
 
     /**
      * Blocks found relative to blocks expected.

@@ -16,6 +16,7 @@ import io.otedama.traits.FamilyTraits;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -99,7 +100,8 @@ public final class PoolViews {
                         .map(coinViews -> coinViews.view(card.site()))
                         .toList(),
                 card.endpoints(),
-                PoolView.Site.of(card.site()));
+                PoolView.Site.of(card.site()),
+                coin.logins().name().toLowerCase(Locale.ROOT));
     }
 
     private static @Nullable Long workAgeSeconds(PoolHealth health) {
@@ -152,7 +154,7 @@ public final class PoolViews {
         PoolPicture picture = coin.picture();
         return picture.worker(name)
                 .map(worker -> new WorkerView.Detail(
-                        WorkerView.of(worker, picture.takenMillis()),
+                        picture.view(worker),
                         DifficultyExplanation.explain(
                                 worker, multiplier(picture.snapshot().algorithm()))));
     }

@@ -2,8 +2,11 @@ package io.otedama.gateway.view;
 
 import io.otedama.BlockForecast;
 import io.otedama.CoinOutlook;
+import io.otedama.account.Account;
+import io.otedama.account.RegisteredAccount;
 import io.otedama.metrics.BestShares;
 import io.otedama.payment.PayoutStatus;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +102,34 @@ public record Prospects(
             return of(coin, payer(coin, balance == null ? 0 : balance.payable()), account, balance);
         }
 
+        /**
+         * Describes the next payout to a registered account.
+         *
+         * @param earliestMillis the time before which the account is not paid
+         */
+        static Payout ofRegistered(
+                CoinOutlook coin, RegisteredAccount account, MinerView.@Nullable Balance balance, long earliestMillis) {
+            Account settings = account.settings();
+            boolean hasAddress = account.isAddress()
+                    || !settings.payout(coin.ticker()).payTo().isEmpty();
+            Payout usual = of(coin, account.name(), balance);
+            if (usual.threshold == null && account.isAddress()) {
+                return usual;
+            }
+            if (usual.threshold == null || !hasAddress) {
+                return new Payout(Payer.OPERATOR, null, null, null, null, false);
+            }
+            long threshold =
+                    Objects.requireNonNullElse(settings.payout(coin.ticker()).threshold(), usual.threshold);
+            return new Payout(
+                    account.isAddress() ? usual.by : Payer.WALLET, // No coinbase pays a name.
+                    settings.held() ? PayoutStatus.State.HELD.name() : usual.state,
+                    settings.held() || usual.at == null ? null : Long.valueOf(Math.max(usual.at, earliestMillis)),
+                    threshold,
+                    balance == null ? null : Long.valueOf(Math.max(0, threshold - balance.payable())),
+                    usual.needsApproval);
+        }
+
         private static Payout of(CoinOutlook coin, Payer payer, String account, MinerView.@Nullable Balance balance) {
             PayoutStatus.Next next = coin.nextPayout();
             if (next == null) {
@@ -130,7 +161,7 @@ public record Prospects(
             @Nullable CoinOutlook coin,
             BlockForecast forecast,
             MinerTotals miner,
-            MinerView.@Nullable Balance balance,
+            @Nullable Payout nextPayout,
             long nowMillis) {
         Best best = Best.of(miner.bestShares(), nowMillis);
         double rate = PoolPicture.displayedHashrate(miner.hashrate());
@@ -142,7 +173,7 @@ public record Prospects(
                         coin.scheme().isEmpty() ? null : coin.dayEarnings(rate),
                         coin.scheme(),
                         coin.maturity(),
-                        Payout.of(coin, miner.account(), balance),
+                        nextPayout,
                         coin.findsBlocks() ? NextBlock.of(forecast, miner.account()) : null,
                         100 * coin.upstreamFraction(),
                         forecast.unsettled().get(miner.account()));

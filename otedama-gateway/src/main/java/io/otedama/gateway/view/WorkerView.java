@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason why the worker is not earning and what to do about it; null if {@code status} needs no explanation
  * @param device its user agent; null if it sent none, has not logged in since the pool started, or is not published
+ * @param hashrateDrop null unless it is online and clearly slower than usual
  */
 public record WorkerView(
         String name,
@@ -25,9 +26,10 @@ public record WorkerView(
         @Nullable Double bestEver,
         WorkerStatus status,
         @Nullable String reason,
-        @Nullable String device) {
+        @Nullable String device,
+        @Nullable HashrateDrop hashrateDrop) {
 
-    public static WorkerView of(WorkerSnapshot worker, long nowMillis) {
+    static WorkerView of(WorkerSnapshot worker, long multiplier, long nowMillis) {
         WorkerStatus status = WorkerStatus.of(worker, nowMillis);
         String device = worker.activity().userAgent();
         return new WorkerView(
@@ -43,7 +45,8 @@ public record WorkerView(
                 Prospects.Best.orNull(worker.bestShares().ever()),
                 status,
                 status.reason(worker.activity()),
-                device.isBlank() ? null : device);
+                device.isBlank() ? null : device,
+                HashrateDrop.of(worker, multiplier, nowMillis));
     }
 
     public WorkerView withoutDevice() {
@@ -60,7 +63,8 @@ public record WorkerView(
                 bestEver,
                 status,
                 reason,
-                null);
+                null,
+                hashrateDrop);
     }
 
     /**

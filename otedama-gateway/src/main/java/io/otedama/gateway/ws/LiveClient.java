@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** One WebSocket client: its subscriptions and the messages queued for it. Thread-safe. */
@@ -23,13 +24,13 @@ final class LiveClient {
 
     private final LiveSocket socket;
     private final long connectedAtNs;
-    private final Predicate<Caller> maySeeNames;
+    private final BiPredicate<Caller, String> maySeeName;
 
     /** The subscribed topics, each with the state last offered for it; empty if none has been offered yet. */
     private final Map<String, String> topics = new LinkedHashMap<>();
 
     private final Map<String, String> pendingStates = new LinkedHashMap<>();
-    private final Deque<String> pendingEvents = new ArrayDeque<>();
+    private final Deque<EventView> pendingEvents = new ArrayDeque<>();
     private final Map<String, Long> droppedByTopic = new HashMap<>();
     private Caller caller = Caller.ANONYMOUS;
     private long lastEventId;
@@ -38,11 +39,11 @@ final class LiveClient {
 
     /**
      * @param connectedAtNs when the client connected
-     * @param maySeeNames whether events may contain worker names; evaluated for each event, because the result can
-     *     change
+     * @param maySeeName whether an event may name a worker of this account. It is evaluated when the event is sent,
+     *     because the credential can change while the event is queued
      */
-    LiveClient(LiveSocket socket, long connectedAtNs, Predicate<Caller> maySeeNames) {
-        this.maySeeNames = maySeeNames;
+    LiveClient(LiveSocket socket, long connectedAtNs, BiPredicate<Caller, String> maySeeName) {
+        this.maySeeName = maySeeName;
         this.socket = socket;
         this.connectedAtNs = connectedAtNs;
     }
@@ -62,15 +63,12 @@ final class LiveClient {
      * @return the dropped topics
      */
     synchronized List<String> switchCaller(Caller newCaller, Predicate<String> maySubscribe) {
-        boolean losesNames = maySeeNames.test(caller) && !maySeeNames.test(newCaller);
+
         caller = newCaller;
         List<String> dropped =
                 topics.keySet().stream().filter(maySubscribe.negate()).toList();
         dropped.forEach(this::unsubscribe);
-        if (losesNames && !pendingEvents.isEmpty()) {
-            droppedByTopic.merge(LiveTopic.BLOCKS, (long) pendingEvents.size(), Long::sum);
-            pendingEvents.clear();
-        }
+
         return dropped;
     }
 
@@ -134,16 +132,19 @@ final class LiveClient {
         if (!event.isBlockEvent()) {
             return;
         }
-        String text = LiveMessage.event(maySeeNames.test(caller) ? event : event.withoutNames());
         if (canSendNow()) {
-            socket.send(text);
+            send(event);
             return;
         }
         if (pendingEvents.size() == MAX_QUEUED_EVENTS) {
             pendingEvents.removeFirst();
             droppedByTopic.merge(LiveTopic.BLOCKS, 1L, Long::sum);
         }
-        pendingEvents.addLast(text);
+        pendingEvents.addLast(event);
+    }
+
+    private void send(EventView event) {
+        socket.send(LiveMessage.event(maySeeName.test(caller, event.account()) ? event : event.withoutNames()));
     }
 
     private boolean canSendNow() {
@@ -162,7 +163,7 @@ final class LiveClient {
             i.remove();
         }
         while (!pendingEvents.isEmpty() && !socket.isFull()) {
-            socket.send(pendingEvents.removeFirst());
+            send(pendingEvents.removeFirst());
         }
         for (Iterator<String> i = pendingStates.values().iterator(); i.hasNext() && !socket.isFull(); ) {
             socket.send(i.next());

@@ -11,6 +11,7 @@ import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventView;
+import io.otedama.gateway.view.MinerDetailView;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -89,8 +91,7 @@ public final class LiveHub {
     }
 
     LiveClient add(LiveSocket socket, AccessRule access) {
-        LiveClient client =
-                new LiveClient(socket, clock.nanoTime(), caller -> access.allows(Permission.MINERS, caller, null));
+        LiveClient client = new LiveClient(socket, clock.nanoTime(), access::showsName);
         clients.add(client);
         return client;
     }
@@ -133,7 +134,7 @@ public final class LiveHub {
     /** Disconnects expired and stalled clients, then sends new state and heartbeats. Called once a second. */
     public void tick() {
         disconnectStalledAndUnauthorized();
-        Map<String, String> states = new HashMap<>();
+        Map<Audience, String> states = new HashMap<>();
         forEachClient(client -> offerStates(client, client.topics(), states));
         long time = clock.epochMillis();
         if (time - lastHeartbeatMillis >= HEARTBEAT_MILLIS) {
@@ -143,22 +144,43 @@ public final class LiveHub {
     }
 
     /**
+     * The subscribers of a topic who receive the same state.
+     *
+     * @param hasCredential whether their credential covers the topic's account
+     */
+    private record Audience(String topic, boolean hasCredential) {}
+
+    /**
      * Offers a client the current state of each topic.
      *
-     * @param states the states already built for other clients, by topic; missing ones are added
+     * @param states the states already built for other clients; missing ones are added
      */
-    private void offerStates(LiveClient client, Collection<String> topics, Map<String, String> states) {
-        topics.forEach(topic -> client.offerState(topic, states.computeIfAbsent(topic, this::state)));
+    private void offerStates(LiveClient client, Collection<String> topics, Map<Audience, String> states) {
+        Caller caller = client.caller();
+        if (!apiContext.isStillValid(caller)) {
+            return; // The next tick disconnects it.
+        }
+        for (String topic : topics) {
+            String account = LiveTopic.accountOf(topic);
+            boolean hasCredential = account != null && apiContext.access().hasCredentialFor(caller, account);
+            client.offerState(topic, states.computeIfAbsent(new Audience(topic, hasCredential), this::state));
+        }
     }
 
-    /** Returns a topic's current state as a message; empty if it has none or it is unavailable. */
-    private String state(String topic) {
+    /** Returns a topic's current state as a message; empty if it has none, or it is unavailable or concealed. */
+    private String state(Audience audience) {
+        String topic = audience.topic();
         try {
-            @Nullable String account = LiveTopic.accountOf(topic);
-            if (account != null) {
-                return views.coin()
-                        .miner(apiContext.access().canonicalName(account))
-                        .map(miner -> LiveMessage.update(events.lastId(), topic, "miner", miner))
+            @Nullable String spelling = LiveTopic.accountOf(topic);
+            if (spelling != null) {
+                AccessRule access = apiContext.access();
+                String account = access.canonicalName(spelling);
+                Optional<MinerDetailView> miner = audience.hasCredential()
+                        ? views.coin().miner(account)
+                        : views.coin()
+                                .miner(access.accountToRead(Caller.ANONYMOUS, account))
+                                .map(MinerDetailView::withoutSettings);
+                return miner.map(view -> LiveMessage.update(events.lastId(), topic, "miner", view))
                         .orElse("");
             }
             return topic.equals(LiveTopic.POOL) ? LiveMessage.update(events.lastId(), topic, "pool", views.pool()) : "";
@@ -180,7 +202,7 @@ public final class LiveHub {
                 client.close(TRY_AGAIN_LATER, "the client is not reading updates");
             } else if (now >= client.caller().untilMillis()) {
                 client.close(POLICY_VIOLATION, "the credential has expired");
-            } else if (!apiContext.authenticator().isStillValid(client.caller())) {
+            } else if (!apiContext.isStillValid(client.caller())) {
                 client.close(POLICY_VIOLATION, "the credential was revoked");
             } else if (unauthorized && nowNs - client.connectedAtNs() > TOKEN_TIMEOUT_NS) {
                 client.close(POLICY_VIOLATION, "no token was sent in time");

@@ -1,5 +1,7 @@
 package io.otedama.gateway.ws;
 
+import io.otedama.gateway.auth.Caller;
+import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.http.AccessRule;
 import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.ApiRequest;
@@ -124,7 +126,7 @@ public final class LiveRoute {
             }
             socket.pause();
             boolean accepted = busy.compareAndSet(false, true)
-                    && apiContext.pools().offer(!client.caller().isAnonymous(), () -> {
+                    && apiContext.pools().offer(hasOwnThreads(client.caller()), () -> {
                         try {
                             hub.onMessage(client, address, text);
                         } finally {
@@ -136,5 +138,9 @@ public final class LiveRoute {
                 client.close(LiveHub.TRY_AGAIN_LATER, "the gateway is busy");
             }
         });
+    }
+
+    private static boolean hasOwnThreads(Caller caller) {
+        return !caller.isAnonymous() && !Watchers.isWatcher(caller);
     }
 }

@@ -40,12 +40,13 @@ class SortedPagesTest {
                 .toList();
     }
 
-    private static List<WorkerView> readAllPages(
+    private static List<WorkerSnapshot> readAllPages(
             List<WorkerSnapshot> all, WorkerOrder order, boolean descending, int limit) {
-        List<WorkerView> seen = new ArrayList<>();
+        List<WorkerSnapshot> seen = new ArrayList<>();
         @Nullable String cursor = null;
         do {
-            Page<WorkerView> page = SortedPages.ofWorkers(all, order, descending, "", cursor, limit, NOW);
+            Page<WorkerSnapshot> page =
+                    SortedPages.ofWorkers(all, order, descending, SortedPages.matching(""), cursor, limit, NOW);
             seen.addAll(page.items());
             cursor = page.next();
         } while (cursor != null);
@@ -67,7 +68,7 @@ class SortedPagesTest {
         List<WorkerSnapshot> all = sorted(order, MANY);
         List<String> expected = all.stream().map(WorkerSnapshot::name).toList();
         List<String> seen = readAllPages(all, order, descending, 500).stream()
-                .map(WorkerView::name)
+                .map(WorkerSnapshot::name)
                 .toList();
         if (descending) {
             List<String> backwards = new ArrayList<>(expected);
@@ -80,21 +81,24 @@ class SortedPagesTest {
     @Test
     void cursorKeepsItsPositionWhenWorkersAreAddedOrRemoved() {
         List<WorkerSnapshot> all = new ArrayList<>(sorted(WorkerOrder.NAME, 100));
-        Page<WorkerView> first = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", null, 10, NOW);
+        Page<WorkerSnapshot> first =
+                SortedPages.ofWorkers(all, WorkerOrder.NAME, false, SortedPages.matching(""), null, 10, NOW);
         WorkerSnapshot next = all.get(10);
         all.remove(9); // Removes the last worker of the first page.
         all.remove(0);
         all.add(worker(0));
         all.add(worker(9_999));
         all.sort(Comparator.comparing(WorkerSnapshot::name));
-        Page<WorkerView> second = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", first.next(), 10, NOW);
+        Page<WorkerSnapshot> second =
+                SortedPages.ofWorkers(all, WorkerOrder.NAME, false, SortedPages.matching(""), first.next(), 10, NOW);
         assertThat(second.items().get(0).name()).isEqualTo(next.name());
     }
 
     @Test
     void searchMatchesSubstringsCaseInsensitively() {
         List<WorkerSnapshot> all = sorted(WorkerOrder.NAME, MANY);
-        Page<WorkerView> found = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "FARM07.w0", null, 500, NOW);
+        Page<WorkerSnapshot> found =
+                SortedPages.ofWorkers(all, WorkerOrder.NAME, false, SortedPages.matching("FARM07.w0"), null, 500, NOW);
         assertThat(found.items()).hasSize(20).allMatch(w -> w.name().startsWith("farm07.w0"));
         assertThat(found.next()).isNull();
     }
@@ -103,15 +107,18 @@ class SortedPagesTest {
     void rejectsCursorOfAnotherSortOrder() {
         List<WorkerSnapshot> all = sorted(WorkerOrder.NAME, 100);
         @Nullable
-        String cursor = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", null, 10, NOW)
+        String cursor = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, SortedPages.matching(""), null, 10, NOW)
                 .next();
         for (boolean descending : new boolean[] {true, false}) {
-            assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.ACCEPTED, descending, "", cursor, 10, NOW))
+            assertThatThrownBy(() -> SortedPages.ofWorkers(
+                            all, WorkerOrder.ACCEPTED, descending, SortedPages.matching(""), cursor, 10, NOW))
                     .isInstanceOf(IllegalArgumentException.class);
         }
-        assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.NAME, true, "", cursor, 10, NOW))
+        assertThatThrownBy(() ->
+                        SortedPages.ofWorkers(all, WorkerOrder.NAME, true, SortedPages.matching(""), cursor, 10, NOW))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", "%%%", 10, NOW))
+        assertThatThrownBy(() ->
+                        SortedPages.ofWorkers(all, WorkerOrder.NAME, false, SortedPages.matching(""), "%%%", 10, NOW))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Cursor.parts("A".repeat(Cursor.MAX_CHARS + 1), 1))
                 .isInstanceOf(IllegalArgumentException.class);

@@ -9,6 +9,7 @@ import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.auth.Tokens;
+import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.http.AccessRule;
 import io.otedama.gateway.http.Addresses;
 import io.otedama.gateway.http.ApiContext;
@@ -16,6 +17,7 @@ import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.OriginRule;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.http.RequestPools;
+import io.otedama.gateway.view.AbsentAccounts;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventTimes;
@@ -46,7 +48,7 @@ class LiveHubTest {
     private final LiveHub hub = hub();
 
     private AccessRule rule(PublicAccess access) {
-        return new AccessRule(access, () -> site, name -> name);
+        return new AccessRule(access, () -> site, name -> name, () -> AbsentAccounts.EMPTY);
     }
 
     private LiveHub hub() {
@@ -56,6 +58,7 @@ class LiveHubTest {
                 coins,
                 rule,
                 authenticator,
+                new Watchers(() -> AbsentAccounts.EMPTY),
                 throttle,
                 ApiContext.perAddress(HttpLimits.DEFAULT, clock),
                 new OriginRule(List.of()),
@@ -215,7 +218,7 @@ class LiveHubTest {
         assertThat(client.topics()).containsExactlyInAnyOrder("miner:bob", "blocks");
         assertThat(socket.sent).noneMatch(text -> text.contains("alice"));
         assertThat(socket.sent.get(0)).contains("needs a token");
-        assertThat(socket.sent).contains("bob's", "bob's again", LiveMessage.lagged(LiveTopic.BLOCKS, 1));
+        assertThat(socket.sent).contains("bob's", "bob's again").anyMatch(text -> text.contains("\"height\":2,"));
         assertThat(socket.sent.get(socket.sent.size() - 1)).contains("\"height\":3,");
     }
 

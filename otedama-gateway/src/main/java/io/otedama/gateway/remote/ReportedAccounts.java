@@ -1,0 +1,103 @@
+package io.otedama.gateway.remote;
+
+import io.otedama.account.Logins;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.gateway.view.AccountDirectory;
+import io.otedama.spi.QueryStore;
+import io.otedama.spi.ReportStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The accounts that a pool on another host has published through {@link AccountReports}. Immutable. */
+final class ReportedAccounts implements AccountDirectory {
+    private final QueryStore store;
+    private final String run;
+    private final Logins logins;
+    private final List<Part> parts;
+
+    private record Part(
+            long revision, Map<String, RegisteredAccount> byName, Map<String, RegisteredAccount> byWatcher) {
+        static final Part EMPTY = new Part(0, Map.of(), Map.of());
+
+        static Part of(long revision, List<RegisteredAccount> accounts) {
+            return new Part(
+                    revision,
+                    accounts.stream().collect(Collectors.toMap(RegisteredAccount::name, account -> account)),
+                    accounts.stream()
+                            .filter(account -> !account.watcherHash().isEmpty())
+                            .collect(Collectors.toMap(RegisteredAccount::watcherHash, account -> account)));
+        }
+    }
+
+    /** Creates a directory without accounts. */
+    ReportedAccounts(QueryStore store) {
+        this(store, "", Logins.ADDRESSES, Collections.nCopies(AccountReports.PARTS, Part.EMPTY));
+    }
+
+    private ReportedAccounts(QueryStore store, String run, Logins logins, List<Part> parts) {
+        this.store = store;
+        this.run = run;
+        this.logins = logins;
+        this.parts = parts;
+    }
+
+    /**
+     * Returns the accounts as of an index, reading only the parts that have changed.
+     *
+     * @throws IOException if a part is missing or unreadable
+     */
+    ReportedAccounts updatedTo(AccountReports.Index index, ReportStore reports) throws IOException {
+
+        List<Part> updated = new ArrayList<>();
+        for (int i = 0; i < parts.size(); i++) {
+            long revision = index.revisions().get(i);
+            boolean isCurrent =
+                    revision == parts.get(i).revision() && index.run().equals(run);
+            updated.add(isCurrent ? parts.get(i) : read(reports, i, revision));
+        }
+        return new ReportedAccounts(store, index.run(), index.logins(), updated);
+    }
+
+    private static Part read(ReportStore reports, int part, long revision) throws IOException {
+        if (revision == 0) {
+            return Part.EMPTY;
+        }
+        String name = AccountReports.reportName(part);
+        byte[] content = reports.newest(name, 0)
+                .orElseThrow(() -> new IOException("the report " + name + " is missing; restart the pool"))
+                .content();
+        return Part.of(
+                revision, ReportFormat.read(content, AccountReports.Part.class).accounts());
+    }
+
+    @Override
+    public @Nullable RegisteredAccount find(String name) {
+        return parts.get(AccountReports.partOf(name)).byName().get(name);
+    }
+
+    @Override
+    public @Nullable RegisteredAccount findByWatcher(String watcherHash) {
+        return parts.stream()
+                .map(part -> part.byWatcher().get(watcherHash))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Override
+    public Collection<RegisteredAccount> all() {
+        return parts.stream().flatMap(part -> part.byName().values().stream()).toList();
+    }
+
+    @Override
+    public Logins logins() {
+        return logins;
+    }
+}
