@@ -229,6 +229,7 @@ public final class Accounting implements AutoCloseable {
             decisions.reject(record);
             return;
         }
+        decisions.beforeAccount(account);
         Integer previousFee = OwnFees.of(customers.find(account.name()));
         Integer fee = OwnFees.of(account);
         if (Objects.equals(previousFee, fee)) {
@@ -357,6 +358,11 @@ public final class Accounting implements AutoCloseable {
     /** Returns what has left named accounts. */
     public Transfers transfers() {
         return transfers;
+    }
+
+    /** Returns the references of recent corrections. */
+    public CorrectionReferences correctionReferences() {
+        return decisions.references();
     }
 
     public RestoreStatus restoreStatus() {
@@ -630,6 +636,7 @@ public final class Accounting implements AutoCloseable {
         if (format >= LedgerRules.ACCOUNTS) {
             customers.write(out);
             transfers.write(out);
+            decisions.write(out);
         }
         if (!earnings.isEmpty()) {
             earnings.write(out);
@@ -671,6 +678,7 @@ public final class Accounting implements AutoCloseable {
             customers.read(in);
             ownFees.onRestored();
             transfers.read(in);
+            decisions.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

@@ -68,6 +68,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     private boolean blocked;
     private boolean suspended;
     private boolean readingStopped;
+    private boolean loginRevoked;
     private boolean closing;
 
     protected LoopConnection(MinerLoop<J> loop, Channel channel, InetAddress address, Outbound out) {
@@ -135,6 +136,18 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         closing = true;
     }
 
+    /**
+     * Ends the connection of a miner whose login is no longer valid, without a penalty. It is called while the sessions
+     * are being iterated, so {@link #onTick} closes the connection afterwards.
+     */
+    public final void onLoginRevoked(String reason) {
+        if (!closing) {
+            guard.logRejection(reason);
+            loginRevoked = true;
+            drop();
+        }
+    }
+
     protected final boolean isClosing() {
         return closing;
     }
@@ -175,6 +188,10 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     final void onTick(long nowNs, boolean tickSession) {
         if (tickSession) {
             tickSessions();
+        }
+        if (loginRevoked) {
+            close();
+            return;
         }
         if (blocked && nowNs - blockedSinceNs >= TimeUnit.MILLISECONDS.toNanos(limits.slowConsumerMillis())) {
             closeSlow();

@@ -158,6 +158,11 @@ final class MiningChannel implements MinerConnection {
     }
 
     @Override
+    public void onLoginRevoked(String reason) {
+        connection.onLoginRevoked(reason);
+    }
+
+    @Override
     public void onVerdictsDelivered() {
         connection.onVerdictsDelivered();
     }
