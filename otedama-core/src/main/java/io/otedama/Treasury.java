@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
+import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.OperatorLedger;
@@ -25,6 +26,15 @@ public final class Treasury {
     /** Reads the ledger and asks the wallet, without blocking. A wallet that does not respond in 3 seconds is left out. */
     public CompletableFuture<Finances> finances() {
         return ledger.finances();
+    }
+
+    /**
+     * Returns an account's balances in this coin, and when it is paid next or why not. Blocks on the ledger.
+     *
+     * @param name a named account or an address
+     */
+    public AccountPayout account(String name) {
+        return ledger.preview(new AccountPayoutQuery(name));
     }
 
     /** Returns what {@link #withdraw} would do, and writes nothing. */

@@ -66,6 +66,6 @@ public final class BlockFinders {
     }
 
     private WorkerRecord record(Worker worker) {
-        return WorkerRecord.of(clock.epochMillis(), worker.id(), worker.name(), worker.account());
+        return worker.toRecord(clock.epochMillis());
     }
 }

@@ -113,7 +113,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         this.accounting = accounting;
         this.lateBlocks = new LateBlocks(context, this::onFound);
         this.observer = observer;
-        this.unpaidBalances = new UnpaidBalances(coin, gate);
+        this.unpaidBalances = new UnpaidBalances(coin, gate, clock);
         ErrorHandler coinErrors = (where, error, fatal) -> errors.onError(coin.labelled(where), error, fatal);
         this.tracker = new BlockTracker(coin.view(), this, coinErrors, coin.maturity());
         this.payouts = coin.wallet() == null
@@ -400,10 +400,11 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(() -> coin.labelled(tracker.health(this::isLossResolved)));
         health.accept(() -> coin.labelled(lateBlocks.health()));
         health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());
-        health.accept(() -> coin.labelled(unpayable));
+        health.accept(() ->
+                coin.labelled(Optional.ofNullable(unpaidBalances.namedHealth()).orElse(unpayable)));
         health.accept(() -> coin.labelled(endedScheme));
         health.accept(() -> coin.labelled(unpaidBalances.health()));
-        health.accept(() -> coin.labelled(unpaidBalances.namedHealth()));
+
         health.accept(() -> coin.labelled(payouts == null ? untrackedPayments.get() : payouts.health()));
     }
 

@@ -38,7 +38,7 @@ public final class LedgerWarnings {
     private LedgerWarnings() {}
 
     /**
-     * Reports accounts that neither a coinbase nor a wallet can pay, because their names are not addresses of the
+     * Reports accounts that neither a coinbase nor a wallet can pay, because their names are neither registered nor addresses of the
      * chain. They date from a time without payouts, or use an address type that was once accepted. Their balances are
      * carried forward. The status stays up, because the pool works as intended and only the operator can resolve this.
      */
@@ -51,7 +51,10 @@ public final class LedgerWarnings {
             long owed = accounting.ledger().balance(account, Bucket.PAYABLE)
                     + accounting.ledger().balance(account, Bucket.IMMATURE);
             String name = accounting.accounts().name(account);
-            if (owed > 0 && accounting.accounts().isMiner(account) && !Address.isValid(name, network)) {
+            if (owed > 0
+                    && accounting.accounts().isMiner(account)
+                    && !accounting.customers().isRegisteredName(name)
+                    && !Address.isValid(name, network)) {
                 count++;
                 if (count <= MAX_SHOWN) {
                     shown.add(name + " (" + CoinUnit.of(network).format(owed) + ")");

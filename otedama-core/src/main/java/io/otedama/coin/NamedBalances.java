@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of the mature balances in a pool whose application names the accounts. A wallet pays only those whose
- * names are addresses. Immutable.
+ * A snapshot of the mature balances in a pool whose application names the accounts. It leaves out registered names; of the
+ * others, a wallet pays only those that are addresses. Immutable.
  *
  * @param due the balances that have reached the minimum payout, whatever their names
  * @param isPaidByCoinbase whether the payout scheme pays miners in the coinbase
  */
 record NamedBalances(List<Balance> due, boolean isPaidByCoinbase) {
-    private static final String COMPONENT = "accounts";
+    static final String COMPONENT = "accounts";
 
     record Balance(String account, long amount) {}
 
@@ -33,7 +33,11 @@ record NamedBalances(List<Balance> due, boolean isPaidByCoinbase) {
                 account < accounting.accounts().size();
                 account++) {
             long payable = accounting.ledger().balance(account, Bucket.PAYABLE);
-            if (payable >= threshold && accounting.accounts().isMiner(account)) {
+            if (payable >= threshold
+                    && accounting.accounts().isMiner(account)
+                    && !accounting
+                            .customers()
+                            .isRegisteredName(accounting.accounts().name(account))) {
                 due.add(new Balance(accounting.accounts().name(account), payable));
             }
         }

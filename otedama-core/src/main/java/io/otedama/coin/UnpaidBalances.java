@@ -4,8 +4,11 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.Bucket;
+import io.otedama.payment.PaymentPlanner.Owed;
+import io.otedama.payment.Standing;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PoolClock;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Monitors the mature balances that no wallet will pay: all those of a coin without a wallet, and those of
- * {@linkplain NamedBalances named accounts}. It polls the ledger on its own thread, because a health check must not wait
+ * Monitors the mature balances that no wallet will pay: those of a coin without a wallet, those of
+ * {@linkplain NamedBalances unregistered names}, and those of {@linkplain SuspendedTransfers suspended transfers}. It polls the ledger on its own thread, because a health check must not wait
  * for the pipeline. Thread-safe.
  */
 final class UnpaidBalances implements AutoCloseable {
@@ -24,12 +27,15 @@ final class UnpaidBalances implements AutoCloseable {
 
     private final MinedCoin coin;
     private final BooksGate gate;
+    private final PoolClock clock;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-balances");
     private volatile boolean canGrow;
     private volatile @Nullable ComponentHealth health;
     private volatile @Nullable ComponentHealth namedHealth;
+    private volatile @Nullable ComponentHealth suspendedHealth;
 
-    UnpaidBalances(MinedCoin coin, BooksGate gate) {
+    UnpaidBalances(MinedCoin coin, BooksGate gate, PoolClock clock) {
+        this.clock = clock;
         this.coin = coin;
         this.gate = gate;
     }
@@ -38,13 +44,30 @@ final class UnpaidBalances implements AutoCloseable {
     void read(Accounting accounting) {
         if (coin.wallet() == null) {
             canGrow = coin.terms() != null || CoinSummary.miners(accounting, Bucket.IMMATURE) > 0;
-            update(CoinSummary.miners(accounting, Bucket.PAYABLE));
+            update(awaitingWallet(accounting));
         }
+    }
+
+    /** Adds up the payable balances, except those that are on hold or that the application settles. */
+    private long awaitingWallet(Accounting accounting) {
+        String ticker = coin.chain().rules().ticker();
+        long sum = 0;
+        for (Owed owed : Owed.all(accounting)) {
+            Standing standing = Standing.of(accounting.customers().find(owed.name()));
+            if (!standing.isHeld() && !standing.isSettledElsewhere(ticker)) {
+                sum = Math.addExact(sum, owed.payable());
+            }
+        }
+        return sum;
     }
 
     void start() {
         if (canGrow || health != null) {
             var unused = scheduler.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+        }
+        if (coin.wallet() != null && gate.ask(SuspendedTransfers::isSuspended)) { // Only a start suspends them.
+            pollSuspended();
+            var unused = scheduler.scheduleWithFixedDelay(this::pollSuspended, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
         }
         if (coin.terms() != null && !coin.hasAddresses()) {
             pollNamed();
@@ -61,7 +84,7 @@ final class UnpaidBalances implements AutoCloseable {
 
     private void poll() {
         try {
-            update(gate.ask(accounting -> CoinSummary.miners(accounting, Bucket.PAYABLE)));
+            update(gate.ask(this::awaitingWallet));
         } catch (RuntimeException e) {
             LOG.debug("Cannot read the miners' balances: {}", e.toString()); // The pipeline reports its own health.
         }
@@ -76,6 +99,18 @@ final class UnpaidBalances implements AutoCloseable {
                 coin.warn(LOG, latest.detail() + ". " + latest.remedy());
             }
             namedHealth = latest;
+        } catch (RuntimeException e) {
+            LOG.debug("Cannot read the named accounts' balances: {}", e.toString());
+        }
+    }
+
+    private void pollSuspended() {
+        try {
+            ComponentHealth latest = SuspendedTransfers.health(coin, gate, clock.epochMillis());
+            if (suspendedHealth == null && latest != null) {
+                coin.warn(LOG, latest.detail() + ". " + latest.remedy());
+            }
+            suspendedHealth = latest;
         } catch (RuntimeException e) {
             LOG.debug("Cannot read the named accounts' balances: {}", e.toString());
         }
@@ -117,10 +152,14 @@ final class UnpaidBalances implements AutoCloseable {
         return health;
     }
 
-    /** Returns the issue for named accounts, or null while none has a balance due. */
+    /** Returns the issue for accounts that are not addresses, or null if there is nothing to report. */
     @Nullable
     ComponentHealth namedHealth() {
-        return namedHealth;
+        ComponentHealth suspended = suspendedHealth;
+        ComponentHealth named = namedHealth;
+        return named == null || (suspended != null && suspended.status() != ComponentHealth.Status.UP)
+                ? suspended
+                : named;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.BlockShares;
+import io.otedama.accounting.Transfers;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
@@ -24,13 +25,14 @@ import java.util.TreeMap;
 
 /**
  * Computes, by replaying the journal, how much of each credit for a lost block is still unpaid. Payments settle the
- * oldest credits first, so a miner who was paid for the block keeps everything earned since. Not thread-safe.
+ * oldest credits first, so a miner who was paid for the block keeps everything earned since. What a named account has
+ * transferred or settled counts as paid. Not thread-safe.
  */
 public final class UnpaidCredits implements OfflineReplay.Observer {
     private final Hash256 block;
     private final Map<Integer, Long> credited = new TreeMap<>();
     /**
-     * The unpaid balance of each account, by name, right after the block matured, minus what has been settled since.
+     * The unpaid balance of each account, by name, right after the block matured, minus what payments have settled since. It includes {@link #paidByName} as of that moment.
      */
     private final Map<String, Long> remaining = new HashMap<>();
     /** The blocks that had matured by the time this one did. Reversing one of them also reduces that balance. */
@@ -114,9 +116,16 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
                 remaining.put(
                         accounting.accounts().name(account),
                         accounting.ledger().balance(account, Bucket.PAYABLE)
-                                + accounting.ledger().balance(account, Bucket.PAYING));
+                                + accounting.ledger().balance(account, Bucket.PAYING)
+                                + paidByName(accounting, account));
             }
         });
+    }
+
+    /** Returns all that has ever left a named account other than by a payment. */
+    private static long paidByName(Accounting accounting, int account) {
+        Transfers.Totals totals = accounting.transfers().totals(account);
+        return totals.transferred() + totals.settled();
     }
 
     private boolean reversesEarlierBlock(RecordView record, EntryEvent event) {
@@ -139,7 +148,8 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
             return new Credit(account, credit, credit);
         }
         long outstanding = remaining.getOrDefault(accounting.accounts().name(account), 0L)
-                - accounting.ledger().balance(owner, Bucket.PAYING);
+                - accounting.ledger().balance(owner, Bucket.PAYING)
+                - paidByName(accounting, account);
         long payable = accounting.ledger().balance(owner, Bucket.PAYABLE);
         return new Credit(account, credit, Math.max(0, Math.min(credit, Math.min(outstanding, payable))));
     }

@@ -5,6 +5,7 @@ import io.otedama.account.Settlement;
 import io.otedama.accounting.Accounting;
 import io.otedama.error.PoolException;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.FutureResults;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.SettlementRecord;
 import java.time.Instant;
@@ -42,10 +43,12 @@ public record SettlementAction(String account, long total) implements OperatorAc
             return plan;
         }
         requireSettleable(customer, ticker, ledger.clock().epochMillis());
+        requireReconciled(ledger, ticker);
         if (plan.payable() < 0) {
             throw new PoolException("a total of " + total + " settles " + plan.amount() + " more base units, but "
                     + account + " has only " + (plan.payable() + plan.amount()) + " payable. Use a total of at most "
-                    + (total + plan.payable()));
+                    + (total + plan.payable())
+                    + ". If a restore has lost credits that you have settled, credit them again with a correction");
         }
         return plan;
     }
@@ -56,6 +59,30 @@ public record SettlementAction(String account, long total) implements OperatorAc
         long amount = Math.max(0, total - settled);
         long payable = accounting.ledger().balance(number, Bucket.PAYABLE);
         return new Settlement(account, ticker, amount, settled + amount, payable - amount);
+    }
+
+    /** A restored backup may lack both a payout address and the payment that went to it. */
+    private static void requireReconciled(CoinLedger ledger, String ticker) {
+        if (!isUnreconciled(ledger)
+                || ledger.accountScope()
+                        .coin(ticker)
+                        .filter(AccountScope.Coin::hasWallet)
+                        .isEmpty()) {
+            return;
+        }
+        if (ledger.payouts() != null) { // The comparison at startup may still be running.
+            var unused = FutureResults.await(
+                    ledger.payouts().refresh(),
+                    "the wallet has not been compared with the restored ledger yet; try again later");
+        }
+        if (isUnreconciled(ledger)) {
+            throw new PoolException(
+                    "the data directory was restored from a backup, and the wallet may already have paid this balance. Resolve what the payout status reports, usually with `payout book all`, then settle it");
+        }
+    }
+
+    private static boolean isUnreconciled(CoinLedger ledger) {
+        return ledger.gate().ask(accounting -> accounting.restoreStatus().isUnreconciled());
     }
 
     private void requireSettleable(RegisteredAccount customer, String ticker, long nowMillis) {

@@ -1,6 +1,7 @@
 package io.otedama.outcome;
 
 import io.otedama.outcome.LedgerReading.Balance;
+import io.otedama.payment.Standing;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
 import io.otedama.spi.StatementLine;
@@ -20,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * owed when it began. A balance that is already due at the first reading is dated from its history: it has been due
  * since the time before which at least the threshold was credited.
  *
- * <p>That history is the account's statement, or a replay of the journal if the pool has no query store.
+ * <p>That history is the account's statement, or a replay of the journal if the pool has no query store. It does not
+ * show when a hold, a delay or a threshold last changed, so the wait of a registered account, or of an address with an
+ * unpaid transfer, begins at the first reading.
  */
 final class DueBalances {
     private final Payees payees;
@@ -38,9 +41,9 @@ final class DueBalances {
      * How long one balance has been due.
      *
      * @param remaining what is left of the balance with which the wait began
-     * @param payable the whole current balance
+     * @param balance the account at the latest reading
      */
-    record Wait(long sinceMillis, long remaining, long payable) {}
+    record Wait(long sinceMillis, long remaining, Balance balance) {}
 
     DueBalances(Payees payees) {
         this.payees = payees;
@@ -50,8 +53,7 @@ final class DueBalances {
         Map<String, Wait> current = new HashMap<>();
         Set<String> stillUndated = new HashSet<>();
         for (Balance balance : reading.balances()) {
-            long threshold = payees.thresholdOf(balance.name());
-            if (balance.payable() < threshold || !payees.isAddress(balance.name())) {
+            if (!payees.isDue(balance, nowMillis)) {
                 continue;
             }
             Wait previous = waits.get(balance.name());
@@ -59,14 +61,18 @@ final class DueBalances {
                     ? 0
                     : Math.min(
                             balance.payable(),
-                            previous.remaining() - reading.debited().getOrDefault(balance.account(), 0L));
-            boolean continues = remaining >= threshold;
+                            previous.remaining()
+                                    - reading.debited().getOrDefault(balance.account(), 0L)
+                                    - (balance.transferred()
+                                            - previous.balance().transferred()));
+            boolean continues = remaining >= payees.thresholdOf(balance);
             current.put(
                     balance.name(),
                     previous != null && continues
-                            ? new Wait(previous.sinceMillis(), remaining, balance.payable())
-                            : new Wait(nowMillis, balance.payable(), balance.payable()));
-            if (undated == null || (continues && undated.contains(balance.name()))) {
+                            ? new Wait(previous.sinceMillis(), remaining, balance)
+                            : new Wait(nowMillis, balance.payable(), balance));
+            boolean isOlder = undated == null || (continues && undated.contains(balance.name()));
+            if (isOlder && balance.standing().equals(Standing.NONE)) {
                 stillUndated.add(balance.name());
             }
         }
@@ -123,7 +129,7 @@ final class DueBalances {
             }
             olderCredits -= Math.max(0, credit.getValue());
         }
-        return sinceMillis < wait.sinceMillis() ? new Wait(sinceMillis, olderCredits, wait.payable()) : wait;
+        return sinceMillis < wait.sinceMillis() ? new Wait(sinceMillis, olderCredits, wait.balance()) : wait;
     }
 
     /**

@@ -4,11 +4,13 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.BlockShares;
 import io.otedama.accounting.CoinbaseClaims;
 import io.otedama.accounting.CoinbaseClaims.RecordedSplit;
+import io.otedama.accounting.Customers;
 import io.otedama.accounting.PendingWeights;
 import io.otedama.accounting.UnsettledWork;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.Standing;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.spi.BlockRecord;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param coinbase the payments in the current job's coinbase; empty if it pays only the pool or the finder
  * @param unassigned what upstream pools have paid that matches no work
  * @param overdueWork the unpaid work at upstream pools whose payment is overdue
+ * @param customers the registered accounts, which may be newer than the rest
  */
 record LedgerReading(
         long sequence,
@@ -42,14 +46,16 @@ record LedgerReading(
         List<CoinbaseClaims.Payment> coinbase,
         int immatureBlocks,
         long unassigned,
-        UnsettledWork overdueWork) {
+        UnsettledWork overdueWork,
+        Customers customers) {
 
     /**
      * One miner's balance.
      *
      * @param immature excludes what the coinbases of the immature blocks have paid directly
+     * @param transferred the total that a named account has transferred to its addresses
      */
-    record Balance(int account, String name, long payable, long immature) {}
+    record Balance(int account, String name, long payable, long immature, long transferred, Standing standing) {}
 
     /**
      * A payment that is not final.
@@ -90,7 +96,8 @@ record LedgerReading(
                 accounting.split(splitId).map(RecordedSplit::payments).orElse(List.of()),
                 immature.size(),
                 accounting.earnings().unassigned(),
-                UnsettledWork.overdue(accounting, nowMillis));
+                UnsettledWork.overdue(accounting, nowMillis),
+                accounting.customers());
     }
 
     private static List<BlockShares> immatureBlocks(Accounting accounting) {
@@ -108,6 +115,7 @@ record LedgerReading(
                     .forEach((account, amount) ->
                             paidDirectly.merge(accounting.ledger().owner(account), amount, Long::sum));
         }
+        IntFunction<Standing> standings = Standing.reader(accounting);
         List<Balance> balances = new ArrayList<>();
         for (int account = AccountTable.FIRST_MINER;
                 account < accounting.accounts().size();
@@ -118,7 +126,13 @@ record LedgerReading(
                 immature = Math.max(0, immature - paidDirectly.getOrDefault(account, 0L));
             }
             if (payable + immature > 0 && accounting.accounts().isMiner(account)) {
-                balances.add(new Balance(account, accounting.accounts().name(account), payable, immature));
+                balances.add(new Balance(
+                        account,
+                        accounting.accounts().name(account),
+                        payable,
+                        immature,
+                        accounting.transfers().totals(account).transferred(),
+                        standings.apply(account)));
             }
         }
         return balances;

@@ -5,6 +5,7 @@ import io.otedama.accounting.PendingWeights;
 import io.otedama.coin.CoinAccounting.NextBlock;
 import io.otedama.outcome.CheckedCoin.Payer;
 import io.otedama.outcome.LedgerReading.Balance;
+import io.otedama.payment.Standing;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.AccountIssue;
@@ -59,7 +60,7 @@ final class PayabilityCheck {
             unpayable.put(Problem.SCHEME_REMOVED, work);
         }
         uncovered(reading, reading.hasScheme() ? work : Map.of()).forEach((account, amount) -> {
-            Problem problem = obstacleOf(account);
+            Problem problem = obstacleOf(account, reading);
             if (problem != null) {
                 unpayable.computeIfAbsent(problem, key -> new HashMap<>()).put(account, amount);
             }
@@ -92,19 +93,26 @@ final class PayabilityCheck {
         }
         Map<String, Long> owed = new HashMap<>(work);
         for (Balance balance : reading.balances()) {
-            if (obstacleOf(balance.name()) != null) {
+            if (obstacleOf(balance.name(), reading) != null) {
                 owed.merge(balance.name(), balance.payable() + balance.immature(), Long::sum);
             }
         }
         return owed;
     }
 
-    /** Returns why neither the wallet nor the operator would pay this account, or null if one of them would. */
-    private @Nullable Problem obstacleOf(String account) {
-        if (!payees.isAddress(account) && coin.payer() != Payer.REMOVED) {
-            return coin.manualPayments() ? null : Problem.NO_ADDRESS;
+    /** Returns why nobody would pay this account; null if the wallet, the operator or the application would, or if it is held. */
+    private @Nullable Problem obstacleOf(String account, LedgerReading reading) {
+        Standing standing = Standing.of(reading.customers().find(account));
+        if (coin.payer() != Payer.REMOVED) {
+            if (standing.isHeld() || standing.isSettledElsewhere(coin.ticker())) {
+                return null;
+            }
+            if (!standing.isNamed() && !payees.isAddress(account)) {
+                return coin.manualPayments() ? null : Problem.NO_ADDRESS;
+            }
         }
-        Problem withoutWallet = coin.coinbasePays() ? Problem.NO_COINBASE_ROOM : Problem.NO_WALLET;
+        Problem withoutWallet =
+                coin.coinbasePays() && !standing.isNamed() ? Problem.NO_COINBASE_ROOM : Problem.NO_WALLET;
         return switch (coin.payer()) {
             case WALLET -> null;
             case WATCH_ONLY_WALLET -> Problem.CANNOT_SIGN;

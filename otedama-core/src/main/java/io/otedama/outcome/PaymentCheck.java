@@ -2,6 +2,7 @@ package io.otedama.outcome;
 
 import io.otedama.internal.FutureResults;
 import io.otedama.outcome.CheckedCoin.Payer;
+import io.otedama.outcome.LedgerReading.Balance;
 import io.otedama.outcome.LedgerReading.OpenPayment;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.spi.StatementLine;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Checks that no due balance of one coin, and no payment, waits for more than {@value #INTERVALS} payout intervals.
@@ -40,6 +42,7 @@ final class PaymentCheck {
 
     private final CheckedCoin coin;
     private final Downtime downtime;
+    private final Payees payees;
     private final DueBalances due;
     private final BoundedCall<Optional<Map<String, List<StatementLine>>>> history;
     private final Duration maxWait;
@@ -48,6 +51,7 @@ final class PaymentCheck {
     PaymentCheck(CheckedCoin coin, Payees payees, Downtime downtime, Executor readers) {
         this.coin = coin;
         this.downtime = downtime;
+        this.payees = payees;
         this.due = new DueBalances(payees);
         this.history = new BoundedCall<>(readers, FutureResults.DEFAULT_TIMEOUT_MS, true);
         Duration interval = Collections.max(List.of(coin.policy().interval(), MIN_INTERVAL));
@@ -70,7 +74,11 @@ final class PaymentCheck {
         if (hasSchedule()) {
             due.update(nowMillis, reading);
             backdateFromHistory();
-            overdue(nowMillis).ifPresent(findings::add);
+            Predicate<Balance> isSuspended = balance -> payees.isSuspended(balance, nowMillis);
+            boolean needsApproval = coin.policy().approval() == PaymentPolicy.Approval.HELD;
+            overdue(nowMillis, isSuspended.negate(), needsApproval ? Problem.NOT_APPROVED : Problem.OVERDUE)
+                    .ifPresent(findings::add);
+            overdue(nowMillis, isSuspended, Problem.TRANSFERS_SUSPENDED).ifPresent(findings::add);
         }
         unconfirmed(nowMillis, reading.open()).ifPresent(findings::add);
         return findings;
@@ -87,13 +95,14 @@ final class PaymentCheck {
         }
     }
 
-    private Optional<Finding> overdue(long nowMillis) {
+    private Optional<Finding> overdue(long nowMillis, Predicate<Balance> filter, Problem problem) {
         Map<String, Long> amounts = new HashMap<>();
         long oldestMillis = nowMillis;
         for (Map.Entry<String, DueBalances.Wait> account : due.waits().entrySet()) {
             DueBalances.Wait wait = account.getValue();
-            if (downtime.waited(wait.sinceMillis(), nowMillis).compareTo(maxWait) > 0) {
-                amounts.put(account.getKey(), wait.payable());
+            if (filter.test(wait.balance())
+                    && downtime.waited(wait.sinceMillis(), nowMillis).compareTo(maxWait) > 0) {
+                amounts.put(account.getKey(), wait.balance().payable());
                 oldestMillis = Math.min(oldestMillis, wait.sinceMillis());
             }
         }
@@ -102,8 +111,7 @@ final class PaymentCheck {
         }
         String detail = coin.format(Finding.total(amounts)) + " is overdue, some of it for at least "
                 + hours(nowMillis - oldestMillis) + ", in " + amounts.size() + " account(s)";
-        boolean needsApproval = coin.policy().approval() == PaymentPolicy.Approval.HELD;
-        return Optional.of(Finding.ofBalances(needsApproval ? Problem.NOT_APPROVED : Problem.OVERDUE, detail, amounts));
+        return Optional.of(Finding.ofBalances(problem, detail, amounts));
     }
 
     private Optional<Finding> unconfirmed(long nowMillis, List<OpenPayment> open) {

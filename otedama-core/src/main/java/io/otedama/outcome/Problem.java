@@ -1,5 +1,6 @@
 package io.otedama.outcome;
 
+import io.otedama.coin.SuspendedTransfers;
 import io.otedama.spi.AccountIssue.Kind;
 import io.otedama.spi.ComponentHealth;
 
@@ -102,6 +103,7 @@ enum Problem {
             "due balances have been waiting for approval for several payout intervals",
             "If payments reports an issue, apply its remedy. Then approve the run with POST admin/payout/approve."
                     + " If you approve runs less often than they are due, raise payments.interval."),
+    TRANSFERS_SUSPENDED(Kind.OVERDUE, SuspendedTransfers.CAUSE, SuspendedTransfers.REMEDY),
     UNCONFIRMED(
             Kind.OVERDUE,
             "a payment has been unconfirmed for several payout intervals",

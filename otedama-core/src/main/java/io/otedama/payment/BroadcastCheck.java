@@ -136,6 +136,7 @@ final class BroadcastCheck {
 
     private void check(boolean holdsForLostBlocks) {
         if (!context.ledger().hasMiners() && !context.ledger().isUnreconciled()) {
+            sends.skipComparison();
             return;
         }
         context.otherBranch().ifPresent(block -> {

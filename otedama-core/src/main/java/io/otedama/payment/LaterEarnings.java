@@ -5,6 +5,7 @@ import io.otedama.accounting.Earnings;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.payment.PayoutPlan.Transfer;
 import io.otedama.payout.PayoutBook;
 import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BlockRecord;
@@ -17,9 +18,12 @@ import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -111,6 +115,11 @@ final class LaterEarnings implements AutoCloseable {
         return byOwner;
     }
 
+    /** Returns the charges that an interrupted booking of this transaction has journaled. */
+    List<Transfer> charges(WalletSend send) {
+        return List.copyOf(tally(send).charges);
+    }
+
     /** Returns when the transaction was made, as far as the journal and the chain show it. */
     Timing timing(WalletSend send) {
         Tally tally = tally(send);
@@ -149,12 +158,22 @@ final class LaterEarnings implements AutoCloseable {
             return; // The snapshot already includes this record.
         }
         replay.apply(record);
+        if (record.type() == RecordType.TRANSFER && !replay.isRefused(position)) {
+            noteCharge((TransferRecord) new TransferRecord().wrap(record));
+        }
         if (!payable.isEmpty()) {
             attributePostings(record);
         }
         payable.clear();
         immature.clear();
         paysFromReserve = false;
+    }
+
+    private void noteCharge(TransferRecord transfer) {
+        Tally tally = tallies.get(transfer.txid());
+        if (tally != null) {
+            tally.charges.add(new Transfer(transfer.account(), transfer.version(), transfer.amounts()));
+        }
     }
 
     private void locateBoundaries(RecordView record) {
@@ -248,6 +267,7 @@ final class LaterEarnings implements AutoCloseable {
     private final class Tally {
         private final WalletSend send;
         private final Map<Integer, Long> earned = new HashMap<>();
+        private final List<Transfer> charges = new ArrayList<>();
         private final int chainHeight;
         private long boundary;
         private int newestPaidBlock;

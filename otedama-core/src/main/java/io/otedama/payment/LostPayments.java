@@ -7,12 +7,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises this pool's own payments in a journal that was restored by copying files, and so is not marked as restored.
  * Such a payment was built by a pool, at a time when this journal shows no pool running. The first condition excludes the
- * operator's withdrawals, and the second the payments of another pool that shares the wallet. Confined to the payment
- * thread.
+ * operator's withdrawals, and the second the payments of another pool that shares the wallet.
+ *
+ * <p>Once named accounts have payout addresses, a lost payment may have paid the journal's balances to any address, and
+ * the pool would pay them again by itself. Every transaction that the wallet lists at startup is then suspect. Confined
+ * to the payment thread.
  */
 final class LostPayments {
     private final PaymentContext context;
@@ -20,10 +25,30 @@ final class LostPayments {
     private final long startMillis;
     private final Map<Hash256, Boolean> isLostByTxid = new HashMap<>();
 
+    /** The suspect transactions that the wallet listed at startup; null before that. */
+    private @Nullable Set<Hash256> fromBeforeStartup;
+
     LostPayments(PaymentContext context) {
         this.context = context;
         this.ledger = context.ledger();
         this.startMillis = context.clock().epochMillis();
+    }
+
+    /** Receives each listing of the wallet's history. Only the first one counts. */
+    void onListed(List<WalletSend> sends) {
+        if (fromBeforeStartup == null) {
+            fromBeforeStartup = sends.isEmpty() || !ledger.hasHadPayoutAddresses()
+                    ? Set.of()
+                    : sends.stream()
+                            .filter(send -> !send.outputs().isEmpty())
+                            .map(WalletSend::txid)
+                            .collect(Collectors.toSet());
+        }
+    }
+
+    /** Whether this send is suspect because it is older than this process. */
+    boolean isFromBeforeStartup(WalletSend send) {
+        return fromBeforeStartup != null && fromBeforeStartup.contains(send.txid());
     }
 
     /** Returns the sends that are not lost payments, and so may be withdrawals. */
@@ -41,7 +66,8 @@ final class LostPayments {
     }
 
     private boolean isLost(WalletSend send) {
-        return context.wallet().origin(send.txid()) == Origin.POOL && ledger.wasDown(send, startMillis);
+        return isFromBeforeStartup(send)
+                || (context.wallet().origin(send.txid()) == Origin.POOL && ledger.wasDown(send, startMillis));
     }
 
     /** Evicts the cached results for all transactions but these. */

@@ -1,31 +1,25 @@
 package io.otedama.payment;
 
+import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
-import io.otedama.internal.Apportionment;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.FinalPayments.Discrepancy;
-import io.otedama.payment.PaymentLedger.MinerScripts;
 import io.otedama.spi.PaymentIntentRecord.Output;
-import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PaymentStatusRecord.Status;
-import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * Carries out the operator's commands for resuming payouts that are on hold: {@code book} records a wallet transaction
@@ -56,57 +50,6 @@ final class OperatorDecisions {
         this.cancelledPayments = broadcastCheck.cancelledPayments();
         this.settlement = settlement;
         this.overpayments = new OverpaymentRecorder(context);
-    }
-
-    /**
-     * Debits what an address received from the accounts of all its spellings. Any excess over their balances is
-     * attributed to the first.
-     *
-     * @param feeShare the address's share of the fee, which is also debited as far as the balance allows
-     */
-    private static List<Output> debit(List<Integer> spellings, long sent, long feeShare, Map<Integer, Long> owed) {
-        List<Output> outputs = new ArrayList<>();
-        long remaining = sent;
-        long remainingFee = feeShare;
-        for (int i = spellings.size() - 1; i >= 0 && remaining > 0; i--) {
-            long balance = owed.getOrDefault(spellings.get(i), 0L);
-            long part = i == 0 ? remaining : Math.min(remaining, balance);
-            long debited = Math.min(balance, part + remainingFee);
-            if (part > 0) {
-                outputs.add(new Output(spellings.get(i), debited, part));
-                remaining -= part;
-                remainingFee -= Math.max(0, debited - part);
-            }
-        }
-        return outputs;
-    }
-
-    /**
-     * Returns each address's share of the fee in base units. A partly recorded transaction was made manually, so the
-     * pool's fee policy does not apply to it.
-     */
-    private Map<List<Integer>, Long> feeShares(
-            WalletSend send, long fee, MinerScripts miners, Map<Integer, Long> owed) {
-        Map<List<Integer>, Long> feeShares = new HashMap<>();
-        if (fee > 0 && !sends.isPartlyRecorded(send)) {
-            long[] parts = inferFeeShares(
-                    send.outputs().stream().mapToLong(PaymentOutput::amount).toArray(),
-                    send.outputs().stream()
-                            .mapToLong(o -> sum(owed, miners.accounts(o)))
-                            .toArray(),
-                    fee,
-                    context.policy().feePayer());
-            for (int i = 0; i < parts.length; i++) {
-                feeShares.merge(miners.accounts(send.outputs().get(i)), parts[i], Math::addExact);
-            }
-        }
-        return feeShares;
-    }
-
-    private static long sum(Map<Integer, Long> owed, List<Integer> spellings) {
-        return spellings.stream()
-                .mapToLong(account -> owed.getOrDefault(account, 0L))
-                .sum();
     }
 
     /**
@@ -181,14 +124,16 @@ final class OperatorDecisions {
      * restore the ledger offsets that excess against credits that are made again later.
      *
      * @param txids the transactions to record; empty for all unrecorded ones
+     * @param charges see {@link Charges}
      * @return how many were recorded
-     * @throws PoolException if one is not awaiting a decision, an older one is still undecided, or older earnings are
+     * @throws PoolException if one is not awaiting a decision, an older one is still undecided, a charge is missing or wrong, or older earnings are
      *     not credited yet
      */
-    int book(List<Hash256> txids) {
+    int book(List<Hash256> txids, List<Charge> charges) {
         Set<Hash256> handled = correct(txids);
         List<WalletSend> unrecorded = findUnrecorded();
         List<WalletSend> chosen = choose(unrecorded, txids, handled);
+        Charges validated = new Charges(charges, chosen, ledger);
         try (LaterEarnings laterEarnings = ledger.laterEarnings()) {
             chosen.forEach(send -> laterEarnings.track(send, sends.firstSeen(send), overpayments.chainHeight(send)));
             for (int i = 0; i < chosen.size(); i++) {
@@ -197,7 +142,7 @@ final class OperatorDecisions {
                     throw new PoolException("book or ignore the older transaction "
                             + unrecorded.get(i).txid() + " first; nothing more was booked");
                 }
-                book(chosen.get(i), laterEarnings);
+                book(chosen.get(i), validated, laterEarnings);
                 handled.add(chosen.get(i).txid());
             }
         }
@@ -292,7 +237,7 @@ final class OperatorDecisions {
                 .toList();
     }
 
-    private void book(WalletSend send, LaterEarnings laterEarnings) {
+    private void book(WalletSend send, Charges charges, LaterEarnings laterEarnings) {
         if (send.payeesUnknown()) {
             throw new PoolException("nothing more was booked: " + UnbookedTransactions.explainUnknownPayees(send));
         }
@@ -303,33 +248,22 @@ final class OperatorDecisions {
         settleIfAtLimit();
         laterEarnings.advanceTo(ledger.lastSequence());
         boolean mayBeLost = mayBeLostByRestore(send, laterEarnings);
-        if (mayBeLost && !sends.isPartlyRecorded(send)) {
-            overpayments.openAccounts(send, laterEarnings.timing(send));
-        }
+        boolean opensAll = mayBeLost && !sends.isPartlyRecorded(send);
+        overpayments.openAccounts(
+                send, laterEarnings.timing(send), (miners, output) -> opensAll || charges.concerns(miners, output));
         MinerScripts miners = ledger.minerScripts();
-        Map<List<Integer>, Long> paid = miners.paid(send.outputs());
-        cancelConflicting(transaction, paid);
-        Map<Integer, Long> owed = owedAtSendTime(send, laterEarnings);
-        List<Output> outputs = new ArrayList<>();
-        Set<Integer> overpaidAccounts = new HashSet<>();
-        Map<Integer, Long> excess = new TreeMap<>();
-        Map<List<Integer>, Long> feeShares = feeShares(send, transaction.fee(), miners, owed);
-        paid.forEach((spellings, sent) -> {
-            long fee = feeShares.getOrDefault(spellings, 0L);
-            List<Output> debits = debit(spellings, sent, fee, owed);
-            outputs.addAll(debits);
-            if (debits.stream().anyMatch(output -> output.sent() > output.debited())) {
-                overpaidAccounts.addAll(spellings);
-                excess.put(
-                        spellings.get(0),
-                        sent + fee - debits.stream().mapToLong(Output::debited).sum());
-            }
-        });
-        if (!overpaidAccounts.isEmpty()) {
-            requireOlderEarningsCredited(send, overpaidAccounts, laterEarnings);
+        cancelConflicting(transaction, miners.paid(send.outputs()));
+        Booking booking = new Booking(send, miners, owedAtSendTime(send, laterEarnings), laterEarnings.charges(send));
+        if (!sends.isPartlyRecorded(send)) { // Otherwise it was made manually, and the fee policy does not apply.
+            booking.shareFee(transaction.fee(), context.policy().feePayer());
         }
+        List<Output> outputs = booking.debit(charges, mayBeLost);
+        if (!booking.overpaid().isEmpty()) {
+            requireOlderEarningsCredited(send, booking.overpaid(), laterEarnings);
+        }
+        new TransferWriter(ledger).charge(booking.transfers(ledger.query(Accounting::customers)), send);
         if (mayBeLost) {
-            overpayments.record(send, laterEarnings.timing(send), excess);
+            overpayments.record(send, laterEarnings.timing(send), booking.excess());
         }
         if (outputs.isEmpty()) {
             ledger.recordIgnored(send.txid(), "it pays no address");
@@ -345,6 +279,7 @@ final class OperatorDecisions {
      */
     private boolean mayBeLostByRestore(WalletSend send, LaterEarnings laterEarnings) {
         return ledger.isUnreconciled()
+                || sends.isFromBeforeStartup(send)
                 || switch (wallet.origin(send.txid())) {
                     case POOL -> true;
                     case OTHER -> false;
@@ -428,7 +363,7 @@ final class OperatorDecisions {
     /** Whether any address receives more than its payable balance. */
     private boolean overpays(Map<List<Integer>, Long> paid) {
         Map<Integer, Long> owed = ledger.payable();
-        return paid.entrySet().stream().anyMatch(sent -> sum(owed, sent.getKey()) < sent.getValue());
+        return paid.entrySet().stream().anyMatch(sent -> Booking.sum(owed, sent.getKey()) < sent.getValue());
     }
 
     /**
@@ -477,36 +412,5 @@ final class OperatorDecisions {
             handled.add(txid);
         }
         return handled.size();
-    }
-
-    /**
-     * Infers each payee's share of the fee from the transaction alone. A run pays whole balances, so if each amount
-     * falls short by exactly its proportional share, the payees paid the fee. Otherwise the policy decides.
-     *
-     * @param sent base units of each output
-     * @param owed the balance of each output's account
-     * @return base units for each output
-     */
-    private static long[] inferFeeShares(long[] sent, long[] owed, long fee, FeePayer payer) {
-        long[] shortfalls = IntStream.range(0, sent.length)
-                .mapToLong(i -> owed[i] - sent[i])
-                .toArray();
-        long totalShortfall = Arrays.stream(shortfalls).sum();
-        // The pool pays for a fee bump, so the payees may have borne less than the whole fee.
-        boolean mayBeFee =
-                payer == FeePayer.OUTPUTS ? totalShortfall >= 0 && totalShortfall <= fee : totalShortfall == fee;
-        if (mayBeFee && Arrays.equals(shortfalls, Apportionment.divide(totalShortfall, owed))) {
-            return shortfalls;
-        }
-        if (payer == FeePayer.WALLET) {
-            return new long[sent.length];
-        }
-        // The fee was divided in proportion to the amounts before it was deducted.
-        long[] estimate = Apportionment.divide(fee, sent);
-        return Apportionment.divide(
-                fee,
-                IntStream.range(0, sent.length)
-                        .mapToLong(i -> sent[i] + estimate[i])
-                        .toArray());
     }
 }

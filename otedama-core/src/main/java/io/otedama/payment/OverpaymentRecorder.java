@@ -4,13 +4,14 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.EarningsAccount;
 import io.otedama.chain.Address;
 import io.otedama.error.PoolException;
-import io.otedama.payment.PaymentLedger.MinerScripts;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.OverpaymentRecord.Timing;
+import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.WalletSend;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -45,12 +46,17 @@ final class OverpaymentRecorder {
                         .orElse(0);
     }
 
-    /** Opens an account for each payee that has none, such as a miner who joined after the backup. */
-    void openAccounts(WalletSend send, Timing timing) {
+    /**
+     * Opens an account for each payee that has none, such as a miner who joined after the backup.
+     *
+     * @param isPayee selects the outputs that count
+     */
+    void openAccounts(WalletSend send, Timing timing, BiPredicate<MinerScripts, PaymentOutput> isPayee) {
         MinerScripts miners = ledger.minerScripts();
         Map<String, Long> unknown = new LinkedHashMap<>();
         send.outputs().stream()
-                .filter(output -> output.amount() > 0 && miners.accounts(output).isEmpty())
+                .filter(output ->
+                        output.amount() > 0 && miners.accounts(output).isEmpty() && isPayee.test(miners, output))
                 .flatMap(output -> Address.ofScript(output.script(), ledger.network()).stream())
                 .forEach(address -> unknown.put(address.canonical(), 0L));
         write(send, timing, unknown);

@@ -1,7 +1,10 @@
 package io.otedama.payment;
 
+import io.otedama.account.Payout;
+import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.LastJob;
 import io.otedama.chain.Hash256;
+import io.otedama.spi.AccountRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
@@ -148,7 +151,7 @@ final class PaymentJournal {
     }
 
     /**
-     * Returns, for each account name, the lowest block that could confirm a payment of its debts. A correction can be
+     * Returns, for each account name and payout address, the lowest block that could confirm a payment of its debts. A correction or a transfer can be
      * paid in the block that is being mined; shares are credited with the next tip at the earliest. Meaningful only for
      * an unpruned journal.
      */
@@ -171,12 +174,25 @@ final class PaymentJournal {
                                 ((ConfigRecord) new ConfigRecord().wrap(record)).donationAccount(),
                                 miningHeight,
                                 Math::min);
+                    case ACCOUNT -> {
+                        for (String address :
+                                payoutAddresses(((AccountRecord) new AccountRecord().wrap(record)).account())) {
+                            heights.merge(address, miningHeight, Math::min);
+                        }
+                    }
                     case JOIN -> heights.put(((JoinRecord) new JoinRecord().wrap(record)).to(), 0);
                     default -> {} // Other records open no account.
                 }
             }
         }
         return heights;
+    }
+
+    private static List<String> payoutAddresses(RegisteredAccount account) {
+        return account.settings().payouts().values().stream()
+                .flatMap(payout -> payout.payTo().stream())
+                .map(Payout.Part::address)
+                .toList();
     }
 
     /** Returns the inputs of each version of every cancelled wallet payment, by txid, oldest first. */

@@ -23,7 +23,6 @@ import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Input;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentNoteRecord;
-import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.PoolClock;
@@ -36,7 +35,6 @@ import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -323,6 +321,11 @@ final class PaymentLedger {
     void markReconciled() {
         if (query(accounting ->
                 accounting.tracksRestores() && accounting.restoreStatus().isUnreconciled())) {
+            if (query(accounting ->
+                    accounting.supportsAccounts() && accounting.restoreStatus().needsNote())) {
+                // This note suspends transfers, and no start would write it after the next one.
+                writeDurably(PaymentNoteRecord.restored(clock.epochMillis()), "the restore");
+            }
             writeDurably(PaymentNoteRecord.reconciled(clock.epochMillis()), "the end of the restore");
         }
     }
@@ -578,15 +581,20 @@ final class PaymentLedger {
     }
 
     MinerScripts minerScripts() {
-        Map<ByteBuffer, List<Integer>> byScript = new HashMap<>();
-        miners().forEach((account, name) -> {
-            byte[] script = PaymentPlanner.script(name, network);
-            if (script.length > 0) {
-                byScript.computeIfAbsent(ByteBuffer.wrap(script), s -> new ArrayList<>())
-                        .add(account);
-            }
-        });
-        return new MinerScripts(byScript);
+        return new MinerScripts(network, miners(), query(Accounting::customers));
+    }
+
+    /** Whether a named account has, or has had, payout addresses for this coin. */
+    boolean hasHadPayoutAddresses() {
+        String ticker = network.rules().ticker();
+        return query(accounting -> accounting.transfers().hasTransferred()
+                || accounting.customers().all().stream()
+                        .anyMatch(account ->
+                                !MinerScripts.payoutAddresses(account, ticker).isEmpty()));
+    }
+
+    boolean hasNamedAccounts() {
+        return query(accounting -> accounting.transfers().hasNamedAccounts());
     }
 
     /** Returns {@link Payables#read}. */
@@ -619,25 +627,6 @@ final class PaymentLedger {
                 pipeline.query(query),
                 timeoutMs,
                 "the ledger is not responding; the share pipeline is overloaded or has stopped");
-    }
-
-    /**
-     * Miners' accounts by output script. One script has several accounts if miners used different encodings of its
-     * address and those accounts have not been merged yet.
-     */
-    record MinerScripts(Map<ByteBuffer, List<Integer>> byScript) {
-        /** Returns the accounts that an output pays; empty if it pays no miner. */
-        List<Integer> accounts(PaymentOutput output) {
-            return byScript.getOrDefault(ByteBuffer.wrap(output.script()), List.of());
-        }
-
-        /** Returns the base units that these outputs pay to miners, keyed by the accounts of each address. */
-        Map<List<Integer>, Long> paid(List<PaymentOutput> outputs) {
-            Map<List<Integer>, Long> paid = new LinkedHashMap<>();
-            outputs.forEach(output -> paid.merge(accounts(output), output.amount(), Math::addExact));
-            paid.remove(List.of());
-            return paid;
-        }
     }
 
     /** Payable base units by account, as of the journal record with this sequence. */

@@ -171,14 +171,16 @@ final class PayoutRounds {
         return interval.isZero() ? 0 : epochMillis / TimeUnit.MILLISECONDS.convert(interval);
     }
 
-    /** Returns the time of the next run, as defined by {@link PayoutStatus.Next#atMillis}. Thread-safe. */
-    private long nextMillis() {
+    /** See {@link PayoutRun#nextRunMillis}. Thread-safe. */
+    long nextMillis(long notBeforeMillis) {
         Duration interval = context.policy().interval();
         if (interval.compareTo(PaymentPolicy.ON_REQUEST) >= 0) {
             return 0;
         }
         long now = context.clock().epochMillis();
-        return interval.isZero() ? now : (slot(now) + 1) * interval.toMillis();
+        return interval.isZero()
+                ? Math.max(now, notBeforeMillis)
+                : (slot(Math.max(now, notBeforeMillis - 1)) + 1) * interval.toMillis();
     }
 
     private void report(Throwable failure) {
@@ -334,7 +336,8 @@ final class PayoutRounds {
 
     /** Returns a description of the problems that do not stop payouts. */
     private String warnings() {
-        if (!areSkippedCounted || skipped.obstacle().isPresent()) { // Recount, so that a fix shows before the next run.
+        // Recount, so that a fix shows before the next run.
+        if (!areSkippedCounted || skipped.obstacle().isPresent() || skipped.suspended() > 0) {
             PayoutPlan withAllRejections =
                     planner.payments(ledger.payables(0), context.clock().epochMillis());
             skipped = SkippedAccounts.of(withAllRejections, context.policy().threshold());
@@ -344,7 +347,12 @@ final class PayoutRounds {
             areUnpayableReported = true;
             report(new PoolException(skipped.describeUnaddressed()));
         }
-        return join(stuckDetail, skipped.describeRejected(), skipped.describeUnaddressed(), receiptFailure);
+        return join(
+                stuckDetail,
+                skipped.describeRejected(),
+                skipped.describeUnaddressed(),
+                skipped.describeSuspended(),
+                receiptFailure);
     }
 
     private static String join(String... texts) {
@@ -383,12 +391,16 @@ final class PayoutRounds {
         return lastMade;
     }
 
+    PaymentPlanner planner() {
+        return planner;
+    }
+
     PayoutStatus status() {
         return status;
     }
 
     PayoutStatus.Next next() {
-        return planner.next(status.state(), nextMillis());
+        return planner.next(status.state(), nextMillis(0));
     }
 
     /** Makes a run due in the next round. */

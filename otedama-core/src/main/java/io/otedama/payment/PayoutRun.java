@@ -233,6 +233,17 @@ public final class PayoutRun implements PoolComponent {
         return rounds.next();
     }
 
+    /** Returns the time of the first run that is not before the given one; 0 if runs happen only on request. */
+    @Internal
+    public long nextRunMillis(long notBeforeMillis) {
+        return rounds.nextMillis(notBeforeMillis);
+    }
+
+    @Internal
+    public PaymentPlanner planner() {
+        return rounds.planner();
+    }
+
     /**
      * Queries the wallet's spendable balance, in base units. Concurrent callers share one query.
      *
@@ -327,7 +338,19 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round; fails if one is not waiting for a decision or cannot be recorded yet
      */
     public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions) {
-        return submitDecision(() -> decisions.book(List.copyOf(transactions)));
+        return bookSends(transactions, List.of());
+    }
+
+    /**
+     * Like {@link #bookSends(List)}, in a pool with named accounts. What an address received beyond its own balance is
+     * charged to the account that lists it as a payout address. If none or several do, a {@link Charge} must say whose
+     * money it was.
+     *
+     * @param charges take precedence over the accounts' payout addresses. Those with an amount need a single transaction
+     * @return the status after the round; fails with the addresses and amounts for which a charge is missing
+     */
+    public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions, List<Charge> charges) {
+        return submitDecision(() -> decisions.book(List.copyOf(transactions), List.copyOf(charges)));
     }
 
     /**

@@ -37,7 +37,7 @@ public record PayoutStatus(
      *
      * @param atMillis when it is due, in epoch milliseconds; 0 if runs happen only on request
      * @param threshold the minimum balance that is paid, in base units; never below the dust limit
-     * @param thresholds overrides of the threshold, by canonical address
+     * @param thresholds the settings' overrides of the threshold, by canonical address. A registered account's own threshold replaces both
      */
     public record Next(State state, long atMillis, long threshold, Map<String, Long> thresholds) {
         public Next {

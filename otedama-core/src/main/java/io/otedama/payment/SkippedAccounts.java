@@ -9,16 +9,18 @@ import java.util.Optional;
  * @param rejected how many the node rejects
  * @param unaddressed how many have a name that is not an address
  * @param isUnaddressedDue whether one of those has reached the payout threshold
+ * @param suspended how many are due, but wait until transfers are resumed
  */
-record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue) {
-    static final SkippedAccounts NONE = new SkippedAccounts(0, 0, false);
+record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue, long suspended) {
+    static final SkippedAccounts NONE = new SkippedAccounts(0, 0, false, 0);
 
     static SkippedAccounts of(PayoutPlan plan, long threshold) {
         return new SkippedAccounts(
                 plan.skipped(Reason.REFUSED_BY_NODE),
                 plan.skipped(Reason.NOT_AN_ADDRESS),
                 plan.skipped().stream()
-                        .anyMatch(entry -> entry.reason() == Reason.NOT_AN_ADDRESS && entry.payable() >= threshold));
+                        .anyMatch(entry -> entry.reason() == Reason.NOT_AN_ADDRESS && entry.payable() >= threshold),
+                plan.skipped(Reason.TRANSFERS_SUSPENDED));
     }
 
     /** Returns the obstacle, if a balance is due and cannot be paid. */
@@ -46,5 +48,13 @@ record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue
                 ? ""
                 : unaddressed + " account(s) cannot be paid because their names are not addresses; see `payout plan`,"
                         + " and move the balances with `ledger correct`";
+    }
+
+    /** Describes the accounts that wait for the operator after a restore; empty if there are none. */
+    String describeSuspended() {
+        return suspended == 0
+                ? ""
+                : suspended
+                        + " account(s) are skipped because payouts to named accounts are suspended after a restore; repeat the account changes that the backup lacks, then run `account resume`";
     }
 }

@@ -96,7 +96,8 @@ public record Standing(
             return Reason.HELD;
         }
         if (record == null || record.isAddress()) {
-            return shortfall;
+            // A transfer in a restored backup may be to an address that was since replaced.
+            return shortfall == null && hasUnpaidTransfer && isSuspended ? Reason.TRANSFERS_SUSPENDED : shortfall;
         }
         if (isSettledElsewhere(ticker)) {
             return Reason.NO_PAYOUT_ADDRESS;

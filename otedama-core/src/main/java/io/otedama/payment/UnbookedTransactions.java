@@ -3,7 +3,6 @@ package io.otedama.payment;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
-import io.otedama.payment.PaymentLedger.MinerScripts;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.WalletSend;
@@ -78,6 +77,7 @@ final class UnbookedTransactions {
         checkpointCandidates.clear();
         isRestored = ledger.isUnreconciled();
         List<WalletSend> sends = new ArrayList<>(context.wallet().sentSince(this::isCheckpoint));
+        lostPayments.onListed(sends);
         listed = sends.stream().map(WalletSend::txid).collect(Collectors.toSet());
         journaled.retainAll(listed);
         missing.retainAll(listed);
@@ -112,12 +112,24 @@ final class UnbookedTransactions {
         return sends;
     }
 
+    /** Stands for the comparison at startup in a ledger without miners, which cannot have lost a payment. */
+    void skipComparison() {
+        lostPayments.onListed(List.of());
+    }
+
+    /** See {@link LostPayments#isFromBeforeStartup}. */
+    boolean isFromBeforeStartup(WalletSend send) {
+        return lostPayments.isFromBeforeStartup(send);
+    }
+
     private boolean isWithdrawal(WalletSend send, MinerScripts miners) {
         return paysNoMiner(send, miners) && (!isRestored || send.outputs().isEmpty());
     }
 
     private static boolean paysNoMiner(WalletSend send, MinerScripts miners) {
-        return !send.payeesUnknown() && miners.paid(send.outputs()).isEmpty();
+        return !send.payeesUnknown()
+                && send.outputs().stream()
+                        .allMatch(output -> miners.owners(output).isEmpty());
     }
 
     /** Records some of the sends as withdrawals and removes them from the list. */
@@ -181,7 +193,7 @@ final class UnbookedTransactions {
         List<PaymentOutput> rest = new ArrayList<>();
         for (PaymentOutput output : send.outputs()) {
             long remaining = output.amount();
-            for (int account : miners.accounts(output)) {
+            for (int account : miners.owners(output)) {
                 long part = Math.min(remaining, recorded.getOrDefault(account, 0L));
                 recorded.merge(account, -part, Math::addExact);
                 remaining -= part;
@@ -241,20 +253,23 @@ final class UnbookedTransactions {
         if (first.payeesUnknown()) {
             return "payouts are on hold: " + explainUnknownPayees(first);
         }
+        String accountAdvice = ledger.hasNamedAccounts()
+                ? ". Before you book, repeat any changes of payout addresses that this data directory lacks"
+                : "";
         if (isRestored) {
             return "payouts are on hold: this data directory was restored from a backup, and the wallet has sent "
                     + unrecorded.size() + " transaction(s) that the journal lacks, starting with " + first.txid()
                     + " at "
                     + Instant.ofEpochMilli(first.epochMillis())
                     + ". Run `payout ignore TXID` for each one that was your own withdrawal, then `payout book all` to"
-                    + " count the others as payments";
+                    + " count the others as payments" + accountAdvice;
         }
         return "payouts are on hold: the wallet has sent " + unrecorded.size()
                 + " transaction(s) to miners that the journal lacks in whole or in part, starting with " + first.txid()
                 + " at " + Instant.ofEpochMilli(first.epochMillis())
                 + ". This data directory may be an older copy, a `payout paid` may have been incomplete, or"
                 + " another program may use the wallet. Run `payout book` to count them as payments, or"
-                + " `payout ignore` if they were not payouts of this pool";
+                + " `payout ignore` if they were not payouts of this pool" + accountAdvice;
     }
 
     /** Returns a message that explains why a send with unknown payees cannot be recorded, and what to do instead. */

@@ -68,11 +68,11 @@ final class Withdrawals {
         return older;
     }
 
-    private List<WalletSend> olderThanTheirPayees(List<WalletSend> sends, PaymentLedger.MinerScripts miners) {
+    private List<WalletSend> olderThanTheirPayees(List<WalletSend> sends, MinerScripts miners) {
         Map<ByteBuffer, Integer> firstPayable = ledger.firstPayableHeights();
         return sends.stream()
                 .filter(send -> send.outputs().stream()
-                        .filter(output -> !miners.accounts(output).isEmpty())
+                        .filter(output -> !miners.owners(output).isEmpty())
                         .allMatch(output ->
                                 send.height() < firstPayable.getOrDefault(ByteBuffer.wrap(output.script()), 0)))
                 .toList();

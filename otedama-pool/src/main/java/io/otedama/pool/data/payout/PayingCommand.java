@@ -56,6 +56,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
 
     private @Nullable DemoDaemon demo;
     private CoinUnit unit = CoinUnit.BITCOIN;
+    private String ticker = "";
 
     @Override
     protected final String runningPoolRemedy() {
@@ -82,6 +83,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
         }
         options.policy(); // This reports invalid options before the journal is replayed.
         Network chain = selectedCoin.requireNetwork(journal, snapshots);
+        ticker = chain.rules().ticker();
         PaymentPolicy configuredPolicy = options.policy(location(), selectedCoin, chain);
         PaymentPolicy policy =
                 endpointOption == null ? DemoDaemon.withFastSchedule(configuredPolicy) : configuredPolicy;
@@ -111,6 +113,10 @@ abstract class PayingCommand extends StoppedPoolCommand {
     /** Returns the unit of the coin that is being paid. */
     protected final CoinUnit coinUnit() {
         return unit;
+    }
+
+    protected final String coinTicker() {
+        return ticker;
     }
 
     private static @Nullable String expand(String key, @Nullable String text, Problems problems) {

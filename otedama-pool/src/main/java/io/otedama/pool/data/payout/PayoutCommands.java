@@ -13,6 +13,7 @@ import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.data.ActionCommand;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -149,10 +150,21 @@ public final class PayoutCommands extends CommandGroup {
                 description = "The transaction id, or 'all' for every transaction that blocks payouts.")
         private String transaction = "";
 
+        @Option(
+                names = "--charge",
+                paramLabel = "ADDRESS=NAME[:AMOUNT]",
+                description =
+                        "The named account whose money an address received beyond its own balance, in coins. Repeat it for each address and account. Use the name pool:fee if the address earned the money itself, and others=pool:fee for all addresses that no account lists. Default: the only account that lists the address.")
+        private List<String> charges = new ArrayList<>();
+
         @Override
         protected int pay(PayoutRun run) {
             return await(
-                    run.bookSends(transactions(transaction)),
+                    run.bookSends(
+                            transactions(transaction),
+                            charges.stream()
+                                    .map(text -> ChargeOption.parse(text, coinTicker()))
+                                    .toList()),
                     "booked",
                     status -> resolvedTransaction(status, transaction));
         }

@@ -150,6 +150,9 @@ public final class RecordFields {
     private static void transfer(Map<String, Object> fields, TransferRecord transfer) {
         fields.put("account", transfer.account());
         fields.put("version", transfer.version());
+        if (transfer.isCharge()) {
+            fields.put("txid", transfer.txid().toString());
+        }
         fields.put(
                 "to",
                 transfer.amounts().entrySet().stream()
@@ -185,6 +188,9 @@ public final class RecordFields {
         fields.put("worker", worker.workerId());
         fields.put("name", worker.workerName());
         fields.put("account", worker.account());
+        if (worker.isRegistered()) {
+            fields.put("registered", true);
+        }
     }
 
     private static void job(Map<String, Object> fields, JobRecord job) {
@@ -297,6 +303,12 @@ public final class RecordFields {
         fields.put("to", correction.to());
         fields.put("reason", correction.reason());
         fields.put("additional", correction.isAdditional());
+        if (correction.isReturn()) {
+            fields.put("returnsTransfer", true);
+        }
+        if (!correction.reference().isEmpty()) {
+            fields.put("reference", correction.reference());
+        }
     }
 
     private static void reversal(Map<String, Object> fields, ReversalRecord reversal) {

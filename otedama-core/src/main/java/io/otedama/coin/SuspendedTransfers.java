@@ -1,0 +1,47 @@
+package io.otedama.coin;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.CoinUnit;
+import io.otedama.payment.Payables;
+import io.otedama.payment.PaymentPlanner;
+import io.otedama.payment.PayoutPlan.Skipped.Reason;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.ComponentHealth;
+import java.util.LongSummaryStatistics;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the accounts that are due while transfers are suspended after a restore. */
+public final class SuspendedTransfers {
+    public static final String CAUSE = "payouts to named accounts are suspended after a restore";
+    public static final String REMEDY =
+            "Repeat the account changes that the backup lacks, then resume with POST admin/accounts/resume.";
+
+    private SuspendedTransfers() {}
+
+    static boolean isSuspended(Accounting accounting) {
+        return accounting.transfers().isSuspended(accounting.restoreStatus());
+    }
+
+    /** Returns null unless transfers are suspended. Blocks on the ledger. */
+    static @Nullable ComponentHealth health(MinedCoin coin, BooksGate gate, long nowMillis) {
+        Payables payables =
+                gate.ask(accounting -> isSuspended(accounting) ? Payables.read(accounting, nowMillis) : null);
+        if (payables == null) {
+            return null;
+        }
+        PaymentPlanner planner = new PaymentPlanner(coin.payments(), coin.chain());
+        LongSummaryStatistics due = payables.accounts().stream()
+                .filter(payable ->
+                        payable.standing().isNamed() || payable.standing().hasUnpaidTransfer())
+                .filter(payable -> planner.skipReason(payable, nowMillis) == Reason.TRANSFERS_SUSPENDED)
+                .mapToLong(Payables.Payable::amount)
+                .summaryStatistics();
+        if (due.getCount() == 0) {
+            return ComponentHealth.up(NamedBalances.COMPONENT, CAUSE + "; none is due")
+                    .withRemedy(REMEDY);
+        }
+        String detail = CAUSE + "; " + CoinUnit.of(coin.chain()).format(due.getSum()) + " "
+                + coin.chain().rules().ticker() + " is due to " + due.getCount() + " account(s)";
+        return ComponentHealth.degraded(NamedBalances.COMPONENT, detail).because(CAUSE, REMEDY);
+    }
+}

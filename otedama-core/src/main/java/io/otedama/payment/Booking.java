@@ -1,0 +1,235 @@
+package io.otedama.payment;
+
+import io.otedama.accounting.Customers;
+import io.otedama.internal.Apportionment;
+import io.otedama.payment.Charges.Excess;
+import io.otedama.payment.PayoutPlan.Transfer;
+import io.otedama.spi.PaymentIntentRecord.Output;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.WalletSend;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Computes what one wallet transaction that the journal lacks takes from each account. What an address received is
+ * debited from its own balance first, then from the named accounts that are {@linkplain Charges charged} for it. The rest
+ * is an excess of those accounts, or of the address if none is charged. Amounts are in base units. Not thread-safe.
+ */
+final class Booking {
+    private final WalletSend send;
+    private final MinerScripts miners;
+    private final Map<Integer, Long> owed;
+    private final Map<List<Integer>, Long> feeShares = new HashMap<>();
+
+    /** The transfers that remain to be journaled, by named account and then by address. */
+    private final Map<Integer, Map<String, Long>> transfers = new TreeMap<>();
+
+    private final Map<Integer, Long> excess = new TreeMap<>();
+    private final Set<Integer> overpaid = new HashSet<>();
+
+    /**
+     * @param owed the payable balances when the transaction was made
+     * @param journaled the charges of an interrupted booking. They are taken back, so that the same command gives the
+     *     same result, and are not journaled again
+     */
+    Booking(WalletSend send, MinerScripts miners, Map<Integer, Long> owed, List<Transfer> journaled) {
+        this.send = send;
+        this.miners = miners;
+        this.owed = new HashMap<>(owed);
+        Set<List<Integer>> addresses = miners.paid(send.outputs()).keySet();
+        Map<String, Integer> byName = new HashMap<>();
+        addresses.forEach(spellings -> byName.put(miners.name(spellings.get(0)), spellings.get(0)));
+        for (Transfer charge : journaled) {
+            int source = Objects.requireNonNull(miners.named().get(charge.account()));
+            charge.amounts().forEach((name, amount) -> {
+                Integer address = byName.get(name);
+                if (address != null) {
+                    move(source, address, -Math.min(amount, owed.getOrDefault(address, 0L)));
+                }
+            });
+        }
+    }
+
+    private void move(int source, int address, long amount) {
+        owed.merge(source, -amount, Math::addExact);
+        owed.merge(address, amount, Math::addExact);
+        transfers
+                .computeIfAbsent(source, key -> new LinkedHashMap<>())
+                .merge(miners.name(address), amount, Math::addExact);
+    }
+
+    /** Works out each address's share of the fee. Call this before {@link #debit}. */
+    void shareFee(long fee, FeePayer payer) {
+        if (fee > 0) {
+            long[] parts = inferFeeShares(
+                    send.outputs().stream().mapToLong(PaymentOutput::amount).toArray(),
+                    send.outputs().stream()
+                            .mapToLong(output -> sum(owed, miners.accounts(output)))
+                            .toArray(),
+                    fee,
+                    payer);
+            for (int i = 0; i < parts.length; i++) {
+                feeShares.merge(miners.accounts(send.outputs().get(i)), parts[i], Math::addExact);
+            }
+        }
+    }
+
+    /**
+     * Returns the outputs of the payment. Call this once.
+     *
+     * @param mayBeLost whether a restore may have removed the transaction from the journal
+     * @throws PoolException if a charge is missing or wrong
+     */
+    List<Output> debit(Charges charges, boolean mayBeLost) {
+        Map<List<Integer>, Long> paid = miners.paid(send.outputs());
+        Map<List<Integer>, Excess> beyondBalance = beyondBalance(paid);
+        charges.requireComplete(send, beyondBalance.values(), miners, mayBeLost);
+        List<Output> outputs = new ArrayList<>();
+        paid.forEach((spellings, sent) -> {
+            Excess beyond = beyondBalance.get(spellings);
+            Map<Integer, Long> uncovered =
+                    beyond == null ? Map.of() : charge(spellings.get(0), charges.divide(beyond, miners));
+            long fee = feeShares.getOrDefault(spellings, 0L);
+            List<Output> debits = debit(spellings, sent, fee, owed);
+            outputs.addAll(debits);
+            if (debits.stream().anyMatch(output -> output.sent() > output.debited())) {
+                addExcess(
+                        spellings,
+                        sent + fee - debits.stream().mapToLong(Output::debited).sum(),
+                        uncovered);
+            }
+        });
+        return outputs;
+    }
+
+    private Map<List<Integer>, Excess> beyondBalance(Map<List<Integer>, Long> paid) {
+        Map<List<Integer>, Excess> beyond = new LinkedHashMap<>();
+        for (PaymentOutput output : send.outputs()) {
+            List<Integer> spellings = miners.accounts(output);
+            long shortfall = paid.getOrDefault(spellings, 0L) - sum(owed, spellings);
+            long amount = shortfall + feeShares.getOrDefault(spellings, 0L);
+            if (!spellings.isEmpty() && amount > 0) {
+                beyond.put(spellings, new Excess(output, amount, shortfall <= 0));
+            }
+        }
+        return beyond;
+    }
+
+    /** Moves the charged amounts to an address, and returns the parts that the named accounts' balances do not cover. */
+    private Map<Integer, Long> charge(int address, Map<Integer, Long> amounts) {
+        Map<Integer, Long> uncovered = new TreeMap<>();
+        amounts.forEach((source, amount) -> {
+            long covered = Math.min(amount, owed.getOrDefault(source, 0L));
+            move(source, address, covered);
+            if (covered < amount) {
+                uncovered.put(source, amount - covered);
+            }
+        });
+        return uncovered;
+    }
+
+    private void addExcess(List<Integer> spellings, long total, Map<Integer, Long> ofNamedAccounts) {
+        ofNamedAccounts.forEach((source, amount) -> excess.merge(source, amount, Math::addExact));
+        overpaid.addAll(ofNamedAccounts.keySet());
+        overpaid.addAll(spellings);
+        long own = total
+                - ofNamedAccounts.values().stream().mapToLong(Long::longValue).sum();
+        if (own > 0) {
+            excess.put(spellings.get(0), own);
+        }
+    }
+
+    /** Returns the transfers that must precede the payment. */
+    List<Transfer> transfers(Customers customers) {
+        List<Transfer> pending = new ArrayList<>();
+        transfers.forEach((source, amounts) -> {
+            amounts.values().removeIf(amount -> amount <= 0);
+            if (!amounts.isEmpty()) {
+                String name = miners.name(source);
+                pending.add(new Transfer(
+                        name, Objects.requireNonNull(customers.find(name)).version(), amounts));
+            }
+        });
+        return pending;
+    }
+
+    /** Returns what each account was paid beyond its balance, including its share of the fee. */
+    Map<Integer, Long> excess() {
+        return excess;
+    }
+
+    /** Returns the accounts whose older earnings would reduce the {@link #excess}. */
+    Set<Integer> overpaid() {
+        return overpaid;
+    }
+
+    /**
+     * Debits what an address received from the accounts of all its spellings. Any excess over their balances is
+     * attributed to the first.
+     *
+     * @param feeShare the address's share of the fee, which is also debited as far as the balance allows
+     */
+    private static List<Output> debit(List<Integer> spellings, long sent, long feeShare, Map<Integer, Long> owed) {
+        List<Output> outputs = new ArrayList<>();
+        long remaining = sent;
+        long remainingFee = feeShare;
+        for (int i = spellings.size() - 1; i >= 0 && remaining > 0; i--) {
+            long balance = owed.getOrDefault(spellings.get(i), 0L);
+            long part = i == 0 ? remaining : Math.min(remaining, balance);
+            long debited = Math.min(balance, part + remainingFee);
+            if (part > 0) {
+                outputs.add(new Output(spellings.get(i), debited, part));
+                remaining -= part;
+                remainingFee -= Math.max(0, debited - part);
+            }
+        }
+        return outputs;
+    }
+
+    static long sum(Map<Integer, Long> owed, List<Integer> spellings) {
+        return spellings.stream()
+                .mapToLong(account -> owed.getOrDefault(account, 0L))
+                .sum();
+    }
+
+    /**
+     * Infers each payee's share of the fee from the transaction alone. A run pays whole balances, so if each amount
+     * falls short by exactly its proportional share, the payees paid the fee. Otherwise the policy decides.
+     *
+     * @param sent base units of each output
+     * @param owed the balance of each output's account
+     * @return base units for each output
+     */
+    private static long[] inferFeeShares(long[] sent, long[] owed, long fee, FeePayer payer) {
+        long[] shortfalls = IntStream.range(0, sent.length)
+                .mapToLong(i -> owed[i] - sent[i])
+                .toArray();
+        long totalShortfall = Arrays.stream(shortfalls).sum();
+        // The pool pays for a fee bump, so the payees may have borne less than the whole fee.
+        boolean mayBeFee =
+                payer == FeePayer.OUTPUTS ? totalShortfall >= 0 && totalShortfall <= fee : totalShortfall == fee;
+        if (mayBeFee && Arrays.equals(shortfalls, Apportionment.divide(totalShortfall, owed))) {
+            return shortfalls;
+        }
+        if (payer == FeePayer.WALLET) {
+            return new long[sent.length];
+        }
+        // The fee was divided in proportion to the amounts before it was deducted.
+        long[] estimate = Apportionment.divide(fee, sent);
+        return Apportionment.divide(
+                fee,
+                IntStream.range(0, sent.length)
+                        .mapToLong(i -> sent[i] + estimate[i])
+                        .toArray());
+    }
+}

@@ -1,0 +1,111 @@
+package io.otedama.payment;
+
+import io.otedama.account.AddressChange;
+import io.otedama.account.Payout;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.accounting.Customers;
+import io.otedama.chain.Address;
+import io.otedama.chain.Network;
+import io.otedama.spi.PaymentOutput;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A snapshot of the ledger's miners that finds whom a transaction output may pay. */
+final class MinerScripts {
+    private final Network network;
+    private final Map<Integer, String> names;
+
+    /**
+     * One script has several accounts if miners used different encodings of its address and those accounts have not
+     * been merged yet.
+     */
+    private final Map<ByteBuffer, List<Integer>> byScript = new HashMap<>();
+
+    private final Map<String, List<Integer>> byPayoutAddress = new HashMap<>();
+    private final Map<String, Integer> named = new HashMap<>();
+
+    /** @param names the miners' account names by number, in order */
+    MinerScripts(Network network, Map<Integer, String> names, Customers customers) {
+        this.network = network;
+        this.names = names;
+        names.forEach((account, name) -> {
+            RegisteredAccount customer = customers.find(name);
+            if (customer == null || customer.isAddress()) {
+                addAddress(account, PaymentPlanner.script(name, network));
+            } else {
+                named.put(name, account);
+                payoutAddresses(customer, network.rules().ticker())
+                        .forEach(address -> byPayoutAddress
+                                .computeIfAbsent(address, key -> new ArrayList<>())
+                                .add(account));
+            }
+        });
+    }
+
+    private void addAddress(int account, byte[] script) {
+        if (script.length > 0) {
+            byScript.computeIfAbsent(ByteBuffer.wrap(script), key -> new ArrayList<>())
+                    .add(account);
+        }
+    }
+
+    /** Returns the addresses that an account lists for a coin, and those that its last change replaced. */
+    static Set<String> payoutAddresses(RegisteredAccount account, String ticker) {
+        AddressChange change = account.addressChanges().get(ticker.toUpperCase(Locale.ROOT));
+        return Stream.concat(
+                        account.settings().payout(ticker).payTo().stream(),
+                        change == null ? Stream.empty() : change.previous().stream())
+                .map(Payout.Part::address)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the accounts of the address that an output pays; empty if it has none. */
+    List<Integer> accounts(PaymentOutput output) {
+        return byScript.getOrDefault(ByteBuffer.wrap(output.script()), List.of());
+    }
+
+    /** Returns the named accounts that have the output's address among their {@link #payoutAddresses}. */
+    List<Integer> listing(PaymentOutput output) {
+        return named.isEmpty() ? List.of() : byPayoutAddress.getOrDefault(address(output), List.of());
+    }
+
+    /** Returns the accounts whose balances an output may pay: those of its address, then those that list it. */
+    List<Integer> owners(PaymentOutput output) {
+        return Stream.concat(accounts(output).stream(), listing(output).stream())
+                .toList();
+    }
+
+    /** Returns the canonical address that an output pays; empty if it has none. */
+    String address(PaymentOutput output) {
+        return Address.ofScript(output.script(), network)
+                .map(Address::canonical)
+                .orElse("");
+    }
+
+    /** Returns the base units that these outputs pay to miners, keyed by the accounts of each address. */
+    Map<List<Integer>, Long> paid(List<PaymentOutput> outputs) {
+        Map<List<Integer>, Long> paid = new LinkedHashMap<>();
+        outputs.forEach(output -> paid.merge(accounts(output), output.amount(), Math::addExact));
+        paid.remove(List.of());
+        return paid;
+    }
+
+    String name(int account) {
+        return Objects.requireNonNull(names.get(account));
+    }
+
+    /** Returns the numbers of the named accounts, by name. */
+    Map<String, Integer> named() {
+        return Collections.unmodifiableMap(named);
+    }
+}

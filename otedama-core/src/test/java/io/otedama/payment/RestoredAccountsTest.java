@@ -1,0 +1,485 @@
+package io.otedama.payment;
+
+import static io.otedama.payment.NamedAccounts.DELAY;
+import static io.otedama.payment.NamedAccounts.address;
+import static io.otedama.payment.NamedAccounts.split;
+import static io.otedama.payment.NamedAccounts.to;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.Reversal;
+import io.otedama.account.Account;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
+import io.otedama.chain.ShareTarget;
+import io.otedama.error.JournalException;
+import io.otedama.operator.ReversalAction;
+import io.otedama.operator.SettlementAction;
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.TransferRecord;
+import io.otedama.spi.WorkerRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nobody is paid twice after a restore, although a named account's addresses may have changed since the backup. */
+@Timeout(60)
+class RestoredAccountsTest {
+    private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY.withDust(546));
+    private final NamedAccounts accounts = new NamedAccounts(rig);
+
+    @BeforeEach
+    void start() throws Exception {
+        rig.wallet.reportsHeights = true;
+        rig.bootWithNewestRules();
+    }
+
+    @AfterEach
+    void close() {
+        try (rig) {
+            accounts.assertReplays();
+        }
+    }
+
+    private long backup;
+
+    private void backUp() {
+        backup = rig.journal.durableSequence();
+        rig.clock.advance(Duration.ofMinutes(1));
+    }
+
+    /** Restores the backup, and journals the restore as a start of the pool does. */
+    private void restore() throws Exception {
+        rig.clock.advance(Duration.ofMinutes(1));
+        rig.restoreBackup(backup);
+        rig.bootWithNewestRules();
+        rig.publish(PaymentNoteRecord.restored(rig.clock.epochMillis()));
+    }
+
+    private void book(Charge... charges) {
+        assertThat(rig.runCommand(run -> run.bookSends(List.of(), List.of(charges)))
+                        .state())
+                .isEqualTo(State.IDLE);
+    }
+
+    private void resumeAndPay() {
+        accounts.resume();
+        rig.clock.advance(DELAY);
+        accounts.pay();
+    }
+
+    private void assertReceived(long... amounts) {
+        assertThat(IntStream.rangeClosed(1, amounts.length)
+                        .mapToLong(rig::received)
+                        .toArray())
+                .isEqualTo(amounts);
+    }
+
+    private void payAliceAtANewAddress() throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit("alice", 50_000);
+        backUp();
+        accounts.payTo("alice", to(2));
+        rig.clock.advance(DELAY);
+        accounts.pay();
+        assertReceived(0, 50_000);
+    }
+
+    @Test
+    void aPaymentToAChangedAddressNeedsACharge() throws Exception {
+        payAliceAtANewAddress();
+        restore();
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+        assertThatThrownBy(this::book)
+                .hasMessageContaining("--charge")
+                .hasMessageContaining(address(2) + " received 0.00050000");
+        book(new Charge(address(2), "alice"));
+        resumeAndPay();
+
+        assertReceived(0, 50_000);
+        rig.assertSettled(2);
+    }
+
+    @Test
+    void aChangeThatIsRepeatedFirstNeedsNoCharge() throws Exception {
+        payAliceAtANewAddress();
+        restore();
+        accounts.payTo("alice", to(2));
+        book();
+        resumeAndPay();
+
+        assertReceived(0, 50_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCopyThatIsNotMarkedAsRestoredHoldsPayoutsToo(boolean walletKnowsOrigins) throws Exception {
+        rig.wallet.reportsOrigins = walletKnowsOrigins;
+        payAliceAtANewAddress();
+        rig.restoreCopy(backup);
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+        book(new Charge(address(2), "alice"));
+        accounts.pay();
+
+        assertReceived(0, 50_000);
+    }
+
+    @Test
+    void aWithdrawalHoldsPayoutsOnlyIfItIsFirstSeenAtStartup() throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit("alice", 50_000);
+        rig.round();
+        rig.sendExternally(8, 1_000);
+        accounts.pay();
+        rig.reboot();
+        accounts.pay();
+
+        Hash256 unseen = rig.sendExternally(9, 1_000);
+        rig.reboot();
+        assertThat(rig.round().state()).isEqualTo(State.HELD);
+        assertThat(rig.runCommand(run -> run.ignoreSends(List.of(unseen), "mine"))
+                        .state())
+                .isEqualTo(State.IDLE);
+        accounts.pay();
+    }
+
+    @Test
+    void aManualPaymentToAPayoutAddressIsNoWithdrawal() throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit("alice", 50_000);
+        rig.round();
+        rig.sendExternally(1, 20_000);
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+        book();
+        accounts.pay();
+
+        assertReceived(50_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(FeePayer.class)
+    void unchangedAddressesAreChargedToTheirAccount(FeePayer feePayer) throws Exception {
+        rig.policy = rig.policy.withFeePayer(feePayer);
+        rig.reboot();
+        accounts.payTo("alice", split(1, 9_000, 2));
+        rig.credit("alice", 50_000);
+        rig.credit(1, 3_000);
+        rig.credit(3, 20_000);
+        backUp();
+        accounts.pay();
+        restore();
+        book();
+        resumeAndPay();
+
+        assertThat(rig.wallet.transactions()).hasSize(1);
+        assertThat(accounts.payable("alice")).isZero();
+        rig.assertSettled(3);
+    }
+
+    private void payASharedAddress() throws Exception {
+        accounts.payTo("alice", to(1));
+        accounts.payTo("bob", to(1));
+        rig.credit("alice", 50_000);
+        rig.credit("bob", 30_000);
+        backUp();
+        accounts.pay();
+        restore();
+    }
+
+    @Test
+    void aSharedAddressNeedsAChargeForEachAccount() throws Exception {
+        payASharedAddress();
+
+        assertThatThrownBy(this::book).hasMessageContaining("alice, bob");
+        assertThatThrownBy(() -> book(new Charge(Charge.OTHERS, Charge.POOL))).hasMessageContaining("--charge");
+        assertThatThrownBy(() -> book(new Charge(address(1), "carol")))
+                .hasMessageContaining("carol is not a named account");
+        assertThatThrownBy(() -> book(new Charge(address(7), "alice"))).hasMessageContaining("pays " + address(7));
+        assertThatThrownBy(() -> book(new Charge(address(1), "alice"), new Charge(address(1), "bob")))
+                .hasMessageContaining("without an amount");
+        assertThatThrownBy(() -> book(new Charge(address(1), "alice", 50_000L)))
+                .hasMessageContaining("add up to 0.00050000");
+        assertThatThrownBy(() -> book(new Charge(address(1), "alice", 80_001L), new Charge(address(1), "bob")))
+                .hasMessageContaining("add up to 0.00080001");
+        assertThat(accounts.payable("alice")).isEqualTo(50_000);
+
+        book(new Charge(address(1), "alice", 50_000L), new Charge(address(1), "bob"));
+        resumeAndPay();
+
+        assertReceived(80_000);
+        rig.assertSettled(1);
+    }
+
+    @Test
+    void anInterruptedBookingCanBeRepeated() throws Exception {
+        payASharedAddress();
+        Charge[] charges = {new Charge(address(1), "alice", 50_000L), new Charge(address(1), "bob", 30_000L)};
+        AtomicInteger transfers = new AtomicInteger();
+        rig.payThrough(record -> record.type() == RecordType.TRANSFER && transfers.incrementAndGet() > 1
+                ? CompletableFuture.failedFuture(new JournalException("the disk is full"))
+                : rig.pipeline.publish(record));
+        assertThatThrownBy(() -> book(charges)).hasMessageContaining("Repeat the same command");
+        assertThat(accounts.payable("alice")).isZero();
+
+        book(charges);
+        resumeAndPay();
+
+        assertReceived(80_000);
+        rig.assertSettled(1);
+    }
+
+    @Test
+    void aMinerWhoJoinedAfterTheBackupIsChargedToThePool() throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit("alice", 50_000);
+        backUp();
+        rig.credit(2, 20_000);
+        accounts.pay();
+        restore();
+        book(new Charge(Charge.OTHERS, Charge.POOL));
+        rig.credit(2, 20_000);
+        resumeAndPay();
+
+        assertReceived(50_000, 20_000);
+    }
+
+    @Test
+    void earningsSinceTheRestoreStayOwedAndRepeatedCreditsAreOffset() throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit("alice", 50_000);
+        backUp();
+        rig.credit("alice", 20_000);
+        accounts.pay();
+        restore();
+        rig.publish(new CorrectionRecord()
+                .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 15_000, "pool:fee", "alice", "new")
+                .asAdditional());
+        book();
+        assertThat(accounts.payable("alice")).isEqualTo(15_000);
+
+        rig.credit("alice", 20_000);
+        resumeAndPay();
+
+        assertReceived(85_000);
+    }
+
+    private void block(BlockRecord.Status status) throws Exception {
+        rig.publish(new BlockRecord()
+                .encode(
+                        PayoutRig.bytes(),
+                        rig.clock.epochMillis(),
+                        status,
+                        1,
+                        Sha256d.of(new byte[] {42}),
+                        1,
+                        1,
+                        1,
+                        PayoutRig.SUBSIDY,
+                        0));
+    }
+
+    /** Lets alice find a block under a proportional scheme. */
+    private void findBlock() throws Exception {
+        rig.publish(new ConfigRecord().encodeKeeping(PayoutRig.bytes(), rig.clock.epochMillis(), "prop", "", 0, 0, ""));
+        accounts.payTo("alice", to(1));
+        rig.publish(new WorkerRecord().encode(PayoutRig.bytes(), rig.clock.epochMillis(), 1, "alice", "alice"));
+        rig.job(1);
+        rig.publish(new ShareRecord()
+                .encode(
+                        PayoutRig.bytes(),
+                        rig.clock.epochMillis(),
+                        1,
+                        1,
+                        0,
+                        new byte[Hash256.BYTES],
+                        ShareTarget.of(Difficulty.ONE, 1),
+                        PayoutRig.BITS));
+        block(BlockRecord.Status.FOUND);
+        block(BlockRecord.Status.IN_CHAIN);
+        rig.wallet.mine(2);
+    }
+
+    @Test
+    void aBlockThatIsImmatureInTheBackupMustMatureFirst() throws Exception {
+        findBlock();
+        backUp();
+        block(BlockRecord.Status.MATURE);
+        accounts.pay();
+        restore();
+
+        assertThatThrownBy(this::book).hasMessageContaining("not mature");
+        block(BlockRecord.Status.MATURE);
+        book();
+        resumeAndPay();
+
+        assertReceived(PayoutRig.SUBSIDY);
+    }
+
+    @Test
+    void aBlockThatIsAnOrphanInTheBackupIsNotPaidAgainWhenItReturns() throws Exception {
+        findBlock();
+        block(BlockRecord.Status.ORPHANED);
+        backUp();
+        block(BlockRecord.Status.IN_CHAIN);
+        block(BlockRecord.Status.MATURE);
+        accounts.pay();
+        restore();
+        book();
+        block(BlockRecord.Status.IN_CHAIN);
+        block(BlockRecord.Status.MATURE);
+        resumeAndPay();
+
+        assertReceived(PayoutRig.SUBSIDY);
+    }
+
+    @Test
+    void theReversalOfALostBlockCountsTransferredMoneyAsPaid() throws Exception {
+        findBlock();
+        block(BlockRecord.Status.MATURE);
+        accounts.hold(address(1), true);
+        accounts.pay();
+        rig.credit("alice", 7_000);
+        block(BlockRecord.Status.LOST);
+
+        accounts.apply(new ReversalAction(new Reversal(Sha256d.of(new byte[] {42}), "lost")));
+
+        assertThat(accounts.payable("alice")).isEqualTo(7_000);
+        assertThat(accounts.payable(address(1))).isEqualTo(PayoutRig.SUBSIDY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBackupThatPredatesTheAccount(boolean adoptsABalance) throws Exception {
+        rig.credit(adoptsABalance ? "alice" : "pool:reserve", 50_000);
+        backUp();
+        for (int attempt = 1; attempt <= 2; attempt++) {
+            accounts.payTo("alice", to(1));
+            if (!adoptsABalance) {
+                rig.credit("alice", 50_000);
+            }
+            resumeAndPay();
+            assertReceived(50_000);
+            if (attempt == 1) {
+                restore();
+                book();
+            }
+        }
+        assertThat(accounts.payable("alice")).isZero();
+    }
+
+    @Test
+    void aBackupThatPredatesThePayoutAddressCannotBeSettledBeforeTheBooking() throws Exception {
+        accounts.put(Account.named("alice"));
+        rig.credit("alice", 50_000);
+        backUp();
+        accounts.payTo("alice", to(1));
+        resumeAndPay();
+        restore();
+
+        assertThatThrownBy(() -> accounts.apply(new SettlementAction("alice", 50_000)))
+                .hasMessageContaining("payout book");
+        book(new Charge(address(1), "alice"));
+
+        assertThat(accounts.payable("alice")).isZero();
+    }
+
+    @Test
+    void settlementsThatAreRepeatedReorderedOrRestoredBookEachUnitOnce() throws Exception {
+        accounts.put(Account.named("bob"));
+        rig.credit("bob", 50_000);
+        assertThat(settle(10_000)).isEqualTo(10_000);
+        backUp();
+        assertThat(List.of(settle(30_000), settle(20_000), settle(30_000))).containsExactly(20_000L, 0L, 0L);
+        assertThatThrownBy(() -> settle(50_001)).hasMessageContaining("at most 50000");
+        restore();
+        rig.round();
+
+        assertThat(List.of(settle(10_000), settle(30_000), settle(30_000))).containsExactly(0L, 20_000L, 0L);
+        assertThat(accounts.payable("bob")).isEqualTo(20_000);
+    }
+
+    private long settle(long total) {
+        return accounts.apply(new SettlementAction("bob", total)).amount();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void transfersWaitForTheOperatorWhetherOrNotThePoolHasStarted(boolean hasStarted) throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit("alice", 50_000);
+        rig.credit(2, 20_000);
+        backUp();
+        if (hasStarted) {
+            restore();
+        } else {
+            rig.restoreBackup(backup);
+        }
+        accounts.pay();
+        rig.reboot();
+        accounts.pay();
+
+        assertReceived(0, 20_000);
+        assertThat(rig.run.status().reason()).contains("account resume");
+
+        resumeAndPay();
+        assertReceived(50_000, 20_000);
+    }
+
+    @Test
+    void resumingAStoppedPoolIsNotUndoneByItsStart() throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit("alice", 50_000);
+        backUp();
+        rig.restoreBackup(backup);
+        accounts.resume();
+
+        assertThat(rig.<Boolean>query(accounting -> accounting.restoreStatus().needsNote()))
+                .isFalse();
+        assertThat(rig.<Boolean>query(accounting -> accounting.restoreStatus().isUnreconciled()))
+                .isTrue();
+        accounts.pay();
+        assertReceived(50_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTransferThatIsUnpaidInTheBackupIsPaidOnceAndNotBeforeTheResumption(boolean wasPaid) throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit("alice", 50_000);
+        rig.publish(TransferRecord.of(rig.clock.epochMillis(), "alice", 1, Map.of(address(1), 50_000L)));
+        rig.credit("alice", 5_000);
+        backUp();
+        if (wasPaid) {
+            accounts.pay();
+        }
+        restore();
+        book();
+        accounts.pay();
+        assertReceived(wasPaid ? 50_000 : 0);
+        resumeAndPay();
+
+        assertReceived(50_000);
+        assertThat(accounts.payable("alice")).isEqualTo(5_000);
+    }
+}
