@@ -24,7 +24,12 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
     @Override
     public CorrectionReport apply(CoinLedger ledger) {
         CorrectionReport plan = preview(ledger);
-        long sequence = ledger.write(record(plan, ledger));
+        if (plan.repeated()) {
+            return plan;
+        }
+        CorrectionRecord record = record(plan, ledger);
+        String reference = correction.reference();
+        long sequence = ledger.write(reference == null ? record : record.withReference(reference));
         if (plan.alreadyPaid() > 0) {
             LOG.warn(
                     "{} of the correction in favour of {} went to pool:fee, because payments booked after a restore"

@@ -5,6 +5,7 @@ import io.otedama.CorrectionReport;
 import io.otedama.CorrectionReport.Side;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.CorrectionReferences;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
@@ -12,7 +13,6 @@ import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.payout.PayoutBook;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -42,13 +42,20 @@ final class CorrectionRules {
             JournalFormat.require(accounting.tracksRestores(), "additional credits");
         }
         String target = target(correction.to());
+        if (correction.reference() != null) {
+            JournalFormat.require(accounting.supportsAccounts(), "references of corrections");
+            CorrectionReferences.Use earlier = accounting.correctionReferences().find(correction.reference());
+            if (earlier != null) {
+                return repeated(correction, target, earlier);
+            }
+        }
         int from = source(correction.from(), target);
         if (isReturn(correction.from(), target)) {
             return checkReturn(correction, from);
         }
         checkPayments(from, correction.from());
-        PayoutBook scheme = accounting.book();
-        long earned = from == AccountTable.RESERVE && scheme != null ? scheme.unsettled() : 0;
+
+        long earned = from == AccountTable.RESERVE ? accounting.schemes().unsettled() : 0;
         long owed = owed(from) - earned;
         long amount = correction.amount() == null ? owed : correction.amount();
         int to = accounting.accounts().find(target);
@@ -72,6 +79,31 @@ final class CorrectionRules {
                 amount,
                 0,
                 alreadyPaid);
+    }
+
+    private CorrectionReport repeated(Correction correction, String target, CorrectionReferences.Use earlier) {
+        Side from = unchanged(earlier.from());
+        Side to = unchanged(earlier.to());
+        boolean isSame = isAccount(correction.from(), earlier.from())
+                && isAccount(target, earlier.to())
+                && (correction.amount() == null || correction.amount() == earlier.amount());
+        if (!isSame) {
+            throw new ConfigurationException(
+                    "reference",
+                    "was already used to move " + earlier.amount() + " base units from " + from.account() + " to "
+                            + to.account(),
+                    "Give each correction a reference of its own");
+        }
+        return new CorrectionReport(from, to, earlier.amount(), earlier.sequence(), 0, true);
+    }
+
+    private boolean isAccount(String name, int account) {
+        return accounting.ledger().owner(accounting.accounts().find(name))
+                == accounting.ledger().owner(account);
+    }
+
+    private Side unchanged(int account) {
+        return new Side(accounting.accounts().name(account), owed(account), owed(account), immature(account));
     }
 
     /** Returns whether a correction between these accounts can only be the return of a transfer. */

@@ -42,7 +42,9 @@ public record SettlementAction(String account, long total) implements OperatorAc
         if (plan.amount() == 0) {
             return plan;
         }
-        requireSettleable(customer, ticker, ledger.clock().epochMillis());
+        if (!mayRepeatLostSettlement(ledger, customer, ticker)) {
+            requireSettleable(customer, ticker, ledger.clock().epochMillis());
+        }
         requireReconciled(ledger, ticker);
         if (plan.payable() < 0) {
             throw new PoolException("a total of " + total + " settles " + plan.amount() + " more base units, but "
@@ -59,6 +61,15 @@ public record SettlementAction(String account, long total) implements OperatorAc
         long amount = Math.max(0, total - settled);
         long payable = accounting.ledger().balance(number, Bucket.PAYABLE);
         return new Settlement(account, ticker, amount, settled + amount, payable - amount);
+    }
+
+    /**
+     * A restored backup may lack a settlement from before the account had payout addresses. It can be repeated safely while
+     * transfers are suspended, and would be paid again afterwards.
+     */
+    private static boolean mayRepeatLostSettlement(CoinLedger ledger, RegisteredAccount customer, String ticker) {
+        return !customer.settings().payout(ticker).payTo().isEmpty()
+                && ledger.gate().ask(accounting -> accounting.transfers().isSuspended(accounting.restoreStatus()));
     }
 
     /** A restored backup may lack both a payout address and the payment that went to it. */

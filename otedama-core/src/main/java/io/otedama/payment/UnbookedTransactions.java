@@ -277,7 +277,8 @@ final class UnbookedTransactions {
         return "the wallet sent transaction " + send.txid() + " at " + Instant.ofEpochMilli(send.epochMillis())
                 + ", which the journal lacks, and has no record of whom it paid. If it paid miners,"
                 + " repeat any corrections that a restore has lost, and book their amounts with `payout paid "
-                + send.txid() + "`, up to the balances that `payout plan` shows. Then, or if it paid none, run `payout"
+                + send.txid()
+                + "`, up to the balances that `payout plan` shows, and under the name of a named account. Then, or if it paid none, run `payout"
                 + " ignore " + send.txid() + "`";
     }
 

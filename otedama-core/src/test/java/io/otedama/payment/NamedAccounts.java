@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.AccountPayout;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
@@ -9,6 +10,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.ledger.Bucket;
+import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AccountScope;
 import io.otedama.operator.CoinLedger;
 import io.otedama.operator.OperatorAction;
@@ -44,7 +46,7 @@ final class NamedAccounts {
         return Payout.to(address(first), basisPoints).and(address(second), Payout.WHOLE - basisPoints);
     }
 
-    private OperatorLedger ledger() {
+    private OperatorLedger ledger(boolean isRunning) {
         AccountScope scope = new AccountScope(
                 List.of(new AccountScope.Coin(Network.BITCOIN_REGTEST, rig.pipeline, true, Set.of())), DELAY);
         return new OperatorLedger(new CoinLedger(
@@ -52,12 +54,16 @@ final class NamedAccounts {
                 rig.pipeline,
                 new OfflineReplay(rig.journal, null),
                 rig.clock,
-                null,
+                isRunning ? rig.run : null,
                 () -> scope));
     }
 
     <R> R apply(OperatorAction<R> action) {
-        return ledger().apply(action);
+        return ledger(false).apply(action);
+    }
+
+    AccountPayout payout(String name) {
+        return ledger(true).preview(new AccountPayoutQuery(name));
     }
 
     Account get(String name) {

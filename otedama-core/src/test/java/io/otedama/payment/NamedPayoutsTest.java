@@ -8,6 +8,7 @@ import static io.otedama.payment.NamedAccounts.to;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.AccountPayout;
 import io.otedama.Correction;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
@@ -149,6 +150,10 @@ class NamedPayoutsTest {
 
         assertThat(rig.received(1)).isEqualTo(20_000);
         assertThat(reasonFor("alice")).isEqualTo(Reason.SCHEDULE);
+        long midnight = Schedule.DAILY.nextMillis(rig.clock.epochMillis());
+        assertThat(accounts.payout("alice"))
+                .isEqualTo(new AccountPayout(
+                        "alice", 0, 30_000, 0, 0, 20_000, 0, Map.of(), 10_000L, Reason.SCHEDULE, midnight));
         assertHealthy();
 
         accounts.pay();

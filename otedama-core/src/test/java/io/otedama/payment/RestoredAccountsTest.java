@@ -11,6 +11,7 @@ import io.otedama.Reversal;
 import io.otedama.account.Account;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.ShareTarget;
 import io.otedama.error.JournalException;
@@ -417,6 +418,38 @@ class RestoredAccountsTest {
 
         assertThat(List.of(settle(10_000), settle(30_000), settle(30_000))).containsExactly(0L, 20_000L, 0L);
         assertThat(accounts.payable("bob")).isEqualTo(20_000);
+    }
+
+    @Test
+    void aLostSettlementCanBeRepeatedUntilTransfersResume() throws Exception {
+        accounts.put(Account.named("bob"));
+        rig.credit("bob", 50_000);
+        backUp();
+        settle(30_000);
+        restore();
+        accounts.payTo("bob", to(1));
+        rig.round();
+
+        assertThat(settle(30_000)).isEqualTo(30_000);
+        accounts.resume();
+        assertThatThrownBy(() -> settle(30_001)).hasMessageContaining("has payout addresses");
+        resumeAndPay();
+        assertReceived(20_000);
+    }
+
+    @Test
+    void aPaymentWithUnknownPayeesIsBookedUnderTheName() throws Exception {
+        payAliceAtANewAddress();
+        Hash256 txid = rig.wallet.transactions().get(0).txid();
+        rig.wallet.payeesUnknown.add(txid);
+        restore();
+
+        assertThat(rig.round().reason()).contains("under the name");
+        new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock).book(txid, Map.of("alice", 50_000L));
+        rig.runCommand(run -> run.ignoreSends(List.of(txid), "booked by hand"));
+        resumeAndPay();
+
+        assertReceived(0, 50_000);
     }
 
     private long settle(long total) {

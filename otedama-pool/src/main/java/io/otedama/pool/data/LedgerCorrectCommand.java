@@ -26,15 +26,16 @@ public final class LedgerCorrectCommand extends BookingCommand<CorrectionReport>
             names = "--from",
             paramLabel = "ACCOUNT",
             required = true,
-            description = "The account to debit: pool:reserve, another of the pool's own accounts, or an account that"
-                    + " cannot be paid.")
+            description =
+                    "The account to debit: pool:reserve, another of the pool's own accounts, a named account that is on hold, an account that cannot be paid, or an address whose unpaid transfer is returned.")
     private String from = "";
 
     @Option(
             names = "--to",
             paramLabel = "ACCOUNT",
             required = true,
-            description = "The account to credit: a miner's address, or one of the pool's own accounts.")
+            description =
+                    "The account to credit: a miner's address, a named account, or one of the pool's own accounts.")
     private String to = "";
 
     @Option(
@@ -43,6 +44,12 @@ public final class LedgerCorrectCommand extends BookingCommand<CorrectionReport>
             paramLabel = "N",
             description = "Amount in base units. Default: the whole transferable balance.")
     private @Nullable Long amount;
+
+    @Option(
+            names = "--reference",
+            paramLabel = "TEXT",
+            description = "A key of your own. Repeating a correction with the same key moves nothing.")
+    private @Nullable String reference;
 
     @Mixin
     private final AdditionalOption additional = new AdditionalOption();
@@ -53,7 +60,7 @@ public final class LedgerCorrectCommand extends BookingCommand<CorrectionReport>
 
     @Override
     protected OperatorAction<CorrectionReport> action(Network chain) {
-        return new CorrectionAction(new Correction(from, to, amount, reason(), additional.isSet()));
+        return new CorrectionAction(new Correction(from, to, amount, reason(), additional.isSet(), reference));
     }
 
     @Override
@@ -69,6 +76,9 @@ public final class LedgerCorrectCommand extends BookingCommand<CorrectionReport>
         output().table(table);
         output().printResult("correction: amount=" + report.amount() + " record="
                 + (report.record() == 0 ? "none" : report.record()) + " alreadyPaid=" + report.alreadyPaid());
+        if (report.repeated()) {
+            output().printMessage("nothing was moved: record " + report.record() + " has the same reference");
+        }
         AlreadyPaidText.print(output(), report.alreadyPaid(), unit);
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +34,9 @@ final class PaymentTable {
             Pattern.compile("([^\\s=,;]+=[\\d.]+\\s++){1,1000}+[^\\s=,;]+=[\\d.]+");
 
     /** Matches the end of a {@code payout plan} line for an account that is not to be paid. */
-    private static final Pattern EXCLUDED_BY_PLAN = Pattern.compile(Arrays.stream(Reason.values())
-            .map(PayoutPlanCommand::reason)
+    private static final Pattern EXCLUDED_BY_PLAN = Pattern.compile(Stream.concat(
+                    Arrays.stream(Reason.values()).map(PayoutPlanCommand::reason),
+                    Stream.of(PayoutPlanCommand.TRANSFERRED))
             .collect(Collectors.joining("|", "\\d[\\s,;\"]+(", ")[\\s,;\"]*$")));
 
     private final WrittenAmounts amounts;

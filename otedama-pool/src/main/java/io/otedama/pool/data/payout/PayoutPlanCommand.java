@@ -29,6 +29,9 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
     static final String UNCHECKED_COINBASES = "the data directory was restored from a backup, and later coinbases may"
             + " already have paid these balances. Run the pool until it has checked the chain, then try again";
 
+    /** The state of a named account whose balance is also in the rows of its addresses. */
+    static final String TRANSFERRED = "to be transferred";
+
     @Mixin
     private final PayoutOptions options = new PayoutOptions();
 
@@ -40,10 +43,11 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         }
         Network chain = coin().network(ledger).orElse(null);
         PaymentPolicy policy = chain == null ? options.policy() : options.policy(location(), coin(), chain);
-        long rejectedSinceMillis = PoolClock.system().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis();
+        long now = PoolClock.system().epochMillis();
+        long rejectedSinceMillis = now - PaymentPlanner.REFUSED_REST.toMillis();
         PayoutPlan plan = chain == null
                 ? new PayoutPlan(List.of(), List.of())
-                : new PaymentPlanner(policy, chain).plan(ledger.owed(), ledger.refusedPayees(rejectedSinceMillis));
+                : new PaymentPlanner(policy, chain).plan(ledger.payables(rejectedSinceMillis), now);
         List<Row> rows = rows(plan);
         if (isJson()) {
             output().json(new Report(
@@ -52,13 +56,20 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
                     policy.threshold(),
                     plan.batches().size(),
                     plan.total(),
-                    rows));
+                    rows,
+                    plan.transfers().stream().map(TransferRow::of).toList()));
             return ExitCode.OK;
         }
         CoinUnit coinUnit = coinUnit(ledger);
         TextTable table = new TextTable("account", ">payable", "now");
+        plan.transfers()
+                .forEach(transfer -> table.row(transfer.account(), coinUnit.format(transfer.total()), TRANSFERRED));
         rows.forEach(row -> table.row(row.address, coinUnit.format(row.payable), row.paid ? "to be paid" : row.reason));
         output().table(table);
+        plan.transfers()
+                .forEach(transfer -> transfer.amounts()
+                        .forEach((address, amount) -> output().note("# " + transfer.account() + " transfers "
+                                + coinUnit.format(amount) + " to " + address)));
         long pending = ledger.payments().stream()
                 .mapToLong(PayoutStatusCommand::debited)
                 .sum();
@@ -69,7 +80,26 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
     }
 
     private record Report(
-            String unit, long sequence, long threshold, int transactions, long total, List<Row> accounts) {}
+            String unit,
+            long sequence,
+            long threshold,
+            int transactions,
+            long total,
+            List<Row> accounts,
+            List<TransferRow> transfers) {}
+
+    private record TransferRow(String account, long amount, List<Part> to) {
+        private record Part(String address, long amount) {}
+
+        static TransferRow of(PayoutPlan.Transfer transfer) {
+            return new TransferRow(
+                    transfer.account(),
+                    transfer.total(),
+                    transfer.amounts().entrySet().stream()
+                            .map(part -> new Part(part.getKey(), part.getValue()))
+                            .toList());
+        }
+    }
 
     @JsonPropertyOrder({"address", "payable", "paid-now"})
     private record Row(
