@@ -1,5 +1,7 @@
 package io.otedama.accounting;
 
+import io.otedama.account.Account;
+import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
@@ -7,6 +9,7 @@ import io.otedama.chain.Target;
 import io.otedama.chain.Work;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.AccountRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
@@ -28,6 +31,7 @@ import io.otedama.testkit.PlainJob;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,10 +96,13 @@ final class AccountingRig {
 
     void append(RecordView record) {
         millis++;
+        long entries = accounting.ledger().entries();
         journal.append(record);
         cursor.next();
         accounting.apply(cursor.record());
-        accounting.ledger().checkInvariant();
+        if (accounting.ledger().entries() != entries) { // The check is a pass over all accounts.
+            accounting.ledger().checkInvariant();
+        }
     }
 
     /** Journals a job on a new tip. */
@@ -108,6 +115,43 @@ final class AccountingRig {
         subsidy = subsidyUnits;
         PlainJob job = new PlainJob(jobs, hash(-jobs), networkBits);
         append(new JobRecord().encode(bytes, millis, job, subsidyUnits, subsidyUnits, 0));
+    }
+
+    /**
+     * Journals a job with transaction fees, and returns its number.
+     *
+     * @param tip identifies the block that the job builds on
+     */
+    long job(long tip, int networkBits, long subsidyUnits, long fees) {
+        jobs++;
+        bits = networkBits;
+        subsidy = subsidyUnits;
+        PlainJob job = new PlainJob(jobs, hash(Integer.MIN_VALUE - tip), networkBits);
+        append(new JobRecord().encode(bytes, millis, job, subsidyUnits + fees, subsidyUnits, 0));
+        return jobs;
+    }
+
+    /** Journals a share on any earlier job. */
+    void shareOn(long job, int jobBits, String miner, BigInteger work) {
+        ShareTarget target = new ShareTarget(Difficulty.ONE, Target.MAX, Work.of(work));
+        append(new ShareRecord()
+                .encode(bytes, millis, job, worker(miner), 0, new byte[Hash256.BYTES], target, jobBits));
+    }
+
+    void advance(Duration time) {
+        millis += time.toMillis();
+    }
+
+    /** Journals the next version of a registered account. */
+    void register(Account settings, boolean isAddress) {
+        RegisteredAccount stored = accounting.customers().find(settings.name());
+        Account next = settings.withVersion(stored == null ? 1 : stored.version() + 1);
+        append(AccountRecord.of(millis, new RegisteredAccount(next, isAddress, Map.of(), "")));
+    }
+
+    /** Journals a named account with its own fee. */
+    void fee(String name, int basisPoints) {
+        register(Account.named(name).withFee(basisPoints), false);
     }
 
     /** Journals payout terms as did the older versions that discarded unpaid work. */

@@ -2,10 +2,14 @@ package io.otedama.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.account.Account;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.job.CoinbaseRoom;
+import io.otedama.ledger.Bucket;
 import io.otedama.payout.NetworkBits;
+import io.otedama.spi.BlockRecord.Status;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +48,31 @@ class CoinbaseClaimsTest {
         return claims.pay(fitting(claims, outputs), available).stream()
                 .map(p -> p.address() + " " + p.share() + "+" + p.carried())
                 .toList();
+    }
+
+    @Test
+    void registeredNameIsCreditedInsteadOfPaid() {
+        addDebt("B", 50_000);
+        rig.register(Account.named("B"), false);
+        assertThat(pay(claims(), 9, VALUE)).containsExactly("A 600000+0", "C 190000+0", "D 10000+0");
+        assertThat(CoinbaseClaims.debts(rig.accounting).claims()).isEmpty();
+
+        rig.split(1, VALUE, Map.of("A", 600_000L, "C", 190_000L, "D", 10_000L));
+        rig.block(Status.MATURE, AccountingRig.hash(1), "A", VALUE, 1);
+        assertThat(rig.balance("B", Bucket.PAYABLE)).isEqualTo(250_000);
+        assertThat(rig.balance("B", Bucket.PAID)).isZero();
+    }
+
+    @Test
+    void heldAddressGetsItsShareButNotItsOlderBalance() {
+        addDebt("C", 20_000);
+        addDebt("idle", 30_000);
+        rig.register(Account.named("C").withHeld(true), true);
+        rig.register(Account.named("idle").withHeld(true), true);
+        assertThat(pay(claims(), 9, 2 * VALUE)).containsExactly("A 600000+0", "B 200000+0", "C 190000+0", "D 10000+0");
+
+        rig.register(Account.named("C"), true);
+        assertThat(pay(claims(), 9, 2 * VALUE)).contains("C 190000+20000");
     }
 
     @Test

@@ -20,8 +20,9 @@ class ShareAllocationIT extends ShareAllocationContract {
                 arguments(1, "solo"),
                 arguments(1, "prop"),
                 arguments(1, "pplns:window=0.01"),
-                arguments(3, "tides:window=0.01"));
-        return all.limit(SeededRandom.rounds(3, 7));
+                arguments(3, "tides:window=0.01"),
+                arguments(1, "fpps:reserve=2000000000000000"));
+        return all.limit(SeededRandom.rounds(3, 8));
     }
 
     @Override
