@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.engine.RunningCoin;
 import io.otedama.ledger.Bucket;
+import io.otedama.ledger.LedgerPosition;
 import io.otedama.operator.CorrectionAction;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.payment.PayoutRun;
@@ -68,6 +69,16 @@ public final class PoolCoin {
     /** Returns the query interface for this coin's blocks, credits and payments; empty if it has no store. */
     public Optional<PoolQuery> query() {
         return coin.query();
+    }
+
+    /**
+     * Opens a feed of every change to this coin's balances. Close it before you close the pool.
+     *
+     * @param after the last position that you saved, or {@link LedgerPosition#START}
+     * @throws io.otedama.error.FeedPositionException if the feed cannot resume there
+     */
+    public LedgerFeed ledgerFeed(LedgerPosition after) {
+        return LedgerFeed.open(this, after);
     }
 
     /**

@@ -316,17 +316,15 @@ public record PoolConfig(
 
     private void checkAccounts(ConfigChecks checks) {
         checks.addAll(accounts.problems());
-        if (accounts.logins().acceptsNames() && payout != null && paysFinderInCoinbase(payout)) {
+        if (accounts.logins().acceptsNames()
+                && payout != null
+                && payout.problems().isEmpty()
+                && payout.paysFinderInCoinbase()) {
             checks.add(
                     "payout",
                     "pays the finder in the coinbase, which cannot pay the named accounts that accounts.logins accepts",
                     "Pay from the wallet instead, as with " + payout.scheme() + ":direct=no");
         }
-    }
-
-    private static boolean paysFinderInCoinbase(PayoutTerms terms) {
-        return terms.problems().isEmpty()
-                && new PayoutTerms(terms.scheme(), terms.parameters(), 0, 0, "").paysFinderInFull();
     }
 
     private boolean needsAddress(boolean hasWallet) {

@@ -24,7 +24,8 @@ public record AccountSetup(List<Coin> coins, Duration addressDelay) {
         }
     }
 
-    static AccountSetup unconfigured(Network chain) {
+    /** Returns the setup for an action that changes no account, and so needs no settings. */
+    public static AccountSetup unconfigured(Network chain) {
         return new AccountSetup(
                 List.of(Coin.unconfigured(chain)), AccountPolicy.defaults().addressDelay());
     }

@@ -62,7 +62,8 @@ public final class BlockStatements {
                         weight,
                         owed,
                         direct,
-                        carried));
+                        carried,
+                        explanation.ownFee(account)));
             }
         }
         return new BlockStatement(

@@ -5,7 +5,6 @@ import io.otedama.accounting.Accounting;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
-import io.otedama.payout.PayoutBook;
 import io.otedama.spi.WithdrawalRecord;
 
 /** Records the operator's withdrawal from the pool's wallet. */
@@ -27,8 +26,8 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
         JournalFormat.require(accounting.takesReversals(), "withdrawals");
         int account = accounting.accounts().find(withdrawal.account());
         long balance = accounting.ledger().balance(account, Bucket.PAYABLE);
-        PayoutBook scheme = accounting.book();
-        long available = balance - (account == AccountTable.RESERVE && scheme != null ? scheme.unsettled() : 0);
+        long available = balance
+                - (account == AccountTable.RESERVE ? accounting.schemes().unsettled() : 0);
         if (withdrawal.amount() > available) {
             throw new PoolException("cannot withdraw " + withdrawal.amount() + " base units from "
                     + withdrawal.account() + ": only " + Math.max(0, available) + " are available. Immature rewards and"

@@ -32,6 +32,7 @@ import io.otedama.pool.data.LedgerWithdrawCommand;
 import io.otedama.pool.data.LedgerWriteOffCommand;
 import io.otedama.pool.data.RestoreCommand;
 import io.otedama.pool.data.StoreRebuildCommand;
+import io.otedama.pool.data.account.AccountCommands;
 import io.otedama.pool.data.payout.PaidAmounts;
 import io.otedama.pool.data.payout.PayoutCommands;
 import io.otedama.pool.demo.DemoCommand;
@@ -226,6 +227,7 @@ public final class PoolMain extends CommandGroup {
                 RestoreCommand.class,
                 Journal.class,
                 Ledger.class,
+                AccountCommands.class,
                 PayoutCommands.class,
                 Store.class,
                 GuardCommands.class,

@@ -1,6 +1,7 @@
 package io.otedama.pool.check;
 
 import io.otedama.chain.Network;
+import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.error.ConfigurationException;
 import io.otedama.p2p.Federation;
 import io.otedama.pipeline.HashTrial;
@@ -64,6 +65,7 @@ public final class PoolCheck {
 
             contactPeers(settings.federation(), network);
             journalCheck.check(network).ifPresent(change -> output.printResult("check: payout: " + change));
+            PayoutSchemeChange.declaredJobsNotice(settings.payout()).ifPresent(output::printMessage);
             Stream.concat(hints.list().stream(), portsInUse.list().stream())
                     .forEach(hint -> output.printMessage(hint.toString()));
             if (problems.isEmpty()) {

@@ -2,15 +2,18 @@ package io.otedama.pool.data;
 
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
+import io.otedama.offline.AccountSetup;
 import io.otedama.offline.StoredLedger;
 import io.otedama.operator.OperatorAction;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.request.RequestSender;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalReader;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
@@ -35,35 +38,61 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
     /** Returns the path of the equivalent HTTP route, below {@code /api/v1/admin/}. */
     protected abstract String route();
 
+    /** Returns the HTTP method of that route. */
+    protected String method() {
+        return "POST";
+    }
+
+    /** Returns the chain of the ledger that runs the action. By default it is the selected coin's. */
+    protected Network ledgerChain(JournalSource journal, LedgerStore snapshots) {
+        return coin.chain(journal, snapshots);
+    }
+
+    /** Returns the settings that a stopped pool's accounts are checked against. Most actions need none. */
+    protected AccountSetup accountSetup(JournalSource journal, LedgerStore snapshots) {
+        return AccountSetup.unconfigured(ledgerChain(journal, snapshots));
+    }
+
     @Override
     protected int run() {
         Path journal = DataDirectory.existingJournal(data());
-        return isInUse() ? sendToPool(journal) : super.run();
+        if (!isInUse()) {
+            return super.run();
+        }
+        if (!askPool(false)) {
+            throw new JournalException("journal " + journal + " is in use: " + runningPoolRemedy());
+        }
+        return ExitCode.OK;
     }
 
-    private int sendToPool(Path directory) {
+    /** Has the running pool apply or preview the action, and prints its report. Returns false if no pool took it. */
+    protected final boolean askPool(boolean isPreview) {
         Network chain;
+        Network ledger;
         try (LedgerStore snapshots = snapshots();
-                JournalReader journal = JournalReader.open(directory)) {
+                JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()))) {
             chain = coin.chain(journal, snapshots);
+            ledger = ledgerChain(journal, snapshots);
         }
-        R report = new RequestSender(data())
-                .send(chain, action(chain), reportType)
-                .orElseThrow(() -> new JournalException("journal " + directory + " is in use: " + runningPoolRemedy()));
-        print(report, chain);
-        return ExitCode.OK;
+        RequestSender pool = new RequestSender(data());
+        Optional<R> report = isPreview
+                ? pool.preview(ledger, action(chain), reportType)
+                : pool.send(ledger, action(chain), reportType);
+        report.ifPresent(received -> print(received, chain));
+        return report.isPresent();
     }
 
     @Override
     protected final String runningPoolRemedy() {
         return "no pool took the request, and nothing was written. If the pool is starting or busy, repeat the command."
-                + " In a cluster, run it on the leader's host. Or use POST /api/v1/admin/" + route();
+                + " In a cluster, run it on the leader's host. Or use " + method() + " /api/v1/admin/" + route();
     }
 
     @Override
     protected final int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
         Network chain = coin.chain(journal, snapshots);
-        print(new StoredLedger(chain, snapshots, progress, output()::note).apply(journal, action(chain)), chain);
+        StoredLedger ledger = new StoredLedger(ledgerChain(journal, snapshots), snapshots, progress, output()::note);
+        print(ledger.apply(journal, action(chain), accountSetup(journal, snapshots)), chain);
         return ExitCode.OK;
     }
 
@@ -72,8 +101,9 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
         try (LedgerStore snapshots = snapshots();
                 JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()))) {
             Network chain = coin.chain(journal, snapshots);
-            StoredLedger ledger = new StoredLedger(chain, snapshots, progress(journal), output()::note);
-            print(ledger.preview(journal, action(chain)), chain);
+            StoredLedger ledger =
+                    new StoredLedger(ledgerChain(journal, snapshots), snapshots, progress(journal), output()::note);
+            print(ledger.preview(journal, action(chain), accountSetup(journal, snapshots)), chain);
             return ExitCode.OK;
         }
     }

@@ -61,6 +61,18 @@ public final class CoinOption {
                                 + ", or leave it out for the pool's own coin");
     }
 
+    /**
+     * Rejects the option, for a command that applies to all coins.
+     *
+     * @throws ConfigurationException if it is set
+     */
+    public void requireUnset() {
+        if (name != null) {
+            throw new ConfigurationException(
+                    COIN, "does not apply, because this command covers every coin", "Leave it out");
+        }
+    }
+
     /** Returns the selected coin's chain, for a command that writes to its ledger. */
     public Network chain(JournalSource journal, LedgerStore snapshots) {
         return find(journal, snapshots).requireNetwork(journal, snapshots);

@@ -89,5 +89,8 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
         output().printMessage("make sure that the original pool is no longer running, then start the pool on " + data
                 + ". It holds payouts until every wallet transaction that its ledger lacks is booked or"
                 + " ignored");
+        output().printMessage("transfers to the payout addresses of named accounts, if there are any, are suspended:"
+                + " the backup may list an address that was since replaced. Repeat the account changes that it lacks,"
+                + " then run 'account resume'");
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.pool.embed;
 
 import io.otedama.Accounts;
+import io.otedama.LedgerFeed;
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.PoolLauncher;
@@ -10,6 +11,7 @@ import io.otedama.ShareFeed;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
+import io.otedama.ledger.LedgerPosition;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.pool.PoolLife;
@@ -277,6 +279,17 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
             throw new IllegalStateException("The share feed needs a journal on disk. Set data");
         }
         return ShareFeed.open(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)), after);
+    }
+
+    /**
+     * Opens a feed of every change to the primary coin's balances; a merge-mined coin has {@link
+     * io.otedama.PoolCoin#ledgerFeed}. Close it before you close the pool.
+     *
+     * @param after the last position that you saved, or {@link LedgerPosition#START}
+     * @throws io.otedama.error.FeedPositionException if the feed cannot resume there
+     */
+    public LedgerFeed ledgerFeed(LedgerPosition after) {
+        return pool().coins().get(0).ledgerFeed(after);
     }
 
     /**

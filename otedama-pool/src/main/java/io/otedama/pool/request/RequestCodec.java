@@ -28,6 +28,9 @@ final class RequestCodec {
     /** Enough for the longest list that {@code payout paid} reads. */
     static final int MAX_BYTES = 32 * BoundedFile.MIB;
 
+    /** Precedes the name of an action to preview. An older pool takes that for an unknown action, and applies nothing. */
+    private static final String PREVIEW = "preview ";
+
     private static final ObjectMapper JSON = new ObjectMapper()
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .registerModule(asText(Hash256.class, Hash256::ofDisplay))
@@ -35,8 +38,16 @@ final class RequestCodec {
 
     private RequestCodec() {}
 
-    /** An action, and the name of the chain whose ledger it changes. */
-    record Request(String chain, OperatorAction<?> action) {}
+    /**
+     * An action, and the name of the chain whose ledger it changes.
+     *
+     * @param isPreview whether the pool only reports the effect that the action would have
+     */
+    record Request(String chain, OperatorAction<?> action, boolean isPreview) {
+        Request(String chain, OperatorAction<?> action) {
+            this(chain, action, false);
+        }
+    }
 
     private record RequestJson(String chain, String action, JsonNode arguments) {}
 
@@ -48,14 +59,16 @@ final class RequestCodec {
 
     static String encode(Request request) {
         OperatorAction<?> action = request.action();
-        return write(new RequestJson(request.chain(), action.getClass().getSimpleName(), JSON.valueToTree(action)));
+        String name = (request.isPreview() ? PREVIEW : "") + action.getClass().getSimpleName();
+        return write(new RequestJson(request.chain(), name, JSON.valueToTree(action)));
     }
 
     /** @throws IOException if the request is malformed or names an action that this version lacks */
     static Request decodeRequest(byte[] bytes) throws IOException {
         RequestJson json = JSON.readValue(bytes, RequestJson.class);
-        return new Request(
-                json.chain(), (OperatorAction<?>) JSON.treeToValue(json.arguments(), actionType(json.action())));
+        boolean isPreview = json.action().startsWith(PREVIEW);
+        Class<?> type = actionType(json.action().substring(isPreview ? PREVIEW.length() : 0));
+        return new Request(json.chain(), (OperatorAction<?>) JSON.treeToValue(json.arguments(), type), isPreview);
     }
 
     private static Class<?> actionType(String name) throws IOException {

@@ -120,6 +120,9 @@ public final class RequestInbox implements AutoCloseable {
                         () -> new PoolException(
                                 "the running pool does not mine " + request.chain()
                                         + ", and nothing was written. Stop the pool and repeat the command, or add the coin to 'merged' again"));
+        if (request.isPreview()) {
+            return coin.treasury().operatorLedger().preview(request.action());
+        }
         Object report = coin.treasury().operatorLedger().apply(request.action());
         LOG.info(
                 "Applied {} from a command to the {} ledger",

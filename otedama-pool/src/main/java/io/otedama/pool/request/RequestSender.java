@@ -45,11 +45,20 @@ public final class RequestSender {
      * @throws PoolException if the pool rejected the action, or if the outcome is unknown; the message says which
      */
     public <R> Optional<R> send(Network chain, OperatorAction<R> action, Class<R> reportType) {
+        return exchange(new Request(chain.name(), action), reportType);
+    }
+
+    /** Like {@link #send}, but the pool only reports the effect that the action would have. */
+    public <R> Optional<R> preview(Network chain, OperatorAction<R> action, Class<R> reportType) {
+        return exchange(new Request(chain.name(), action, true), reportType);
+    }
+
+    private <R> Optional<R> exchange(Request request, Class<R> reportType) {
         if (!Files.isDirectory(directory)) {
             return Optional.empty();
         }
         RequestFiles files = RequestFiles.create(directory);
-        submit(files, new Request(chain.name(), action));
+        submit(files, request);
         try {
             return awaitClaim(files) ? Optional.of(awaitResponse(files, reportType)) : Optional.empty();
         } catch (IOException e) {

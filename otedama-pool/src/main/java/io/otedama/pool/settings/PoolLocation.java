@@ -1,11 +1,13 @@
 package io.otedama.pool.settings;
 
 import io.otedama.OfflineCoin;
+import io.otedama.account.AccountPolicy;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.family.CoinFamilies;
 import io.otedama.node.CoreNode;
 import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.offline.AccountSetup;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.Problems;
@@ -15,11 +17,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IDefaultValueProvider;
@@ -174,6 +179,37 @@ public final class PoolLocation {
         NodeEndpoint endpoint = PayingWallet.endpoint("wallet", url, problems);
         problems.throwIfAny();
         return Objects.requireNonNull(endpoint);
+    }
+
+    /**
+     * Returns the settings against which the running pool checks a change to an account.
+     *
+     * @param chains the primary coin's chain, then those of the merge-mined coins that have a ledger
+     */
+    public AccountSetup accounts(List<Network> chains) {
+        return read(Map.of(), root -> {
+            AccountPolicy policy = root.section("accounts").record(AccountPolicy.defaults());
+            root.problems().addForNewKeys(policy.problems());
+            List<AccountSetup.Coin> coins = chains.stream()
+                    .map(chain -> sectionOf(chain.equals(chains.get(0)) ? OfflineCoin.OWN : OfflineCoin.of(chain), root)
+                            .map(section -> new AccountSetup.Coin(chain, section.has("wallet"), poolAddresses(section)))
+                            .orElseGet(() -> AccountSetup.Coin.unconfigured(chain)))
+                    .toList();
+            return new AccountSetup(coins, policy.addressDelay());
+        });
+    }
+
+    private static Set<String> poolAddresses(Section coin) {
+        Stream<String> earningsAddresses =
+                coin.sections("upstreams", "name", "Give each entry a name, indented").stream()
+                        .flatMap(upstream -> Stream.ofNullable(upstream.text("paysTo")));
+        return Stream.concat(Stream.ofNullable(coin.text("address")), earningsAddresses)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether a settings file is read, as opposed to only options and environment variables. */
+    public boolean hasFile() {
+        return file() != null;
     }
 
     /** Returns the passphrase that the settings have for a coin's wallet. */

@@ -14,12 +14,24 @@ import io.otedama.ReceiptStatement;
 import io.otedama.Reversal;
 import io.otedama.Withdrawal;
 import io.otedama.WriteOff;
+import io.otedama.account.Account;
+import io.otedama.account.AddressChange;
+import io.otedama.account.Payout;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.account.Schedule;
+import io.otedama.account.Settlement;
 import io.otedama.chain.Hash256;
+import io.otedama.operator.AccountEdit;
 import io.otedama.operator.AssignmentAction;
 import io.otedama.operator.CorrectionAction;
+import io.otedama.operator.EditAccountAction;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.OperatorAction;
+import io.otedama.operator.PutAccountsAction;
+import io.otedama.operator.ResumeTransfersAction;
 import io.otedama.operator.ReversalAction;
+import io.otedama.operator.SettlementAction;
+import io.otedama.operator.WatcherAction;
 import io.otedama.operator.WithdrawalAction;
 import io.otedama.operator.WriteOffAction;
 import io.otedama.pool.request.RequestCodec.Request;
@@ -27,6 +39,8 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +49,7 @@ class RequestCodecTest {
     private static final Hash256 HASH = Hash256.ofDisplay("1f".repeat(31) + "00");
     private static final LocalDate DAY = LocalDate.of(2026, 1, 31);
 
-    private static final Map<OperatorAction<?>, Object> REPORT_BY_ACTION = Map.of(
+    private static final Map<OperatorAction<?>, Object> LEDGER_SAMPLES = Map.of(
             new CorrectionAction(new Correction("pool:fee", "alice", null, "refund", true)),
             new CorrectionReport(
                     new CorrectionReport.Side("pool:fee", 9, 4, 1),
@@ -64,6 +78,53 @@ class RequestCodecTest {
             new WriteOff.Report("hub", 5, List.of(new EarningsReport.Day("2026-01-31", 5)), 7L),
             new HandPaymentAction(HASH, Map.of("alice", 5L, "bob", 1L << 60), 3),
             5L);
+
+    private static final Account ALICE = Account.named("alice")
+            .withVersion(3)
+            .withFee(350)
+            .withPayout("BTC", Payout.to("a", 9000).and("b", 1000).withThreshold(5))
+            .withSchedule(Schedule.WEEKLY)
+            .withHeld(true);
+
+    private static final RegisteredAccount STORED = new RegisteredAccount(
+            ALICE, false, Map.of("BTC", new AddressChange(Payout.to("c").payTo(), 7)), "hash");
+
+    private static final PutAccountsAction.Report PUT_REPORT =
+            new PutAccountsAction.Report(List.of(new PutAccountsAction.Result(STORED, true, List.of("BTC"))));
+
+    private static final Map<OperatorAction<?>, Object> ACCOUNT_SAMPLES = Map.of(
+            new PutAccountsAction(List.of(ALICE, Account.named("bob")), true),
+            PUT_REPORT,
+            new EditAccountAction(
+                    "alice",
+                    null,
+                    new AccountEdit(
+                            "BTC",
+                            new AccountEdit.OwnValue(null),
+                            List.of(),
+                            new AccountEdit.OwnValue(5L),
+                            null,
+                            true,
+                            null)),
+            PUT_REPORT,
+            new WatcherAction("alice", "hash"),
+            STORED,
+            new SettlementAction("alice", 9),
+            new Settlement("alice", "BTC", 4, 9, 1),
+            new ResumeTransfersAction(),
+            true);
+
+    private static final Map<OperatorAction<?>, Object> REPORT_BY_ACTION = Stream.of(LEDGER_SAMPLES, ACCOUNT_SAMPLES)
+            .flatMap(samples -> samples.entrySet().stream())
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+
+    @Test
+    void aPreviewStaysAPreview() throws IOException {
+        Request request = new Request("regtest", new ResumeTransfersAction(), true);
+
+        assertThat(RequestCodec.decodeRequest(RequestCodec.encode(request).getBytes(UTF_8)))
+                .isEqualTo(request);
+    }
 
     @Test
     void everyActionAndReportSurvivesTheRoundTrip() throws IOException {

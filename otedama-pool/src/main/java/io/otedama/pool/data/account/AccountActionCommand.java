@@ -1,0 +1,74 @@
+package io.otedama.pool.data.account;
+
+import io.otedama.OfflineCoin;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.offline.AccountSetup;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.data.ActionCommand;
+import io.otedama.pool.input.Problems;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerStore;
+import picocli.CommandLine.Option;
+
+/** The base of the commands that change accounts. An account spans all coins, so the primary coin's ledger runs them. */
+abstract class AccountActionCommand<R> extends ActionCommand<R> {
+    @Option(names = "--dry-run", description = "Shows the effect and changes nothing.")
+    private boolean dryRun;
+
+    AccountActionCommand(Class<R> reportType) {
+        super(reportType);
+    }
+
+    @Override
+    protected final int run() {
+        try {
+            if (!dryRun) {
+                return super.run();
+            }
+            // A running pool knows its settings, which this command may not have been given.
+            return isInUse() && askPool(true) ? ExitCode.OK : preview();
+        } catch (ConfigurationException e) {
+            boolean needsWallet =
+                    e.problems().stream().anyMatch(problem -> problem.problem().contains("needs a wallet"));
+            if (needsWallet && !isInUse() && !location().hasFile()) {
+                output().printMessage(
+                                "no settings file was read. If the pool has a wallet, name its file with --config");
+            }
+            throw Problems.renamed(e, AccountActionCommand::optionOf);
+        }
+    }
+
+    /** Translates the key of an invalid account field, such as {@code payouts.BTC.payTo[0].address}. */
+    private static String optionOf(String key) {
+        if (key.startsWith("payouts.") && key.endsWith(".threshold")) {
+            return "--threshold";
+        }
+        if (key.startsWith("payouts.")) {
+            return key.contains(".payTo") ? "--pay-to" : "--coin";
+        }
+        return switch (key) {
+            case "name" -> "NAME";
+            case "payTo" -> "--pay-to";
+            case "fee", "schedule", "closed", "total" -> "--" + key;
+            default -> key;
+        };
+    }
+
+    protected final boolean isDryRun() {
+        return dryRun;
+    }
+
+    @Override
+    protected Network ledgerChain(JournalSource journal, LedgerStore snapshots) {
+        return OfflineCoin.OWN.requireNetwork(journal, snapshots);
+    }
+
+    @Override
+    protected AccountSetup accountSetup(JournalSource journal, LedgerStore snapshots) {
+        return location()
+                .accounts(OfflineCoin.ofPool(journal, snapshots, undefinedChain -> {}).stream()
+                        .flatMap(mined -> mined.network(journal, snapshots).stream())
+                        .toList());
+    }
+}

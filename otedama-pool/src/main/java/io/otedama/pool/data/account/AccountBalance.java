@@ -1,0 +1,22 @@
+package io.otedama.pool.data.account;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.otedama.OfflineLedger;
+import io.otedama.OfflineLedger.Balance;
+import io.otedama.account.RegisteredAccount;
+
+/**
+ * An account with its balances in one coin, in base units, as in {@code ledger show}.
+ *
+ * @param payable includes pending payments
+ */
+record AccountBalance(@JsonUnwrapped AccountJson account, long immature, long payable, long paid) {
+    static AccountBalance of(RegisteredAccount account, OfflineLedger ledger, long nowMillis) {
+        Balance balance = ledger.balance(account.name()).orElseGet(() -> new Balance(account.name(), true, 0, 0, 0, 0));
+        return new AccountBalance(
+                AccountJson.of(account, nowMillis),
+                balance.immature(),
+                Math.addExact(balance.payable(), balance.paying()),
+                balance.paid());
+    }
+}

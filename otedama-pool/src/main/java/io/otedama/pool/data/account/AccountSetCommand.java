@@ -1,0 +1,38 @@
+package io.otedama.pool.data.account;
+
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.operator.EditAccountAction;
+import io.otedama.operator.OperatorAction;
+import io.otedama.operator.PutAccountsAction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The {@code account set} command. */
+@Command(
+        name = "set",
+        description = "Changes the given settings of an account, and keeps the others.",
+        footer = {
+            "",
+            "A change of --pay-to suspends the account's payouts in that coin for accounts.addressDelay. Setting the"
+                    + " previous addresses again ends the delay."
+        })
+final class AccountSetCommand extends AccountWriteCommand {
+    @Option(
+            names = "--if-version",
+            paramLabel = "N",
+            description = "Fails unless the account is at this version, so that a script overwrites no newer change.")
+    private @Nullable Long version;
+
+    @Override
+    protected OperatorAction<PutAccountsAction.Report> action(Network chain) {
+        if (options.isEmpty()) {
+            throw new ConfigurationException(
+                    "account set",
+                    "has nothing to change",
+                    "Give --fee, --pay-to, --threshold, --schedule, --held or --closed");
+        }
+        return new EditAccountAction(name, version, options.edit(chain));
+    }
+}

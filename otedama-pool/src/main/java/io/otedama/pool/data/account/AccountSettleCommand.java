@@ -1,0 +1,60 @@
+package io.otedama.pool.data.account;
+
+import io.otedama.account.Settlement;
+import io.otedama.chain.Network;
+import io.otedama.offline.AccountSetup;
+import io.otedama.operator.OperatorAction;
+import io.otedama.operator.SettlementAction;
+import io.otedama.pool.input.BaseUnits;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerStore;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code account settle} command, which runs on the ledger of the selected coin. */
+@Command(
+        name = "settle",
+        description = "Records that you have credited a named account in your own ledger. It sends no transaction.",
+        footer = {"", "The difference from the previous total moves from payable to paid, so it is safe to repeat."})
+final class AccountSettleCommand extends AccountActionCommand<Settlement> {
+    @Parameters(paramLabel = "NAME", description = "The account's name.")
+    private String name = "";
+
+    @Option(
+            names = "--total",
+            converter = BaseUnits.class,
+            paramLabel = "N",
+            required = true,
+            description = "The total ever settled for this account and coin, in base units.")
+    private long total;
+
+    AccountSettleCommand() {
+        super(Settlement.class);
+    }
+
+    @Override
+    protected Network ledgerChain(JournalSource journal, LedgerStore snapshots) {
+        return coin.chain(journal, snapshots);
+    }
+
+    @Override
+    protected AccountSetup accountSetup(JournalSource journal, LedgerStore snapshots) {
+        return AccountSetup.unconfigured(ledgerChain(journal, snapshots));
+    }
+
+    @Override
+    protected OperatorAction<Settlement> action(Network chain) {
+        return new SettlementAction(name, total);
+    }
+
+    @Override
+    protected void print(Settlement settlement, Network chain) {
+        report("settlement", settlement);
+    }
+
+    @Override
+    protected String route() {
+        return "accounts/NAME/settle";
+    }
+}

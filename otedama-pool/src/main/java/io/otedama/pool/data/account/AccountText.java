@@ -1,0 +1,70 @@
+package io.otedama.pool.data.account;
+
+import io.otedama.account.Account;
+import io.otedama.account.Payout;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.account.Schedule;
+import io.otedama.chain.CoinUnit;
+import io.otedama.pool.console.TextTable;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Formats an account's settings for people, in the notation of the options that set them. */
+final class AccountText {
+    private AccountText() {}
+
+    /** Returns a table with one row for each setting. */
+    static TextTable table(RegisteredAccount account, long nowMillis) {
+        Account settings = account.settings();
+        TextTable table = new TextTable("account", settings.name());
+        table.row("version", settings.version());
+        table.row("status", status(settings));
+        table.row("fee", fee(settings));
+        table.row("schedule", word(settings.schedule()));
+        table.row("watcher link", account.watcherHash().isEmpty() ? "no" : "yes");
+        new TreeMap<>(settings.payouts()).forEach((ticker, payout) -> {
+            if (!payout.payTo().isEmpty()) {
+                table.row(ticker + " pay to", addresses(payout.payTo()));
+            }
+            if (payout.threshold() != null) {
+                table.row(ticker + " threshold", CoinUnit.ofTicker(ticker).format(payout.threshold()));
+            }
+        });
+        new TreeMap<>(account.pendingChanges(nowMillis)).forEach((ticker, change) -> {
+            Instant end = Instant.ofEpochMilli(change.effectiveMillis()).truncatedTo(ChronoUnit.SECONDS);
+            table.row(ticker + " delayed until", end);
+            table.row(ticker + " previously", addresses(change.previous()));
+        });
+        return table;
+    }
+
+    static String status(Account account) {
+        return (account.closed() ? "closed" : "open") + (account.held() ? ", held" : "");
+    }
+
+    static String fee(Account account) {
+        return account.feeBasisPoints() == null ? "pool" : percent(account.feeBasisPoints());
+    }
+
+    static String word(Schedule schedule) {
+        return schedule.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    static String addresses(List<Payout.Part> parts) {
+        if (parts.size() <= 1) {
+            return parts.isEmpty() ? "none" : parts.get(0).address();
+        }
+        return parts.stream()
+                .map(part -> part.address() + "=" + percent(part.basisPoints()))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String percent(int basisPoints) {
+        return BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString() + "%";
+    }
+}
