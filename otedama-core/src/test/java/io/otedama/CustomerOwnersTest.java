@@ -3,6 +3,7 @@ package io.otedama;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.account.Account;
 import io.otedama.chain.Address;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
@@ -83,6 +84,27 @@ class CustomerOwnersTest {
         }
 
         assertThat(payees).contains(OTHER_SCRIPT);
+    }
+
+    @Test
+    void registeredNameHasAPartButNoOutputAlthoughItHasAScript() throws Exception {
+        start("tides");
+        pool.accounts().put(Account.named("alice")).join();
+        FakeMiner alice = logIn(Owner.of("alice", Hex.decode(SCRIPT)));
+
+        for (int job = 0; job < 4; job++) {
+            assertThat(payees(alice)).containsExactly(POOL_SCRIPT);
+        }
+        assertThat(pool.coins().get(0).forecast().accounts()).containsKey("alice");
+    }
+
+    @Test
+    void registeredNameCannotMineSoloInTheCoinbase() {
+        start("solo");
+        pool.accounts().put(Account.named("alice")).join();
+        owner = Owner.of("alice", Hex.decode(SCRIPT));
+
+        assertThat(new FakeMiner(frontEnd, "alice.rig", "x").session.refusal()).contains("log in with an address");
     }
 
     @Test
