@@ -8,6 +8,7 @@ import io.otedama.ledger.LedgerPosition.Mark;
 import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordView;
@@ -170,6 +171,10 @@ public final class FeedEntries implements PostingListener {
                 yield new RecordSubject(payment.txid().toString(), payment.paymentId(), "");
             }
             case TRANSFER -> new RecordSubject(((TransferRecord) new TransferRecord().wrap(record)).account(), 0, "");
+            case CORRECTION -> {
+                CorrectionRecord correction = (CorrectionRecord) new CorrectionRecord().wrap(record);
+                yield new RecordSubject(correction.reference(), 0, correction.reason());
+            }
             default -> RecordSubject.of(record, accounting);
         };
     }

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the query store's rows for payments that changed since the last batch. Not thread-safe. */
 public final class PaymentRows {
@@ -23,6 +25,7 @@ public final class PaymentRows {
     private final PaymentIntentRecord intent = new PaymentIntentRecord();
     private final PaymentStatusRecord status = new PaymentStatusRecord();
     private final Map<Long, StoredPayment> rows = new TreeMap<>();
+    private final Map<Long, Long> cancellations = new TreeMap<>();
 
     public PaymentRows(Accounting accounting) {
         this.accounting = accounting;
@@ -30,25 +33,40 @@ public final class PaymentRows {
 
     /** Applies a payment record to the ledger and collects the changed rows. */
     public void apply(RecordView record) {
+        // Look it up first, because the ledger drops a payment once it has ended.
+        Payment before = accounting.payments().find(paymentId(record));
+        accounting.apply(record);
+        collect(record, id -> before);
+    }
+
+    private long paymentId(RecordView record) {
+        return record.type() == RecordType.PAYMENT_INTENT
+                ? ((PaymentIntentRecord) intent.wrap(record)).paymentId()
+                : ((PaymentStatusRecord) status.wrap(record)).paymentId();
+    }
+
+    /**
+     * Collects the rows that a payment record has just changed in the ledger.
+     *
+     * @param openBefore returns the payment with an id as it was before the record; null if it was not open
+     */
+    public void collect(RecordView record, LongFunction<@Nullable Payment> openBefore) {
+        long id = paymentId(record);
+        Payment current = accounting.payments().find(id);
         if (record.type() == RecordType.PAYMENT_INTENT) {
-            accounting.apply(record);
-            if (accounting.isRefused(record.sequence())) {
-                return; // A rejected payment was never sent.
+            if (!accounting.isRefused(record.sequence())) { // A rejected payment was never sent.
+                Objects.requireNonNull(current, "the ledger does not contain the payment that was just created");
+                add(current, current.status() == null ? Status.INTENDED : Status.of(current.status()), intent.txid());
             }
-            intent.wrap(record);
-            Payment payment = Objects.requireNonNull(
-                    accounting.payments().find(intent.paymentId()),
-                    "the ledger does not contain the payment that was just created");
-            add(payment, payment.status() == null ? Status.INTENDED : Status.of(payment.status()), intent.txid());
             return;
         }
-        status.wrap(record);
-        // Look it up first, because the ledger drops a payment once it has ended.
-        Payment before = accounting.payments().find(status.paymentId());
-        accounting.apply(record);
-        Payment payment = before == null ? accounting.payments().find(status.paymentId()) : before;
+        Payment before = openBefore.apply(id);
+        Payment payment = before == null ? current : before;
         if (payment != null) {
             add(payment, Status.of(status.status()), status.txid());
+            if (status.status() == PaymentStatusRecord.Status.CANCELLED) {
+                cancellations.put(id, accounting.payments().lastId());
+            }
         }
     }
 
@@ -84,7 +102,13 @@ public final class PaymentRows {
         return List.copyOf(rows.values());
     }
 
+    /** See {@link io.otedama.spi.StoreBatch#cancellations()}. */
+    public Map<Long, Long> cancellations() {
+        return Map.copyOf(cancellations);
+    }
+
     public void clear() {
+        cancellations.clear();
         rows.clear();
     }
 }

@@ -88,32 +88,34 @@ public final class StoreProjection {
         storedAccountCount = accounting.accounts().size();
         blocks.clear();
         payments.clear();
-        entries.clear();
     }
 
     /** Applies a record; its rows go into the next batch. */
     public void apply(RecordView record) {
-        applyToLedger(record);
+        List<StoredEntry> caused = applyToLedger(record);
+        if (!caused.isEmpty()) { // Avoids an allocation for each share.
+            caused.forEach(this::addEntry);
+        }
         switch (record.type()) {
             case SHARE -> addWork(record);
             case WORKER -> addWorker(record);
             case ACCOUNT -> addCustomer(record);
-            case TRANSFER, CORRECTION -> transfers.addAll(TransferRows.of(record, accounting));
+            case TRANSFER, CORRECTION -> transfers.addAll(TransferRows.of(record, accounting, caused));
             default -> {}
         }
     }
 
-    private void applyToLedger(RecordView record) {
+    /** Returns the statement entries that the record caused. */
+    private List<StoredEntry> applyToLedger(RecordView record) {
         switch (record.type()) {
             case BLOCK -> blocks.apply(record);
             case PAYMENT_INTENT, PAYMENT_STATUS -> payments.apply(record);
             default -> accounting.apply(record);
         }
         rounds.apply(record);
-        if (record.type() != RecordType.SHARE) { // Shares cause no postings.
-            postings.take(record, accounting).forEach(this::addEntry);
-        }
         last.set(record);
+        // Shares cause no postings.
+        return record.type() == RecordType.SHARE ? List.of() : postings.take(record, accounting);
     }
 
     private void addEntry(StoredEntry entry) {
@@ -264,6 +266,7 @@ public final class StoreProjection {
                         .map(entry -> new StoredEntry(entry.getKey(), entry.getValue()))
                         .toList(),
                 transfers,
+                payments.cancellations(),
                 watcherHashes);
         batchStart = position;
         changedAccounts.clear();

@@ -10,7 +10,6 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StatementLine;
 import io.otedama.spi.StoredEntry;
-import io.otedama.spi.TransferLinks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +37,7 @@ public final class AccountStatements {
             }
             long balance = accounting.ledger().balance(id, Bucket.PAYABLE)
                     + accounting.ledger().balance(id, Bucket.PAYING);
-            List<StatementLine> since = TransferLinks.addTo(lines.list(), lines.transfers.links());
+            List<StatementLine> since = lines.transfers.addPartsTo(lines.list());
             return Optional.of(new Statement(
                     account,
                     fromMillis,
@@ -72,7 +71,7 @@ public final class AccountStatements {
                 firstSequence = record.sequence();
                 firstMillis = record.epochMillis();
             }
-            transfers.afterRecord(accounting, record);
+            transfers.afterRecord(accounting, record, entries);
             for (StoredEntry entry : entries) {
                 // zero amounts count too, so that an hour's share credits keep their first event, as in a query store
                 if (entry.event().epochMillis() >= fromMillis) {

@@ -13,11 +13,12 @@ public record StatementLine(EntryEvent event, long amount, List<Part> parts) {
      * What one payout address received of a transfer, in base units.
      *
      * @param amount greater than 0
+     * @param prepaid how much of it a payment from before a restore had already paid
      * @param returned how much of it a correction moved back before it was paid
      * @param paymentId the payment that includes it; 0 if none does
      * @param txid that payment's current transaction; empty if there is none
      */
-    public record Part(String address, long amount, long returned, long paymentId, String txid) {}
+    public record Part(String address, long amount, long prepaid, long returned, long paymentId, String txid) {}
 
     /** Copies the list. */
     public StatementLine {

@@ -21,6 +21,7 @@ import java.util.Map;
  * @param entries the statement entries, keyed by time, sequence and kind; amounts are <em>added</em> to those stored,
  *     and a stored event is kept
  * @param transfers the new transfers of named accounts
+ * @param cancellations for each newly cancelled payment, the id of the newest payment at that time
  * @param watcherHashes the hash of the current watcher secret of each changed named account; empty if it has none
  */
 public record StoreBatch(
@@ -35,6 +36,7 @@ public record StoreBatch(
         List<StoredWork> work,
         List<StoredEntry> entries,
         List<StoredTransfer> transfers,
+        Map<Long, Long> cancellations,
         Map<String, String> watcherHashes) {
     public StoreBatch {
         accounts = List.copyOf(accounts);
@@ -46,6 +48,7 @@ public record StoreBatch(
         work = List.copyOf(work);
         entries = List.copyOf(entries);
         transfers = List.copyOf(transfers);
+        cancellations = Map.copyOf(cancellations);
         watcherHashes = Map.copyOf(watcherHashes);
     }
 
@@ -61,7 +64,9 @@ public record StoreBatch(
             List<StoredRound> rounds,
             List<StoredWork> work,
             List<StoredEntry> entries) {
-        this(after, position, accounts, workers, blocks, credits, payments, rounds, work, entries, List.of(), Map.of());
+        this(
+                after, position, accounts, workers, blocks, credits, payments, rounds, work, entries, List.of(),
+                Map.of(), Map.of());
     }
 
     /** Creates a batch without statement entries. */

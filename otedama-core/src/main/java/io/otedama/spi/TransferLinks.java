@@ -1,34 +1,70 @@
 package io.otedama.spi;
 
 import io.otedama.annotation.Internal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** Adds to the statement of a named account where each transfer went, and which payment paid it. */
+/**
+ * Links the transfers of one named account to the payments that pay them. A transfer is paid by the next payment to its
+ * address or, if that is cancelled, by the next one after the cancellation. Not thread-safe.
+ */
 @Internal
 public final class TransferLinks {
-    /**
-     * A transfer and the first payment after it that pays its address.
-     *
-     * @param paymentId 0 if there is no such payment yet
-     * @param txid empty if there is no such payment yet
-     */
-    public record Link(StoredTransfer transfer, long paymentId, String txid) {}
+    private static final Comparator<StoredTransfer> NEWEST_FIRST =
+            Comparator.comparingLong(StoredTransfer::sequence).reversed().thenComparing(StoredTransfer::address);
 
-    private record Output(String address, long paymentId) {}
+    private final List<StoredTransfer> transfers = new ArrayList<>();
 
-    private TransferLinks() {}
+    /** By address and id. Each payment has only the output to that address. */
+    private final Map<String, NavigableMap<Long, StoredPayment>> payments = new HashMap<>();
 
-    /**
-     * Returns the lines with their {@linkplain StatementLine#parts() parts}.
-     *
-     * @param links of the account's transfers and returns, at least from the first of the lines on
-     */
-    public static List<StatementLine> addTo(List<StatementLine> lines, List<Link> links) {
-        Map<Long, List<StatementLine.Part>> parts = partsBySequence(links);
+    private final Map<Long, Long> cancellations = new HashMap<>();
+
+    /** The output that a transfer is part of; the id is 0 while it waits for a payment. */
+    private record Target(String address, long paymentId) {}
+
+    private record Link(
+            long sequence,
+            StatementLine.Part part,
+            @Nullable StoredPayment payment) {}
+
+    public TransferLinks() {}
+
+    /** Adds a transfer or a return. Add all from the first one of interest on, each before the payments after it. */
+    public void add(StoredTransfer transfer) {
+        transfers.add(transfer);
+        payments.putIfAbsent(transfer.address(), new TreeMap<>());
+    }
+
+    /** Adds or replaces a payment. Outputs to other addresses than those of the transfers are ignored. */
+    public void put(StoredPayment payment) {
+        for (StoredPayment.Output output : payment.outputs()) {
+            NavigableMap<Long, StoredPayment> ofAddress = payments.get(output.account());
+            if (ofAddress != null) {
+                ofAddress.put(payment.id(), withOutputs(payment, List.of(output)));
+            }
+        }
+    }
+
+    /** Adds one of the {@link StoreBatch#cancellations()}. */
+    public void cancel(long paymentId, long afterPayment) {
+        cancellations.put(paymentId, Math.max(paymentId, afterPayment));
+    }
+
+    /** Returns the lines of the account's statement with their {@linkplain StatementLine#parts() parts}. */
+    public List<StatementLine> addPartsTo(List<StatementLine> lines) {
+        Map<Long, List<StatementLine.Part>> parts = new HashMap<>();
+        for (Link link : links()) {
+            parts.computeIfAbsent(link.sequence, sequence -> new ArrayList<>()).add(link.part);
+        }
         return lines.stream()
                 .map(line -> line.event().kind() == EntryKind.TRANSFER
                         ? new StatementLine(
@@ -39,30 +75,86 @@ public final class TransferLinks {
                 .toList();
     }
 
-    /** A return undoes the newest earlier transfers that were waiting for the same payment. */
-    private static Map<Long, List<StatementLine.Part>> partsBySequence(List<Link> links) {
-        List<Link> newestFirst = new ArrayList<>(links);
-        newestFirst.sort(Comparator.comparingLong((Link link) -> -link.transfer.sequence())
-                .thenComparing(link -> link.transfer.address()));
-        Map<Output, Long> returns = new HashMap<>();
-        Map<Long, List<StatementLine.Part>> parts = new HashMap<>();
-        for (Link link : newestFirst) {
-            StoredTransfer transfer = link.transfer;
-            Output output = new Output(transfer.address(), link.paymentId);
-            long later = returns.getOrDefault(output, 0L);
-            returns.put(output, Math.max(0, later - transfer.amount()));
-            if (transfer.amount() > 0) {
-                long returned = Math.min(later, transfer.amount());
-                boolean isPaid = returned < transfer.amount();
-                parts.computeIfAbsent(transfer.sequence(), sequence -> new ArrayList<>())
-                        .add(new StatementLine.Part(
-                                transfer.address(),
-                                transfer.amount(),
-                                returned,
-                                isPaid ? link.paymentId : 0,
-                                isPaid ? link.txid : ""));
+    /** Returns a page of the account's payments, as {@link PoolQuery#payments(String, long, int)} describes. */
+    public List<StoredPayment> payments(long before, int limit) {
+        Map<Long, List<Link>> byPayment = new TreeMap<>(Comparator.reverseOrder());
+        for (Link link : links()) {
+            if (link.payment != null && link.payment.id() < before) {
+                byPayment
+                        .computeIfAbsent(link.payment.id(), id -> new ArrayList<>())
+                        .add(link);
             }
         }
-        return parts;
+        return byPayment.values().stream()
+                .limit(limit)
+                .map(TransferLinks::ownPartOfPayment)
+                .toList();
+    }
+
+    private static StoredPayment ownPartOfPayment(List<Link> links) {
+        Map<StoredPayment.Output, Long> amounts = new TreeMap<>(Comparator.comparing(StoredPayment.Output::account));
+        for (Link link : links) {
+            StatementLine.Part part = link.part;
+            amounts.merge(
+                    Objects.requireNonNull(link.payment).outputs().get(0),
+                    part.amount() - part.prepaid() - part.returned(),
+                    Math::addExact);
+        }
+        return withOutputs(
+                Objects.requireNonNull(links.get(0).payment),
+                amounts.entrySet().stream()
+                        .map(own -> ownPartOfOutput(own.getKey(), own.getValue()))
+                        .toList());
+    }
+
+    /** The output may also pay other customers and the address's own earnings, so its fee is divided by amount. */
+    private static StoredPayment.Output ownPartOfOutput(StoredPayment.Output output, long amount) {
+        long sent = BigInteger.valueOf(amount)
+                .multiply(BigInteger.valueOf(output.sent()))
+                .divide(BigInteger.valueOf(Math.max(amount, output.debited())))
+                .longValueExact();
+        return new StoredPayment.Output(output.account(), amount, Math.min(amount, sent));
+    }
+
+    private static StoredPayment withOutputs(StoredPayment payment, List<StoredPayment.Output> outputs) {
+        return new StoredPayment(
+                payment.id(), payment.decidedMillis(), payment.status(), payment.txid(), payment.fee(), outputs);
+    }
+
+    /** A return undoes the newest earlier transfers that were waiting for the same payment. */
+    private List<Link> links() {
+        Map<Target, Long> returns = new HashMap<>();
+        List<Link> links = new ArrayList<>();
+        for (StoredTransfer transfer : transfers.stream().sorted(NEWEST_FIRST).toList()) {
+            StoredPayment payment = paymentOf(transfer);
+            Target target = new Target(transfer.address(), payment == null ? 0 : payment.id());
+            long returnedLater = returns.getOrDefault(target, 0L);
+            long owed = transfer.amount() - transfer.prepaid();
+            returns.put(target, Math.max(0, returnedLater - owed));
+            if (transfer.amount() > 0) {
+                links.add(link(transfer, Math.min(returnedLater, owed), returnedLater < owed ? payment : null));
+            }
+        }
+        return links;
+    }
+
+    private static Link link(StoredTransfer transfer, long returned, @Nullable StoredPayment payment) {
+        StatementLine.Part part = new StatementLine.Part(
+                transfer.address(),
+                transfer.amount(),
+                transfer.prepaid(),
+                returned,
+                payment == null ? 0 : payment.id(),
+                payment == null ? "" : payment.txid().toString());
+        return new Link(transfer.sequence(), part, payment);
+    }
+
+    private @Nullable StoredPayment paymentOf(StoredTransfer transfer) {
+        NavigableMap<Long, StoredPayment> ofAddress = Objects.requireNonNull(payments.get(transfer.address()));
+        Long id = ofAddress.higherKey(transfer.afterPayment());
+        while (id != null && cancellations.containsKey(id)) {
+            id = ofAddress.higherKey(cancellations.get(id));
+        }
+        return id == null ? null : ofAddress.get(id);
     }
 }

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
 import io.otedama.error.StoreException;
+import io.otedama.spi.StatementLine.Part;
 import io.otedama.spi.StoredCredits.Credit;
 import io.otedama.spi.StoredPayment.Output;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -423,6 +426,157 @@ public abstract class QueryStoreContract {
                 .isInstanceOf(IllegalArgumentException.class);
         long tooLong = (PoolQuery.MAX_BUCKETS + 1) * StoredWork.BUCKET_MILLIS;
         assertThatThrownBy(() -> query().work("alice", 0, tooLong)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    /** Alice has 70 unpaid, after sending 90 and 10 to two addresses and being settled 30. */
+    private static StoreBatch customerBatch() {
+        return new StoreBatch(
+                position(0),
+                position(6),
+                List.of(
+                        new StoredAccount("alice", true, 0, 70, 0, 30, 100, true),
+                        new StoredAccount("first", true, 0, 90, 0, 0),
+                        new StoredAccount("second", true, 0, 10, 0, 0)),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(
+                        entry(2, EntryKind.BLOCK, Map.of("alice", 200L)),
+                        entry(3, EntryKind.SETTLEMENT, Map.of("alice", -30L)),
+                        entry(4, EntryKind.TRANSFER, Map.of("alice", -100L)),
+                        entry(4, EntryKind.TRANSFER_IN, Map.of("first", 90L, "second", 10L))),
+                List.of(
+                        new StoredTransfer(4, "alice", "first", 90, 0, 1),
+                        new StoredTransfer(4, "alice", "second", 10, 0, 1)),
+                Map.of(),
+                Map.of("alice", "old hash"));
+    }
+
+    private static StoredEntry entry(long sequence, EntryKind kind, Map<String, Long> amounts) {
+        return new StoredEntry(new EntryEvent(sequence * 1_000, sequence, kind, "", 0, ""), amounts);
+    }
+
+    private void applyNext(List<StoredPayment> payments, List<StoredTransfer> transfers, Map<String, String> watchers) {
+        long after = store.position().sequence();
+        long newestPayment = query().paymentTotals(PoolQuery.NEWEST, 1).stream()
+                .mapToLong(StoredPaymentTotal::id)
+                .sum();
+        store.apply(new StoreBatch(
+                position(after),
+                position(after + 1),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                payments,
+                List.of(),
+                List.of(),
+                List.of(),
+                transfers,
+                payments.stream()
+                        .filter(payment -> payment.status() == StoredPayment.Status.CANCELLED)
+                        .collect(Collectors.toMap(StoredPayment::id, payment -> newestPayment)),
+                watchers));
+    }
+
+    private void applyPayment(long id, StoredPayment.Status status, int txid, Output... outputs) {
+        applyNext(List.of(new StoredPayment(id, 5_000, status, hash(txid), 9, List.of(outputs))), List.of(), Map.of());
+    }
+
+    private List<Part> transferParts() {
+        return query().statement("alice", 4_000, 4_001)
+                .orElseThrow()
+                .lines()
+                .get(0)
+                .parts();
+    }
+
+    @Test
+    void knowsRegisteredNamesAndOnlyTheCurrentWatcherHash() throws Exception {
+        store.apply(customerBatch());
+        store = reopen();
+        assertThat(query().registeredNames(List.of("alice", "first", "unknown")))
+                .containsExactly("alice");
+        assertThat(query().registeredNames(List.of())).isEmpty();
+        assertThat(query().account("alice").orElseThrow().paidOut()).isEqualTo(130);
+        assertThat(query().accountOfWatcher("old hash")).contains("alice");
+
+        applyNext(List.of(), List.of(), Map.of("alice", "new hash"));
+        assertThat(query().accountOfWatcher("old hash")).isEmpty();
+        assertThat(query().accountOfWatcher("new hash")).contains("alice");
+
+        applyNext(List.of(), List.of(), Map.of("alice", ""));
+        assertThat(query().accountOfWatcher("new hash")).isEmpty();
+        assertThat(query().accountOfWatcher("")).isEmpty();
+
+        store.clear();
+        assertThat(query().isRegisteredName("alice")).isFalse();
+        store.apply(customerBatch());
+        assertThat(query().statement("alice", 0, 9_000).orElseThrow().opening()).isZero();
+    }
+
+    @Test
+    void transfersAndSettlementsAddUpOnStatements() {
+        store.apply(customerBatch());
+
+        Statement name = query().statement("alice", 3_000, 9_000).orElseThrow();
+        assertThat(List.of(name.opening(), name.payments(), name.closing())).containsExactly(200L, -130L, 70L);
+        assertThat(name.lines())
+                .extracting(line -> line.event().kind())
+                .containsExactly(EntryKind.SETTLEMENT, EntryKind.TRANSFER);
+        Statement address = query().statement("first", 0, 9_000).orElseThrow();
+        assertThat(List.of(address.opening(), address.credits())).containsExactly(0L, 90L);
+        assertThat(address.toString()).doesNotContain("alice");
+    }
+
+    @Test
+    void transferFollowsItsPaymentThroughCancellationAndFeeBump() {
+        store.apply(customerBatch());
+        Output shared = new Output("first", 180, 170);
+        Part waiting = new Part("second", 10, 0, 0, 0, "");
+        applyPayment(1, StoredPayment.Status.CONFIRMED, 11, new Output("second", 5, 5));
+        applyPayment(2, StoredPayment.Status.BROADCAST, 12, shared);
+        assertThat(transferParts()).containsExactly(new Part("first", 90, 0, 0, 2, hash(12).toString()), waiting);
+
+        // Payment 3 cannot include the transfer, which is still in payment 2.
+        applyPayment(3, StoredPayment.Status.BROADCAST, 19, new Output("first", 1, 1));
+        applyPayment(2, StoredPayment.Status.CANCELLED, 12, shared);
+        assertThat(transferParts()).containsExactly(new Part("first", 90, 0, 0, 0, ""), waiting);
+        assertThat(query().payments("alice", PoolQuery.NEWEST, 10)).isEmpty();
+
+        applyPayment(4, StoredPayment.Status.BROADCAST, 13, shared);
+        applyPayment(4, StoredPayment.Status.CONFIRMED, 14, shared);
+        applyPayment(5, StoredPayment.Status.BROADCAST, 15, new Output("first", 7, 7), new Output("second", 10, 10));
+        assertThat(transferParts()).extracting(Part::txid).containsExactly(hash(14).toString(), hash(15).toString());
+        assertThat(query().payments("alice", PoolQuery.NEWEST, 1))
+                .flatExtracting(StoredPayment::outputs)
+                .containsExactly(new Output("second", 10, 10));
+        assertThat(query().payments("alice", 5, 10))
+                .flatExtracting(StoredPayment::outputs)
+                .containsExactly(new Output("first", 90, 85));
+        assertThat(query().payments("first", PoolQuery.NEWEST, 10).toString()).doesNotContain("alice");
+    }
+
+    @Test
+    void returnedTransferIsNotLinkedToALaterPayment() {
+        store.apply(customerBatch());
+        applyNext(
+                List.of(),
+                List.of(
+                        new StoredTransfer(7, "alice", "first", -90, 0, 1),
+                        new StoredTransfer(8, "alice", "second", -4, 0, 1)),
+                Map.of());
+        applyPayment(2, StoredPayment.Status.CONFIRMED, 12, new Output("first", 500, 500), new Output("second", 6, 6));
+
+        assertThat(transferParts())
+                .containsExactly(
+                        new Part("first", 90, 0, 90, 0, ""), new Part("second", 10, 0, 4, 2, hash(12).toString()));
+        assertThat(query().payments("alice", PoolQuery.NEWEST, 10))
+                .flatExtracting(StoredPayment::outputs)
+                .containsExactly(new Output("second", 6, 6));
     }
 
     @Test

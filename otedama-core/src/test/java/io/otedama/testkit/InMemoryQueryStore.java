@@ -17,6 +17,7 @@ import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredRound;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
+import io.otedama.spi.TransferLinks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,14 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
     }
 
     @Override
+    public Optional<String> accountOfWatcher(String watcherHash) {
+        return rows().watcherHashes.entrySet().stream()
+                .filter(watcher -> !watcherHash.isEmpty() && watcher.getValue().equals(watcherHash))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    @Override
     public List<StoredAccount> accounts(String after, int limit) {
         return page(rows().accounts.tailMap(after, false).values().stream(), limit);
     }
@@ -135,6 +144,9 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
 
     @Override
     public List<StoredPayment> payments(String account, long before, int limit) {
+        if (isRegisteredName(account)) {
+            return page(links(account).payments(before, MAX_PAGE).stream(), limit);
+        }
         return page(
                 rows().payments.descendingMap().tailMap(before, false).values().stream()
                         .map(payment -> ofAccount(payment, account))
@@ -146,6 +158,17 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
         List<StoredPayment.Output> own =
                 p.outputs().stream().filter(o -> o.account().equals(account)).toList();
         return new StoredPayment(p.id(), p.decidedMillis(), p.status(), p.txid(), p.fee(), own);
+    }
+
+    private TransferLinks links(String name) {
+        StoreRows current = rows();
+        TransferLinks links = new TransferLinks();
+        current.transfers.stream()
+                .filter(transfer -> transfer.account().equals(name))
+                .forEach(links::add);
+        current.payments.values().forEach(links::put);
+        current.cancellations.forEach(links::cancel);
+        return links;
     }
 
     private static <T> List<T> page(Stream<T> rows, int limit) {
@@ -183,7 +206,7 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
     /** Sums forwards from the first line, unlike the SQL stores. */
     @Override
     public Optional<Statement> statement(String account, long fromMillis, long toMillis) {
-        List<StatementLine> lines = lines(account)
+        List<StatementLine> lines = links(account).addPartsTo(lines(account).toList()).stream()
                 .filter(line -> line.event().epochMillis() < toMillis)
                 .toList();
         Map<Boolean, List<StatementLine>> isEarlier = lines.stream()

@@ -10,6 +10,7 @@ import io.otedama.spi.StoredBlock;
 import io.otedama.spi.StoredCredits;
 import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredRound;
+import io.otedama.spi.StoredTransfer;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
 import java.util.ArrayList;
@@ -34,6 +35,9 @@ final class StoreRows {
 
     final TreeMap<EntryEvent, Map<String, Long>> entries = new TreeMap<>(EntryEvent.ORDER);
 
+    final List<StoredTransfer> transfers = new ArrayList<>();
+    final Map<Long, Long> cancellations = new HashMap<>();
+    final Map<String, String> watcherHashes = new HashMap<>();
     private long newestMillis;
 
     StoreRows() {}
@@ -48,6 +52,9 @@ final class StoreRows {
         rounds.putAll(other.rounds);
         work.putAll(other.work);
         entries.putAll(other.entries);
+        transfers.addAll(other.transfers);
+        cancellations.putAll(other.cancellations);
+        watcherHashes.putAll(other.watcherHashes);
         newestMillis = other.newestMillis;
     }
 
@@ -76,6 +83,9 @@ final class StoreRows {
             entry.amounts().forEach((account, amount) -> sums.merge(account, amount, Long::sum));
             entries.put(entry.event(), sums);
         });
+        transfers.addAll(batch.transfers());
+        cancellations.putAll(batch.cancellations());
+        watcherHashes.putAll(batch.watcherHashes());
         position = batch.position();
     }
 

@@ -128,13 +128,17 @@ public record StatementView(
     }
 
     private static String describe(StatementLine.Part part) {
-        String transfer = "Transfer to " + part.address();
-        if (part.returned() == part.amount()) {
-            return transfer + ", returned by a correction";
+        List<String> clauses = new ArrayList<>(List.of("Transfer to " + part.address()));
+        if (part.prepaid() + part.returned() < part.amount()) {
+            clauses.add(part.paymentId() == 0 ? "awaiting payment" : "in payment " + part.paymentId());
         }
-        return transfer
-                + (part.paymentId() == 0 ? ", awaiting payment" : ", in payment " + part.paymentId())
-                + (part.returned() == 0 ? "" : "; partly returned by a correction");
+        if (part.prepaid() > 0) {
+            clauses.add((part.prepaid() < part.amount() ? "partly " : "") + "covered by an earlier payment");
+        }
+        if (part.returned() > 0) {
+            clauses.add((part.returned() < part.amount() ? "partly " : "") + "returned by a correction");
+        }
+        return String.join(", ", clauses);
     }
 
     private static String describeCorrection(EntryEvent event) {

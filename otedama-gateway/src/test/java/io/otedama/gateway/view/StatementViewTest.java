@@ -22,4 +22,28 @@ class StatementViewTest {
         assertThat(items).extracting(StatementView.Item::balance).containsExactly(30L, 10L);
         assertThat(items.get(1).description()).startsWith("Offset");
     }
+
+    @Test
+    void eachAddressOfATransferHasItsOwnItemAndTransaction() {
+        StatementLine transfer = new StatementLine(
+                new EntryEvent(5, 1, EntryKind.TRANSFER, "", 0, ""),
+                -100,
+                List.of(
+                        new StatementLine.Part("a", 60, 0, 5, 7, "txid"),
+                        new StatementLine.Part("b", 20, 0, 0, 0, ""),
+                        new StatementLine.Part("c", 15, 15, 0, 0, ""),
+                        new StatementLine.Part("d", 5, 0, 5, 0, "")));
+
+        StatementView view =
+                StatementView.of(new Statement("alice", 0, 10, true, 100, List.of(transfer)), "BTC", false);
+
+        assertThat(view.items())
+                .extracting(item -> item.balance() + " " + item.description() + " " + item.reference())
+                .containsExactly(
+                        "40 Transfer to a, in payment 7, partly returned by a correction txid",
+                        "20 Transfer to b, awaiting payment ",
+                        "5 Transfer to c, covered by an earlier payment ",
+                        "0 Transfer to d, returned by a correction ");
+        assertThat(view.payments()).isEqualTo(-100);
+    }
 }

@@ -23,6 +23,7 @@ import java.util.Set;
 final class BatchWriter {
     private static final List<String> TABLES = List.of(
             "transfer",
+            "cancellation",
             "account_line",
             "statement_line",
             "statement_event",
@@ -62,7 +63,7 @@ final class BatchWriter {
         writeRounds(batch.rounds());
         new WorkHistory(sql, this::accountId).add(batch.work());
         new StatementTables(sql).add(batch.entries(), this::accountId);
-        new TransferTable(sql).add(batch.transfers(), this::accountId);
+        new TransferTables(sql).add(batch, this::accountId);
         writePosition(batch.position());
     }
 

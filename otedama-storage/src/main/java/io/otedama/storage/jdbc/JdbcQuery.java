@@ -177,10 +177,9 @@ class JdbcQuery implements PoolQuery {
     @Override
     public List<StoredPayment> payments(String account, long before, int limit) {
         int rows = checkPageSize(limit);
-        return groupByPayment(
-                reader.read(sql -> registeredNames(sql, List.of(account)).isEmpty()
-                        ? paymentsToAddress(sql, account, before, rows)
-                        : new TransferTable(sql).payments(account, before, rows)));
+        return reader.read(sql -> registeredNames(sql, List.of(account)).isEmpty()
+                ? groupByPayment(paymentsToAddress(sql, account, before, rows))
+                : new TransferTables(sql).links(account, 0).payments(before, rows));
     }
 
     private static List<StoredPayment> paymentsToAddress(Sql sql, String account, long before, int limit)

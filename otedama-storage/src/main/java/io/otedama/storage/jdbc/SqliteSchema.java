@@ -59,7 +59,9 @@ enum SqliteSchema {
             8,
             "CREATE TEMP TABLE account_line (account_id, at_millis, sequence, kind, amount)",
             8,
-            "CREATE TEMP TABLE transfer (account_id, sequence, address_id, amount, after_payment)",
+            "CREATE TEMP TABLE transfer (account_id, sequence, address_id, amount, prepaid, after_payment)",
+            8,
+            "CREATE TEMP TABLE cancellation (payment_id, after_payment)",
             8);
 
     /**

@@ -5,7 +5,6 @@ import io.otedama.spi.EntryKind;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StatementLine;
 import io.otedama.spi.StoredEntry;
-import io.otedama.spi.TransferLinks;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -151,7 +150,7 @@ final class StatementTables {
                 .min();
         return first.isEmpty()
                 ? lines
-                : TransferLinks.addTo(lines, new TransferTable(sql).links(account, first.getAsLong()));
+                : new TransferTables(sql).links(account, first.getAsLong()).addPartsTo(lines);
     }
 
     /** Returns whether the store applied journal records before it started keeping statements. */

@@ -333,4 +333,25 @@ class PostgresStoreIT extends QueryStoreContract {
     void accountStatementsAddUp() {
         StatementsTest.check(store, query(), "pps:fee=200,reserve=9000000000");
     }
+
+    @Test
+    void customerStatementsAddUp() {
+        CustomerStatementsTest.check(store, query(), "pplns:fee=100");
+    }
+
+    @Test
+    void migratesSchemaFromBeforeCustomerAccounts() throws Exception {
+        try (Connection connection = server.getPostgresDatabase().getConnection()) {
+            Sql older = new Sql(connection);
+            older.execute("CREATE SCHEMA " + schema + "; SET search_path = " + schema);
+            older.runScript("postgresql/V006__journal_copy.sql");
+            older.runScript("postgresql/V007__statements.sql");
+            older.execute("CREATE TABLE schema_version AS SELECT 7 AS number");
+            older.execute("INSERT INTO account VALUES (DEFAULT, 'alice', TRUE, 1, 2, 3, 4)");
+        }
+
+        assertThat(query().account("alice")).contains(new StoredAccount("alice", true, 1, 2, 3, 4));
+        assertThat(query().statement("alice", 0, 1).orElseThrow().closing()).isEqualTo(5);
+        assertThat(store.lacksHistory()).isFalse();
+    }
 }

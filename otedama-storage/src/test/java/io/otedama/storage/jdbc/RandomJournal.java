@@ -1,10 +1,13 @@
 package io.otedama.storage.jdbc;
 
 import io.otedama.OfflineLedger;
+import io.otedama.account.Account;
+import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.AccountRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
@@ -14,8 +17,10 @@ import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.SettlementRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SplitRecord;
+import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.PlainJob;
 import java.nio.ByteBuffer;
@@ -23,19 +28,25 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 
 /**
  * Generates a random journal of a small pool: miners, shares, blocks that are confirmed or orphaned, payments and
  * corrections.
  */
-final class RandomJournal {
+public final class RandomJournal {
     static final int MINERS = 6;
+
+    /** With customers, the miners from this one on are addresses, and those before it are registered names. */
+    static final int FIRST_ADDRESS = 3;
+
     private static final int FIRST_MINER = 4;
     private static final long BLOCK_VALUE = 312_500_007;
     private static final int BITS = 0x1b0404cb;
 
-    final InMemoryJournal journal = new InMemoryJournal();
+    public final InMemoryJournal journal = new InMemoryJournal();
     final List<Hash256> blocks = new ArrayList<>();
     private final Random random;
     private final ByteBuffer bytes = ByteBuffer.allocate(4_096).order(ByteOrder.LITTLE_ENDIAN);
@@ -44,6 +55,8 @@ final class RandomJournal {
     private long millis = 1_700_000_000_000L;
     private long lastPayment;
     private long lastSplit;
+    private boolean hasCustomers;
+    private long settled;
 
     RandomJournal(long seed, String terms) {
         random = new Random(seed);
@@ -54,6 +67,24 @@ final class RandomJournal {
         for (int i = 0; i < MINERS; i++) {
             journal.append(new WorkerRecord().encode(bytes, millis, i + 1, account(i) + ".rig", account(i)));
         }
+    }
+
+    /**
+     * Returns a journal with three named accounts: miner 0 splits 90:10 between miners 3 and 4, miner 1 shares the address
+     * of miner 3, and miner 2 is settled by the application.
+     */
+    public static RandomJournal withCustomers(long seed, String terms) {
+        RandomJournal pool = new RandomJournal(seed, terms);
+        pool.hasCustomers = true;
+        pool.journal.append(new BootRecord()
+                .encode(pool.bytes, pool.millis, 2, Hash256.ZERO, "pool")
+                .withNewestRules());
+        for (int i = 0; i < FIRST_ADDRESS; i++) {
+            Account settings = Account.named(account(i)).withVersion(1);
+            pool.journal.append(
+                    AccountRecord.of(pool.millis, new RegisteredAccount(settings, false, Map.of(), "hash" + i)));
+        }
+        return pool;
     }
 
     static String account(int miner) {
@@ -67,16 +98,16 @@ final class RandomJournal {
     }
 
     /** Appends a job on a new tip, which is when per-share schemes credit shares. */
-    void appendJob(long number) {
+    public void appendJob(long number) {
         journal.append(new JobRecord()
                 .encode(bytes, millis, new PlainJob(number, randomHash(), BITS), BLOCK_VALUE, BLOCK_VALUE, 0));
     }
 
-    void advanceClock(Duration length) {
+    public void advanceClock(Duration length) {
         millis += length.toMillis();
     }
 
-    void grow(int steps) {
+    public void grow(int steps) {
         for (int i = 0; i < steps; i++) {
             millis += random.nextInt(20_000);
             int roll = random.nextInt(100);
@@ -105,7 +136,7 @@ final class RandomJournal {
     private void findBlock() {
         Hash256 hash = randomHash();
         long split = 0;
-        if (random.nextBoolean()) {
+        if (random.nextBoolean() && !hasCustomers) { // Coinbases never pay names.
             split = ++lastSplit;
             int[] accounts = {FIRST_MINER + random.nextInt(MINERS)};
             long[] amounts = {1_000_000};
@@ -131,10 +162,34 @@ final class RandomJournal {
         journal.append(new BlockRecord().encode(bytes, millis, status, height, hash, 1, 1, 1, BLOCK_VALUE, split));
     }
 
+    private void transferAndSettle() {
+        OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
+        long split = ledger.balance(account(0)).orElseThrow().payable();
+        if (split >= 10) {
+            Map<String, Long> parts = new TreeMap<>(Map.of(account(3), split - split / 10, account(4), split / 10));
+            journal.append(TransferRecord.of(millis, account(0), 1, parts));
+            if (random.nextInt(4) == 0) {
+                journal.append(new CorrectionRecord()
+                        .encode(bytes, millis, split / 10, account(4), account(0), "wrong address of " + account(0))
+                        .asReturn());
+            }
+        }
+        long whole = ledger.balance(account(1)).orElseThrow().payable();
+        if (whole > 0) { // The ledger rejects the transfers that name version 0.
+            journal.append(
+                    TransferRecord.of(millis, account(1), Math.min(1, random.nextInt(4)), Map.of(account(3), whole)));
+        }
+        settled += ledger.balance(account(2)).orElseThrow().payable() / 2;
+        journal.append(SettlementRecord.of(millis, account(2), 1, settled));
+    }
+
     private void pay() {
+        if (hasCustomers) {
+            transferAndSettle();
+        }
         List<PaymentIntentRecord.Output> outputs = new ArrayList<>();
         OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
-        for (int i = 0; i < MINERS; i++) {
+        for (int i = hasCustomers ? FIRST_ADDRESS : 0; i < MINERS; i++) {
             long payable = ledger.balance(account(i)).orElseThrow().payable();
             if (payable > 10_000) {
                 outputs.add(new PaymentIntentRecord.Output(FIRST_MINER + i, payable, payable - 50));

@@ -125,6 +125,11 @@ class SqliteStoreTest extends QueryStoreContract {
     private static List<Object> queryResults(PoolQuery query) {
         long day = 24 * StoredWork.HOUR_MILLIS;
         return List.of(
+                query.accounts("", 10),
+                query.registeredNames(List.of("alice")),
+                query.accountOfWatcher("hash"),
+                query.payments("alice", PoolQuery.NEWEST, 10),
+                query.statement("alice", 0, day).orElseThrow().lines(),
                 query.credits(Hash256.ZERO),
                 query.credits("alice", PoolQuery.NEWEST, 10),
                 query.payments(PoolQuery.NEWEST, 10),
@@ -145,9 +150,11 @@ class SqliteStoreTest extends QueryStoreContract {
                 "ATTACH '" + file() + "' AS newer",
                 "INSERT INTO position SELECT * FROM newer.position",
                 "INSERT INTO history SELECT * FROM newer.history",
-                "INSERT INTO account SELECT * FROM newer.account",
+                "INSERT INTO account SELECT id, name, miner, immature, payable, paying, paid FROM newer.account",
                 "INSERT INTO block SELECT * FROM newer.block",
-                "INSERT INTO payment SELECT id, decided_millis, status, txid, fee FROM newer.payment",
+                schema > 5
+                        ? "INSERT INTO payment SELECT * FROM newer.payment"
+                        : "INSERT INTO payment SELECT id, decided_millis, status, txid, fee FROM newer.payment",
                 "INSERT INTO payment_output SELECT * FROM newer.payment_output",
                 schema > 4
                         ? "INSERT INTO credit SELECT * FROM newer.credit"
@@ -161,7 +168,7 @@ class SqliteStoreTest extends QueryStoreContract {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
     void olderSchemaReturnsSameResultsBeforeAndAfterMigration(int schema) throws Exception {
         Work largeWork = new Work(3, -1);
         long newest = 31 * 24 * StoredWork.HOUR_MILLIS + StoredWork.HOUR_MILLIS;

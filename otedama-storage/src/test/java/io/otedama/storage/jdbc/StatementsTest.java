@@ -48,7 +48,7 @@ class StatementsTest {
         }
     }
 
-    private static void assertThatStatementsAddUp(PoolQuery query, RandomJournal randomJournal, String description) {
+    static void assertThatStatementsAddUp(PoolQuery query, RandomJournal randomJournal, String description) {
         long middle = 1_700_000_000_000L + 3_500_000;
         long credits = 0;
         for (OfflineLedger.Balance balance :

@@ -18,12 +18,20 @@ CREATE TABLE account_line (
     PRIMARY KEY (account_id, at_millis, sequence, kind)
 );
 
+-- The newest payment at the time that a payment was cancelled. Its transfers are paid by a later one.
+CREATE TABLE cancellation (
+    payment_id BIGINT PRIMARY KEY,
+    after_payment BIGINT NOT NULL
+);
+
 -- What a named account moved to each payout address. A negative amount was returned by a correction.
+-- The prepaid part had been paid before a restore.
 CREATE TABLE transfer (
     account_id BIGINT NOT NULL,
     sequence BIGINT NOT NULL,
     address_id BIGINT NOT NULL,
     amount BIGINT NOT NULL,
+    prepaid BIGINT NOT NULL,
     after_payment BIGINT NOT NULL,
     PRIMARY KEY (account_id, sequence, address_id)
 );

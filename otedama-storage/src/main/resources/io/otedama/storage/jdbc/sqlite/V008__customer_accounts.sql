@@ -18,12 +18,20 @@ CREATE TABLE account_line (
     PRIMARY KEY (account_id, at_millis, sequence, kind)
 ) WITHOUT ROWID;
 
+-- The newest payment at the time that a payment was cancelled. Its transfers are paid by a later one.
+CREATE TABLE cancellation (
+    payment_id INTEGER PRIMARY KEY,
+    after_payment INTEGER NOT NULL
+);
+
 -- What a named account moved to each payout address. A negative amount was returned by a correction.
+-- The prepaid part had been paid before a restore.
 CREATE TABLE transfer (
     account_id INTEGER NOT NULL,
     sequence INTEGER NOT NULL,
     address_id INTEGER NOT NULL,
     amount INTEGER NOT NULL,
+    prepaid INTEGER NOT NULL,
     after_payment INTEGER NOT NULL,
     PRIMARY KEY (account_id, sequence, address_id)
 ) WITHOUT ROWID;
