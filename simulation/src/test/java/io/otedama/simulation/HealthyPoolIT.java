@@ -19,8 +19,9 @@ class HealthyPoolIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "scheme=pplns,merged=true,upstreams=true,sources=split_with_own",
-                "scheme=tides,direct=true,merged=false,upstreams=false"
+                "scheme=pplns,merged=true,upstreams=true,sources=split_with_own,accounts=false",
+                "scheme=tides,direct=true,merged=false,upstreams=false,accounts=false",
+                "scheme=fpps,feeMarket=true,merged=true,upstreams=false,accounts=true,names=true,ownFees=true,ownThresholds=true,schedules=true,routineAccountChanges=true"
             })
     void noOutcomeCheckFails(String choices) {
         Result result = Shrinker.runOrFail(Scenario.of(SeededRandom.seedFor(HealthyPoolIT.class), HEALTHY + choices));

@@ -1,16 +1,23 @@
 package io.otedama.simulation;
 
 import io.otedama.simulation.Violation.Kind;
+import io.otedama.simulation.oracle.Destinations;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.World;
-import io.otedama.simulation.world.World.PaymentTerms;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
-/** Compares what the chains have paid to each miner with what the oracle says that they earned. */
+/**
+ * Compares what the chains have paid to each miner with what the oracle says that they earned. Miners who share an
+ * address are compared as one {@linkplain Destinations#partyOf party}, and each address is also compared by itself.
+ */
 final class MoneyInvariants {
     /** The outcome checks must report a waiting balance well within this many payout intervals. */
     private static final int LONGEST_WAIT_INTERVALS = 8;
@@ -21,11 +28,48 @@ final class MoneyInvariants {
     private final List<Debt> debts = new ArrayList<>();
     private final Map<Coin, Integer> lastCongestedSteps = new HashMap<>();
 
-    /** What a miner had earned by a step. */
-    private record Debt(int step, Coin coin, String miner, long earned) {}
+    /** What a party had earned by a step. */
+    private record Debt(int step, Party party, long earned) {}
+
+    /** Miners and their addresses in one coin. */
+    private record Party(Coin coin, Set<String> members) {
+        int highest(ToIntFunction<String> value) {
+            return members.stream().mapToInt(value).max().orElseThrow();
+        }
+
+        @Override
+        public String toString() {
+            return String.join(" + ", members);
+        }
+    }
 
     MoneyInvariants(World world) {
         this.world = world;
+    }
+
+    private Destinations destinations(Coin coin) {
+        return world.oracle().destinations(coin);
+    }
+
+    private Party partyOf(Coin coin, String miner) {
+        return new Party(coin, destinations(coin).partyOf(miner));
+    }
+
+    private Stream<Party> parties() {
+        return world.coins().stream()
+                .flatMap(coin -> world.payees().stream().map(miner -> partyOf(coin, miner)))
+                .distinct();
+    }
+
+    private long sumOverMiners(Party party, ToLongFunction<String> amount) {
+        return party.members.stream()
+                .filter(world.payees()::contains)
+                .mapToLong(amount)
+                .sum();
+    }
+
+    private long received(Party party) {
+        return destinations(party.coin).received(party.members);
     }
 
     /**
@@ -37,80 +81,140 @@ final class MoneyInvariants {
             if (coin.isCongested()) {
                 lastCongestedSteps.put(coin, world.step());
             }
-            int lastDisturbedStep = Math.max(lastUnhealthyStep, lastCongestedSteps.getOrDefault(coin, 0));
-            if (world.step() - Math.max(lastDisturbedStep, world.lastReorganisationStep()) > World.STEPS_PER_HOUR) {
-                world.oracle().closeLosses(coin);
-            }
+            int lastDisturbedStep = Math.max(
+                    Math.max(lastUnhealthyStep, lastCongestedSteps.getOrDefault(coin, 0)),
+                    world.lastReorganisationStep());
+            world.oracle()
+                    .closeLosses(
+                            coin,
+                            miner -> world.step() - World.STEPS_PER_HOUR
+                                    > lastPaymentStep(partyOf(coin, miner), lastDisturbedStep));
         }
     }
 
+    /** A reversal leaves transferred money to its address, which the first run after any hold of that address pays. */
+    private long lastPaymentStep(Party party, int lastDisturbedStep) {
+        Destinations destinations = destinations(party.coin);
+        if (party.members.stream().noneMatch(destinations::isNamed)) {
+            return lastDisturbedStep;
+        }
+        long heldUntilStep = party.highest(member ->
+                destinations.isNamed(member) ? 0 : world.accountTerms().deferredUntilStep(member));
+        return Math.max(lastDisturbedStep, heldUntilStep)
+                + world.paymentTerms(party.coin).intervalSteps();
+    }
+
     void checkNobodyIsOverpaid() {
-        for (Coin coin : world.coins()) {
-            for (String miner : world.payees()) {
-                long received = coin.received(miner);
-                long earned = world.oracle().earned(coin, miner).most();
-                if (received > earned) {
-                    throw new Violation(
-                            Kind.OVERPAID,
-                            miner + " has received " + received + " of " + coin.name() + ", but earned at most "
-                                    + earned);
-                }
+        parties().forEach(party -> {
+            long received = received(party);
+            long earned = sumOverMiners(
+                    party, miner -> world.oracle().earned(party.coin, miner).most());
+            if (received > earned) {
+                throw new Violation(
+                        Kind.OVERPAID,
+                        party + " has received " + received + " of " + party.coin.name() + ", but earned at most "
+                                + earned);
+            }
+            if (party.members.stream().anyMatch(destinations(party.coin)::isNamed)) {
+                checkAddresses(party);
+            }
+        });
+    }
+
+    /** Holds and address delays can end before the next audit, so this check is for the time between audits. */
+    void checkHoldsAndDelays() {
+        long now = world.time().epochMillis();
+        parties()
+                .filter(party -> party.members.stream()
+                        .anyMatch(member -> destinations(party.coin).isRestricted(member, now)))
+                .forEach(this::checkAddresses);
+    }
+
+    private void checkAddresses(Party party) {
+        for (String address : party.members) {
+            long received = party.coin.received(address);
+            long most = received == 0
+                    ? 0
+                    : destinations(party.coin).mostAt(address, world.time().epochMillis());
+            if (received > most) {
+                throw new Violation(
+                        Kind.MISDIRECTED,
+                        "the address " + address + " has received " + received + " of " + party.coin.name()
+                                + ", but the accounts' addresses, delays and holds allow at most " + most);
             }
         }
     }
 
     /** Checks that earlier earnings have been paid if health has been UP for long enough since, and notes today's. */
     void checkNobodyWaitsSilently(int lastUnhealthyStep) {
-        debts.removeIf(debt -> debt.step <= lastUnhealthyStep);
+        debts.removeIf(debt ->
+                debt.step <= Math.max(lastUnhealthyStep, debt.party.highest(world.accountTerms()::deferredUntilStep)));
         for (Debt debt : List.copyOf(debts)) {
-            int waited = world.step() - debt.step;
-            if (waited
-                    > LONGEST_WAIT_INTERVALS * world.paymentTerms(debt.coin).intervalSteps()
-                            + LONGEST_WAIT_EXTRA_STEPS) {
+            if (world.step() - debt.step > longestWaitSteps(debt.party)) {
                 debts.remove(debt);
-                long stillEarned = Math.min(
-                        debt.earned,
-                        world.oracle().earnedByMining(debt.coin, debt.miner).least());
-                shortfall(debt.coin, debt.miner, stillEarned).ifPresent(shortfall -> {
-                    throw new Violation(Kind.SILENT_LOSS, shortfall + " by step " + debt.step + ", and health is UP");
-                });
+                shortfall(debt.party, Math.min(debt.earned, earnedByMining(debt.party)))
+                        .ifPresent(shortfall -> {
+                            throw new Violation(
+                                    Kind.SILENT_LOSS, shortfall + " by step " + debt.step + ", and health is UP");
+                        });
             }
         }
-        for (Coin coin : world.coins()) {
-            for (String miner : world.payees()) {
-                debts.add(new Debt(
-                        world.step(),
-                        coin,
-                        miner,
-                        world.oracle().earnedByMining(coin, miner).least()));
-            }
-        }
+        parties().forEach(party -> debts.add(new Debt(world.step(), party, earnedByMining(party))));
     }
 
-    /** Describes one miner who has not received all that is due. */
+    private int longestWaitSteps(Party party) {
+        return LONGEST_WAIT_INTERVALS * world.paymentTerms(party.coin).intervalSteps()
+                + LONGEST_WAIT_EXTRA_STEPS
+                + party.highest(world.accountTerms()::periodSteps);
+    }
+
+    private long earnedByMining(Party party) {
+        return sumOverMiners(
+                party, miner -> world.oracle().earnedByMining(party.coin, miner).least());
+    }
+
+    /** Describes one miner or address that has not received all that is due. */
     Optional<String> anyShortfall() {
-        return world.coins().stream()
-                .flatMap(coin -> world.payees().stream()
-                        .flatMap(miner -> shortfall(
-                                coin, miner, world.oracle().earned(coin, miner).least())
-                                .stream()))
+        return parties()
+                .flatMap(party -> shortfall(
+                        party,
+                        sumOverMiners(
+                                party,
+                                miner ->
+                                        world.oracle().earned(party.coin, miner).least()))
+                        .or(() -> party.members.size() > 1 ? shortfallOfAnAddress(party) : Optional.empty())
+                        .stream())
                 .findFirst();
     }
 
-    private Optional<String> shortfall(Coin coin, String miner, long earned) {
-        PaymentTerms terms = world.paymentTerms(coin);
-        long received = coin.received(miner);
-        long allowance = terms.threshold() + (terms.minersPayFees() ? coin.transactionFees() : 0);
+    private Optional<String> shortfall(Party party, long earned) {
+        long received = received(party);
+        long allowance = sumOverMiners(party, miner -> world.accountTerms().threshold(party.coin, miner))
+                + deductedFees(party.coin);
         return received + allowance >= earned
                 ? Optional.empty()
-                : Optional.of(
-                        miner + " has received " + received + " of " + coin.name() + ", but earned at least " + earned);
+                : Optional.of(party + " has received " + received + " of " + party.coin.name()
+                        + ", but earned at least " + earned);
+    }
+
+    private Optional<String> shortfallOfAnAddress(Party party) {
+        Coin coin = party.coin;
+        for (String address : party.members) {
+            long least = destinations(coin)
+                    .leastAt(address, miner -> world.accountTerms().threshold(coin, miner));
+            if (coin.received(address) + deductedFees(coin) < least) {
+                return Optional.of("the address " + address + " has received " + coin.received(address) + " of "
+                        + coin.name() + ", but its part is at least " + least);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private long deductedFees(Coin coin) {
+        return world.paymentTerms(coin).minersPayFees() ? coin.transactionFees() : 0;
     }
 
     long totalReceived() {
-        return world.coins().stream()
-                .mapToLong(coin ->
-                        world.payees().stream().mapToLong(coin::received).sum())
-                .sum();
+        return parties().mapToLong(this::received).sum();
     }
 }

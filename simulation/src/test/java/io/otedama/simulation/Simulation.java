@@ -1,6 +1,7 @@
 package io.otedama.simulation;
 
 import io.otedama.simulation.Violation.Kind;
+import io.otedama.simulation.customers.CustomerAccounts;
 import io.otedama.simulation.family.FamilyChain;
 import io.otedama.simulation.feature.Backups;
 import io.otedama.simulation.feature.BitcoinLikeChain;
@@ -8,6 +9,7 @@ import io.otedama.simulation.feature.ChainFaults;
 import io.otedama.simulation.feature.Cluster;
 import io.otedama.simulation.feature.Corrections;
 import io.otedama.simulation.feature.Crashes;
+import io.otedama.simulation.feature.FeeMarket;
 import io.otedama.simulation.feature.MergedMining;
 import io.otedama.simulation.feature.Miners;
 import io.otedama.simulation.feature.Monitoring;
@@ -71,10 +73,13 @@ final class Simulation {
                 new Cluster(),
                 new Miners(),
                 new Overload(),
+                CustomerAccounts.choice(),
                 new PayoutSchemes(),
+                new FeeMarket(),
                 new Payments(),
                 new PaymentRemedies(),
                 new OutcomeRemedies(),
+                new CustomerAccounts(),
                 new Corrections(),
                 new ChainFaults(),
                 new Crashes(),
@@ -201,6 +206,9 @@ final class Simulation {
             money.checkNobodyIsOverpaid();
             money.checkNobodyWaitsSilently(health.lastUnhealthyStep());
         }
+        if (world.step() % World.STEPS_PER_HOUR == 0) {
+            money.checkHoldsAndDelays();
+        }
     }
 
     private void mine() {
@@ -246,6 +254,7 @@ final class Simulation {
             }
         }
         money.checkNobodyIsOverpaid();
+        world.fire(World.Hook.FINISHED);
         world.host().stop();
         world.host().command("ledger", "verify");
     }

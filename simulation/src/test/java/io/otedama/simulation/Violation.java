@@ -9,6 +9,8 @@ final class Violation extends AssertionError {
     enum Kind {
         /** Somebody has received more than they earned. */
         OVERPAID,
+        /** An address has received money that belongs elsewhere, or that a hold or an address delay should have stopped. */
+        MISDIRECTED,
         /** Somebody is still unpaid after the faults have ended and the operator has followed every remedy. */
         UNPAID,
         /** Miners have lost work or waited for money while health was UP. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class WholePoolIT {
     /** Every optional feature is off, unless a scenario names it again. */
     private static final String PLAIN = "days=1,family=false,cluster=false,merged=false,upstreams=false,http=false,"
-            + "smallCapacity=false,backups=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
+            + "accounts=false,feeMarket=false,smallCapacity=false,backups=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
 
     private static Result simulate(long seed, String choices, String history) {
         Result result = Shrinker.runOrFail(Scenario.of(seed, PLAIN + choices).withHistory(Event.parse(history)));
@@ -71,6 +71,21 @@ class WholePoolIT {
                 "5:verifier-overload,30:kill-while-paying,62:lost-server,85:deep-reorganisation");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("by hand"));
+    }
+
+    @Test
+    void customersOfAnFppsPoolArePaidOnceAndAtTheRightAddressesDespiteARestore() {
+        Result result = simulate(
+                1,
+                "scheme=fpps,maxFees=20,feeMarket=true,merged=true,backups=true,backupHours=12,accounts=true,names=true,"
+                        + "miners=5,miner-1=split,miner-2=shared,miner-3=settled,miner-4=address,miner-5=name,dustMiner=false,hardwareFloor=false,declaredMinimum=false,"
+                        + "ownFees=true,ownThresholds=false,schedules=false,lastSignUpHour=0,addressDelayHours=2,stepsBehindRestore=4,routineAccountChanges=false,minersPayFees=false",
+                "14:kill-while-paying,20:hold-account,30:stolen-key,38:change-own-fee,40:change-addresses,44:rebate,66:restore,85:change-own-fee");
+        assertThat(result.notes()).anyMatch(note -> note.contains("fees exceed maxFees"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("the application settles"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("rebuilds its mirror"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("--charge"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("the operator resumes"));
     }
 
     /** With a merged-mining commitment, the smallest coinbase has room for only one payee. */

@@ -46,6 +46,9 @@ public final class ClusterHost implements Host {
     private Path newestBackup;
     private boolean hadUnplannedFailover;
 
+    /** Whether the simulation's thread is starting or stopping nodes. Guarded by this. */
+    private boolean isChanging;
+
     /** The current leader, or else the last one. */
     private volatile PoolNode leader;
 
@@ -81,6 +84,24 @@ public final class ClusterHost implements Host {
 
     @Override
     public void start() {
+        change(this::startNodes);
+    }
+
+    /** Runs a procedure that expects no node to die unless it says so. */
+    private void change(Runnable procedure) {
+        setChanging(true);
+        try {
+            procedure.run();
+        } finally {
+            setChanging(false);
+        }
+    }
+
+    private synchronized void setChanging(boolean changing) {
+        isChanging = changing;
+    }
+
+    private void startNodes() {
         endTerm();
         stopKilledNodes();
         if (key == null) {
@@ -123,6 +144,10 @@ public final class ClusterHost implements Host {
     /** Restarts one node at a time, and stops the leader last. That needs all nodes, and a daemon for the next leader. */
     @Override
     public void stopForRestart() {
+        change(this::restartFollowers);
+    }
+
+    private void restartFollowers() {
         if (!isUp() || outage != null || !world.isReachable(world.coin())) {
             stop();
             return;
@@ -137,6 +162,14 @@ public final class ClusterHost implements Host {
         endTerm();
         world.fleet().disconnect();
         leader.stop();
+    }
+
+    @Override
+    public synchronized boolean tryKill() {
+        if (!isChanging) {
+            kill();
+        }
+        return !isChanging;
     }
 
     /** Kills the leader. If the other nodes can continue without it, it stays down for a while. */
@@ -193,9 +226,14 @@ public final class ClusterHost implements Host {
 
     /** Kills a follower or the witness, unless a node is down already. */
     public void crashFollower(SplittableRandom fault, boolean losesDisk) {
-        if (outage != null) {
-            return;
-        }
+        change(() -> {
+            if (outage == null) {
+                crashAnyFollower(fault, losesDisk);
+            }
+        });
+    }
+
+    private void crashAnyFollower(SplittableRandom fault, boolean losesDisk) {
         List<Node> followers = nodes.stream().filter(node -> node != leader).toList();
         Node victim = followers.get(fault.nextInt(followers.size()));
         victim.freezeDisk();
@@ -224,9 +262,14 @@ public final class ClusterHost implements Host {
      * @param removesLostNode whether a node whose disk is lost is first removed from the cluster, as if it were gone
      */
     public void startRepairedNode(boolean removesLostNode) {
-        if (outage == null || world.step() < outage.repairedStep) {
-            return;
-        }
+        change(() -> {
+            if (isUp() && outage != null && world.step() >= outage.repairedStep) {
+                endOutage(removesLostNode);
+            }
+        });
+    }
+
+    private void endOutage(boolean removesLostNode) {
         Node node = outage.node;
         if (removesLostNode && node.hasEmptyDisk()) {
             world.note("the operator removes node " + node.name());

@@ -20,7 +20,9 @@ public final class FamilyChain implements Feature {
                 .set("nodes", coin.url())
                 .set("address", coin.newWalletAddress())
                 .set("difficulty", Map.of("start", easiest, "min", easiest, "interval", Miners.SHARE_INTERVAL_SECONDS));
-        world.fleet().setConnector((pool, miner) -> new FamilyConnection(pool, coin.addressOf(miner.name()) + ".rig"));
+        world.fleet()
+                .setConnector(
+                        (pool, miner) -> new FamilyConnection(pool, world.accountOf(coin, miner.name()) + ".rig"));
         new VerifierOverload(coin).install(world);
         new StuckPayments(coin).install(world);
         new LostPayees(coin).install(world);

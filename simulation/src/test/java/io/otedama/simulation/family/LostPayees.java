@@ -1,8 +1,10 @@
 package io.otedama.simulation.family;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.OfflineLedger;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.PayoutRun;
+import io.otedama.simulation.customers.PaymentRecords;
 import io.otedama.simulation.feature.ManualPayer;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Issue;
@@ -11,6 +13,7 @@ import io.otedama.spi.PaymentOutput;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +29,7 @@ final class LostPayees implements Feature {
 
     private final FamilyCoin coin;
     private World world;
+    private PaymentRecords records;
 
     LostPayees(FamilyCoin coin) {
         this.coin = coin;
@@ -34,6 +38,7 @@ final class LostPayees implements Feature {
     @Override
     public void install(World newWorld) {
         world = newWorld;
+        records = new PaymentRecords(world, coin);
         world.addFault("lost-payees", fault -> coin.walletFile().restoreFromSeed());
         world.addFault("lost-server", fault -> {
             coin.walletFile().restoreFromSeed();
@@ -87,15 +92,26 @@ final class LostPayees implements Feature {
         for (JsonNode account : ManualPayer.plan(world).path("accounts")) {
             owed.put(account.path("address").asText(), account.path("payable").asLong());
         }
-        List<String> amounts = new ArrayList<>();
+        Map<String, Long> amounts = new LinkedHashMap<>();
         for (PaymentOutput payee : payment.payees()) {
             String address = Transaction.addressOf(payee.script());
-            long amount = Math.min(payee.amount(), owed.getOrDefault(address, 0L));
-            if (amount > 0) {
-                amounts.add(address + "=" + coins(amount));
-            }
+            long own = Math.min(payee.amount(), owed.getOrDefault(address, 0L));
+            amounts.put(address, own);
+            records.attribute(payment.id().toString(), address, payee.amount() - own)
+                    .forEach((name, amount) -> amounts.merge(name, amount, Long::sum));
         }
-        return amounts;
+        amounts.replaceAll((account, amount) -> Math.min(amount, owed.computeIfAbsent(account, this::payable)));
+        return amounts.entrySet().stream()
+                .filter(amount -> amount.getValue() > 0)
+                .map(amount -> amount.getKey() + "=" + coins(amount.getValue()))
+                .toList();
+    }
+
+    private long payable(String account) {
+        return world.poolCoin(coin)
+                .balance(account)
+                .map(OfflineLedger.Balance::payable)
+                .orElse(0L);
     }
 
     private String coins(long amount) {

@@ -148,7 +148,7 @@ final class VerifierOverload implements Feature {
         for (Sent share : sendAtOnce()) {
             Optional<String> rejection = share.connection.awaitRejection();
             if (rejection.isEmpty()) {
-                world.oracle().share(FARM, share.work);
+                world.oracle().share(FARM, share.work, 0);
             } else if (rejection.get().equals(ShareVerdict.OVERLOADED.message())) {
                 dropped++;
             }

@@ -49,6 +49,7 @@ public final class Backups implements Feature {
 
     private void restore() {
         if (rollback != null) {
+            world.fire(World.Hook.BEFORE_RESTORE);
             world.host().stop();
             world.host().restore(directory);
             rollback.run();

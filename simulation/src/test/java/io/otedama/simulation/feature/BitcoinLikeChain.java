@@ -46,9 +46,14 @@ public final class BitcoinLikeChain implements Feature {
                 .set("difficulty", Map.of("start", easiest, "min", easiest, "interval", Miners.SHARE_INTERVAL_SECONDS));
         world.fleet()
                 .setConnector((pool, miner) -> new StratumConnection(
-                        pool, miner, coin.addressOf(miner.name()) + ".rig", password(world, miner)));
+                        pool,
+                        miner,
+                        world.accountOf(coin, miner.name()) + ".rig",
+                        password(world, miner),
+                        coin.subsidy()));
     }
 
+    /** A named account's merged address must earn nothing. */
     private static String password(World world, Miner miner) {
         List<String> options = new ArrayList<>();
         if (miner.declaredMinimum() > 0) {

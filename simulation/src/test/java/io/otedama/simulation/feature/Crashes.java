@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Coin.PaymentStage;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
@@ -20,10 +21,18 @@ public final class Crashes implements Feature {
         world.addFault("power-loss", fault -> world.host().cutPower());
         world.addFault("kill-while-paying", fault -> {
             PaymentStage stage = PaymentStage.values()[fault.nextInt(PaymentStage.values().length)];
-            world.coins().get(fault.nextInt(world.coins().size())).onNextPayment(stage, () -> {
+            killAtNextPayment(
+                    world, world.coins().get(fault.nextInt(world.coins().size())), stage);
+        });
+    }
+
+    private static void killAtNextPayment(World world, Coin coin, PaymentStage stage) {
+        coin.onNextPayment(stage, () -> {
+            if (world.host().tryKill()) {
                 world.note("the pool is killed at " + stage);
-                world.host().kill();
-            });
+            } else {
+                killAtNextPayment(world, coin, stage);
+            }
         });
     }
 }

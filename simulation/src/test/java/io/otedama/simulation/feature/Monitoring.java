@@ -45,7 +45,8 @@ public final class Monitoring implements Feature {
     }
 
     private static void browse(World world, URI dashboard) {
-        String miner = world.coin().addressOf(world.fleet().miners().get(0).name());
+        String miner =
+                world.accountOf(world.coin(), world.fleet().miners().get(0).name());
         for (String path : List.of("/metrics", "/health/live", "/api/v1/pool", "/api/v1/miners/" + miner)) {
             HttpRequest request = HttpRequest.newBuilder(dashboard.resolve(path))
                     .timeout(SimulatedTime.PATIENCE)

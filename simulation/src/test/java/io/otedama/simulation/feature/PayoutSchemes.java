@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 
-/** The payout scheme, changes of it, and the reserve of {@code pps}. */
+/** The payout scheme, changes of it, and the reserve of {@code pps} and {@code fpps}. */
 public final class PayoutSchemes implements Feature {
     private static final List<Integer> FEES = List.of(0, 100, 100, 500);
     private static final List<Integer> WINDOWS = List.of(1, 2, 4);
+    private static final int DEFAULT_MAX_FEES_PERCENT = 100;
+    private static final List<Integer> MAX_FEES_PERCENT =
+            List.of(DEFAULT_MAX_FEES_PERCENT, DEFAULT_MAX_FEES_PERCENT, 20, 200);
     private static final int DEPOSIT_BLOCKS = 20;
 
     private World world;
@@ -27,7 +30,8 @@ public final class PayoutSchemes implements Feature {
         apply(terms(
                 choices.pick("scheme", List.of(Scheme.values())),
                 choices.pick("window", WINDOWS),
-                choices.pick("fee", FEES)));
+                choices.pick("fee", FEES),
+                choices.pick("maxFees", MAX_FEES_PERCENT)));
         world.addFault("change-scheme", this::changeScheme);
         world.addFault("change-fee", fault -> {
             apply(world.oracle().terms().withFee(FEES.get(fault.nextInt(FEES.size()))));
@@ -43,14 +47,19 @@ public final class PayoutSchemes implements Feature {
         });
     }
 
-    private Terms terms(Scheme scheme, int window, int fee) {
-        return new Terms(scheme, window, fee, canPayInCoinbase && (scheme == Scheme.SOLO || scheme == Scheme.TIDES));
+    private Terms terms(Scheme scheme, int window, int fee, int maxFeesPercent) {
+        // Under solo a coinbase would have to pay the finder, and it cannot pay a name
+        boolean hasDirectMode = scheme == Scheme.TIDES
+                || (scheme == Scheme.SOLO && !world.choices().isChosen("names"));
+        return new Terms(scheme, window, fee, canPayInCoinbase && hasDirectMode, maxFeesPercent);
     }
 
     private void changeScheme(SplittableRandom fault) {
         Terms before = world.oracle().terms();
         Scheme scheme = Scheme.values()[fault.nextInt(Scheme.values().length)];
-        apply(terms(scheme, WINDOWS.get(fault.nextInt(WINDOWS.size())), before.feeBasisPoints()));
+        int window = WINDOWS.get(fault.nextInt(WINDOWS.size()));
+        apply(terms(
+                scheme, window, before.feeBasisPoints(), MAX_FEES_PERCENT.get(fault.nextInt(MAX_FEES_PERCENT.size()))));
         world.note("the scheme is now " + world.oracle().terms());
         world.restart();
     }
@@ -71,7 +80,10 @@ public final class PayoutSchemes implements Feature {
         if (terms.scheme() == Scheme.SOLO || terms.scheme() == Scheme.TIDES) {
             text.append(",direct=").append(terms.direct() ? "yes" : "no");
         }
-        if (terms.scheme() == Scheme.PPS) {
+        if (terms.scheme() == Scheme.FPPS && terms.maxFeesPercent() != DEFAULT_MAX_FEES_PERCENT) {
+            text.append(",maxFees=").append(terms.maxFeesPercent()).append('%');
+        }
+        if (terms.paysPerShare()) {
             if (reserve == 0) {
                 deposit();
             }

@@ -14,6 +14,7 @@ final class CoinEarnings {
     private static final long ROUNDING = 16;
 
     private final ObservedChain chain;
+    private final Destinations destinations;
     private final long primaryBlockWork;
     private final UnaryOperator<Terms> termsOnCoin;
     private final Predicate<String> hasAddress;
@@ -27,6 +28,9 @@ final class CoinEarnings {
 
         /** The newest share when the block's parent became the tip. No job on that parent is older. */
         private final Share beforeJob;
+
+        /** The fees that may have been in force when the pool weighed it. */
+        private final List<Fees> fees = new ArrayList<>();
 
         private boolean hasMatured;
 
@@ -42,19 +46,25 @@ final class CoinEarnings {
         /** Null until the block has matured. */
         private Map<String, Bounds> finalParts;
 
+        /** What the application had settled when the block matured; null until then. */
+        private Map<String, Long> settledAtMaturity;
+
         Block(String id, Share finder, Share beforeJob) {
             this.id = id;
             this.finder = finder;
             this.beforeJob = beforeJob;
+            fees.add(finder.fees);
         }
     }
 
     CoinEarnings(
             ObservedChain chain,
+            Destinations destinations,
             long primaryBlockWork,
             UnaryOperator<Terms> termsOnCoin,
             Predicate<String> hasAddress) {
         this.chain = chain;
+        this.destinations = destinations;
         this.primaryBlockWork = primaryBlockWork;
         this.termsOnCoin = termsOnCoin;
         this.hasAddress = hasAddress;
@@ -64,6 +74,17 @@ final class CoinEarnings {
         Block block = new Block(id, finder, beforeJob);
         blocks.add(block);
         blocksByFinder.put(finder, block);
+    }
+
+    Destinations destinations() {
+        return destinations;
+    }
+
+    /** The pool weighs a block a moment after it has submitted it, so new fees may still apply to the newest one. */
+    void onOwnFees(Map<String, Integer> own) {
+        blocks.stream()
+                .filter(block -> chain.confirmations(block.id) == 1)
+                .forEach(block -> block.fees.add(new Fees(block.finder.fees.pool(), own)));
     }
 
     int blockCount() {
@@ -83,6 +104,7 @@ final class CoinEarnings {
                 int confirmations = chain.confirmations(block.id);
                 if (!block.hasMatured && confirmations >= chain.maturity()) {
                     block.finalParts = parts(block);
+                    block.settledAtMaturity = destinations.settled();
                     block.hasMatured = true;
                 }
                 block.isDue = confirmations > chain.maturity();
@@ -99,19 +121,17 @@ final class CoinEarnings {
                     return;
                 }
                 if (loss == null) {
-                    loss = new Loss(chain);
+                    loss = new Loss(chain, destinations);
                     losses.add(loss);
                 }
                 block.isLost = true;
-                for (Map.Entry<String, Bounds> part : block.finalParts.entrySet()) {
-                    loss.add(part.getKey(), part.getValue().most());
-                }
+                loss.add(block.finalParts, block.settledAtMaturity);
             }
         }
     }
 
-    void closeLosses() {
-        losses.forEach(Loss::close);
+    void closeLosses(Predicate<String> miners) {
+        losses.forEach(loss -> loss.close(miners));
     }
 
     Bounds earned(String miner) {
@@ -158,7 +178,22 @@ final class CoinEarnings {
                 outcomes.add(RewardSplit.withLaterRemainder(inJob, isInCoinbase, whenFound));
             }
         }
-        return boundsOf(outcomes);
+        Map<String, Bounds> parts = boundsOf(outcomes);
+        parts.replaceAll((miner, part) -> withOwnFee(block, miner, part));
+        return parts;
+    }
+
+    /** An account's own fee does not change what the coinbase pays. */
+    private Bounds withOwnFee(Block block, String miner, Bounds part) {
+        Bounds credited = block.fees.stream()
+                .map(fees -> new Bounds(fees.withOwnFee(miner, part.least()), fees.withOwnFee(miner, part.most())))
+                .reduce(Bounds::or)
+                .orElseThrow();
+        if (!termsOnCoin.apply(block.finder.terms).direct() || !chain.coinbasePays(block.id, miner)) {
+            return credited;
+        }
+        // Without a part in the job, the miner's output may have paid only an older balance
+        return part.least() > 0 ? part : part.or(credited);
     }
 
     /** Returns each miner's bounds, given that one of these splits applies. */

@@ -24,6 +24,6 @@ public interface ObservedChain {
     /** Returns all that the best chain has paid to a miner. */
     long received(String miner);
 
-    /** Returns the sum of all transaction fees in the best chain. */
+    /** Returns the sum of the fees of all payments in the best chain. */
     long transactionFees();
 }

@@ -1,8 +1,6 @@
 package io.otedama.simulation.oracle;
 
-import io.otedama.simulation.oracle.Terms.Scheme;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,21 +22,35 @@ public final class Oracle {
     private final List<UpstreamEarnings> upstreams = new ArrayList<>();
     private final List<Share> allShares = new ArrayList<>();
     private final List<Terms> allTerms = new ArrayList<>();
-    private final Map<String, Long> gifts = new HashMap<>();
+    private final List<Fees> allFees = new ArrayList<>();
+    private final Map<String, Bounds> gifts = new HashMap<>();
     private Share newest;
     private Share newestAtTip;
 
     public Oracle(ObservedChain primary) {
         this.primary = primary;
-        coins.put(primary, new CoinEarnings(primary, primary.blockWork(), UnaryOperator.identity(), miner -> true));
+        addCoin(primary, UnaryOperator.identity(), miner -> true);
     }
 
+    /** @param hasAddress whether a miner gives an address of this coin. A named account earns it without one */
     public void addMergedCoin(ObservedChain chain, Predicate<String> hasAddress) {
-        coins.put(chain, new CoinEarnings(chain, primary.blockWork(), Terms::forMergedCoin, hasAddress));
+        addCoin(chain, Terms::forMergedCoin, hasAddress);
+    }
+
+    private void addCoin(ObservedChain chain, UnaryOperator<Terms> termsOnCoin, Predicate<String> hasAddress) {
+        Destinations destinations = new Destinations(chain, miner -> earned(chain, miner));
+        coins.put(
+                chain,
+                new CoinEarnings(
+                        chain, destinations, primary.blockWork(), termsOnCoin, hasAddress.or(destinations::isNamed)));
+    }
+
+    public Destinations destinations(ObservedChain chain) {
+        return coins.get(chain).destinations();
     }
 
     public UpstreamEarnings addUpstream() {
-        UpstreamEarnings earnings = new UpstreamEarnings();
+        UpstreamEarnings earnings = new UpstreamEarnings(allFees);
         upstreams.add(earnings);
         return earnings;
     }
@@ -46,6 +58,21 @@ public final class Oracle {
     /** Sets the terms of the shares that follow. */
     public void setTerms(Terms terms) {
         allTerms.add(terms);
+        allFees.add(new Fees(terms.feeBasisPoints(), allFees.isEmpty() ? Map.of() : fees().own()));
+    }
+
+    /** Sets a miner's own fee for the shares that follow, or with null returns it to the pool's. */
+    public void setOwnFee(String miner, Integer basisPoints) {
+        Map<String, Integer> own = new HashMap<>(fees().own());
+        own.compute(miner, (name, before) -> basisPoints);
+        if (!own.equals(fees().own())) {
+            allFees.add(new Fees(fees().pool(), own));
+            coins.values().forEach(coin -> coin.onOwnFees(own));
+        }
+    }
+
+    private Fees fees() {
+        return allFees.get(allFees.size() - 1);
     }
 
     public Terms terms() {
@@ -58,14 +85,14 @@ public final class Oracle {
         coins.values().forEach(CoinEarnings::observeChain);
     }
 
-    /** Notes that the pool has had the time to deal with every lost block of a chain, and must pay no more of them. */
-    public void closeLosses(ObservedChain chain) {
-        coins.get(chain).closeLosses();
+    /** Notes that the pool has had the time to deal with every lost block of a chain, and must pay these miners no more of them. */
+    public void closeLosses(ObservedChain chain, Predicate<String> miners) {
+        coins.get(chain).closeLosses(miners);
     }
 
-    /** Records an acknowledged share for the pool's own chain. */
-    public void share(String miner, long work) {
-        newest = new Share(miner, work, terms(), newest);
+    /** Records an acknowledged share for the pool's own chain, with the transaction fees of its job. */
+    public void share(String miner, long work, long jobFees) {
+        newest = new Share(miner, work, jobFees, terms(), fees(), newest);
         allShares.add(newest);
     }
 
@@ -76,12 +103,18 @@ public final class Oracle {
 
     /** Records money that the operator has decided to give to somebody, in the primary coin. */
     public void gift(String miner, long amount) {
-        gifts.merge(miner, amount, Long::sum);
+        gift(miner, Bounds.exactly(amount));
+    }
+
+    /** Changes the two bounds of somebody's gifts separately, for one that the pool may or may not have recorded. */
+    public void gift(String miner, Bounds change) {
+        gifts.merge(miner, change, Bounds::plus);
     }
 
     /** Returns an action that makes the oracle forget what happens from now on, as the restore of a backup does. */
     public Runnable backup() {
         Share newestInBackup = newest;
+        Map<String, Integer> ownFeesInBackup = fees().own();
         List<Runnable> rollbacks = new ArrayList<>();
         for (CoinEarnings coin : coins.values()) {
             int blocks = coin.blockCount();
@@ -94,7 +127,9 @@ public final class Oracle {
         return () -> {
             newest = newestInBackup;
             newestAtTip = newestInBackup;
+            allFees.add(new Fees(fees().pool(), ownFeesInBackup));
             rollbacks.forEach(Runnable::run);
+            coins.values().forEach(coin -> coin.destinations().onRestore());
         };
     }
 
@@ -102,13 +137,11 @@ public final class Oracle {
     public Bounds earned(ObservedChain chain, String miner) {
         Bounds earned = earnedByMining(chain, miner);
         if (chain.equals(primary)) {
-            Comparator<Terms> byFee = Comparator.comparingInt(Terms::feeBasisPoints);
-            Terms lowestFee = allTerms.stream().min(byFee).orElseThrow();
-            Terms highestFee = allTerms.stream().max(byFee).orElseThrow();
+
             for (UpstreamEarnings upstream : upstreams) {
-                earned = earned.plus(upstream.earned(miner, lowestFee, highestFee));
+                earned = earned.plus(upstream.earned(miner));
             }
-            earned = earned.plus(Bounds.exactly(gifts.getOrDefault(miner, 0L)));
+            earned = earned.plus(gifts.getOrDefault(miner, Bounds.ZERO));
         }
         return earned;
     }
@@ -121,7 +154,7 @@ public final class Oracle {
 
     /** Shares that a restore has lost may have been paid before it. */
     private Bounds earnedPerShare(String miner) {
-        if (allTerms.stream().noneMatch(terms -> terms.scheme() == Scheme.PPS)) {
+        if (allTerms.stream().noneMatch(Terms::paysPerShare)) {
             return Bounds.ZERO;
         }
         Stream<Share> kept = newest == null ? Stream.empty() : newest.history();
@@ -130,9 +163,13 @@ public final class Oracle {
     }
 
     private long price(Stream<Share> shares, String miner, long rounding) {
-        return shares.filter(share -> share.terms.scheme() == Scheme.PPS && share.miner.equals(miner))
-                .mapToLong(
-                        share -> share.terms.afterFee(primary.subsidy()) * share.work / primary.blockWork() + rounding)
+        return shares.filter(share -> share.terms.paysPerShare() && share.miner.equals(miner))
+                .mapToLong(share -> price(share) + rounding)
                 .sum();
+    }
+
+    private long price(Share share) {
+        long blockValue = primary.subsidy() + share.terms.paidFees(primary.subsidy(), share.jobFees);
+        return share.fees.afterFee(share.miner, blockValue) * share.work / primary.blockWork();
     }
 }

@@ -37,7 +37,7 @@ record RewardSplit(
         Terms terms = termsOnCoin.apply(finder.terms);
         List<Share> shares = recentShares(newest);
         Map<String, Long> parts = new HashMap<>();
-        long rest = terms.afterFee(reward);
+        long rest = Fees.deduct(terms.feeBasisPoints(), reward);
         int from = 0;
         do {
             int to = endOfScheme(shares, from);
@@ -103,7 +103,7 @@ record RewardSplit(
     /** Weighs the shares from {@code from} on. Those from {@code to} on were submitted under later schemes. */
     private Map<String, Long> weights(Terms terms, List<Share> shares, int from, int to, Share finder) {
         Map<String, Long> weights = new HashMap<>();
-        if (terms.scheme() == Scheme.PPS) {
+        if (terms.paysPerShare()) {
             weights.put(RESERVE, 1L);
         } else if (terms.scheme() != Scheme.SOLO) {
             long room = terms.hasWindow() ? terms.window() * blockWork : Long.MAX_VALUE;
@@ -113,7 +113,7 @@ record RewardSplit(
                     break;
                 }
                 long counted = Math.min(room, share.work);
-                String laterPayee = termsOf(share).scheme() == Scheme.PPS ? RESERVE : LATER_SCHEMES;
+                String laterPayee = termsOf(share).paysPerShare() ? RESERVE : LATER_SCHEMES;
                 weights.merge(i < to ? share.miner : laterPayee, counted, Long::sum);
                 room -= counted;
             }

@@ -11,14 +11,20 @@ final class Share {
     final String miner;
     final long work;
     final Terms terms;
+    final Fees fees;
+
+    /** The transaction fees of the share's job. */
+    final long jobFees;
 
     /** Null for the first share. */
     final Share previous;
 
-    Share(String miner, long work, Terms terms, Share previous) {
+    Share(String miner, long work, long jobFees, Terms terms, Fees fees, Share previous) {
         this.miner = miner;
         this.work = work;
+        this.jobFees = jobFees;
         this.terms = terms;
+        this.fees = fees;
         this.previous = previous;
     }
 

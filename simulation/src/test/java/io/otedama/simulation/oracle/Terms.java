@@ -5,28 +5,33 @@ package io.otedama.simulation.oracle;
  *
  * @param window in blocks' worth of work; ignored by schemes without a window
  * @param direct whether the coinbase pays miners
+ * @param maxFeesPercent the part of the subsidy up to which {@code fpps} pays for a job's transaction fees
  */
-public record Terms(Scheme scheme, int window, int feeBasisPoints, boolean direct) {
-    private static final int ALL_BASIS_POINTS = 10_000;
-
+public record Terms(Scheme scheme, int window, int feeBasisPoints, boolean direct, int maxFeesPercent) {
     public enum Scheme {
         SOLO,
         PROP,
         PPLNS,
         TIDES,
-        PPS
+        PPS,
+        FPPS
     }
 
     public Terms withFee(int basisPoints) {
-        return new Terms(scheme, window, basisPoints, direct);
+        return new Terms(scheme, window, basisPoints, direct, maxFeesPercent);
     }
 
     public boolean hasWindow() {
         return scheme == Scheme.PPLNS || scheme == Scheme.TIDES;
     }
 
-    long afterFee(long amount) {
-        return amount - amount * feeBasisPoints / ALL_BASIS_POINTS;
+    public boolean paysPerShare() {
+        return scheme == Scheme.PPS || scheme == Scheme.FPPS;
+    }
+
+    /** Returns the part of a job's transaction fees that its shares are paid for. */
+    public long paidFees(long subsidy, long jobFees) {
+        return scheme == Scheme.FPPS ? Math.min(jobFees, subsidy * maxFeesPercent / 100) : 0;
     }
 
     /** Returns whether shares keep counting as before when the operator changes from these terms to the others. */
@@ -36,8 +41,8 @@ public record Terms(Scheme scheme, int window, int feeBasisPoints, boolean direc
 
     /** Merge-mined blocks cannot be paid per share or in the coinbase. */
     Terms forMergedCoin() {
-        return scheme == Scheme.PPS
-                ? new Terms(Scheme.PPLNS, 2, feeBasisPoints, false)
-                : new Terms(scheme, window, feeBasisPoints, false);
+        return paysPerShare()
+                ? new Terms(Scheme.PPLNS, 2, feeBasisPoints, false, maxFeesPercent)
+                : new Terms(scheme, window, feeBasisPoints, false, maxFeesPercent);
     }
 }

@@ -16,6 +16,9 @@ public final class UpstreamEarnings {
     private final List<Work> shares = new ArrayList<>();
     private final List<Payment> payments = new ArrayList<>();
 
+    /** Oldest first. The oracle adds to it. */
+    private final List<Fees> allFees;
+
     /** The first day whose payment the pool may not be able to match; null while all are regular. */
     private LocalDate firstIrregularDay;
 
@@ -39,9 +42,12 @@ public final class UpstreamEarnings {
         }
     }
 
-    private record Payment(LocalDate day, long amount) {}
+    /** @param firstFees the index of the fees that were in force when it was sent */
+    private record Payment(LocalDate day, long amount, int firstFees) {}
 
-    UpstreamEarnings() {}
+    UpstreamEarnings(List<Fees> allFees) {
+        this.allFees = allFees;
+    }
 
     public void share(LocalDate day, String miner, long creditedWork) {
         shares.add(new Work(day, miner, creditedWork));
@@ -53,7 +59,7 @@ public final class UpstreamEarnings {
     }
 
     public void paid(LocalDate day, long amount) {
-        payments.add(new Payment(day, amount));
+        payments.add(new Payment(day, amount, allFees.size() - 1));
     }
 
     /** Notes that a day's payment does not match its work. Later payments may then be matched to other days. */
@@ -77,7 +83,7 @@ public final class UpstreamEarnings {
     }
 
     /** The fee, and the work that restores have left, are those of the moment when the pool shares a payment. The oracle cannot see that moment. */
-    Bounds earned(String miner, Terms lowestFee, Terms highestFee) {
+    Bounds earned(String miner) {
         List<NavigableMap<LocalDate, Map<String, Long>>> versions =
                 IntStream.rangeClosed(0, restores).mapToObj(this::workByDay).toList();
         Bounds earned = Bounds.ZERO;
@@ -91,9 +97,12 @@ public final class UpstreamEarnings {
                         work -> outcomes.add(RewardSplit.apportion(payment.amount, work.getOrDefault(day, Map.of()))));
             }
             Bounds part = CoinEarnings.boundsOf(outcomes).getOrDefault(miner, Bounds.ZERO);
-            earned = earned.plus(new Bounds(
-                    Math.max(0, highestFee.afterFee(part.least()) - ROUNDING),
-                    lowestFee.afterFee(part.most()) + ROUNDING));
+            earned = earned.plus(allFees.subList(payment.firstFees, allFees.size()).stream()
+                    .map(fees -> new Bounds(
+                            Math.max(0, fees.afterFee(miner, part.least()) - ROUNDING),
+                            fees.afterFee(miner, part.most()) + ROUNDING))
+                    .reduce(Bounds::or)
+                    .orElseThrow());
         }
         return earned;
     }

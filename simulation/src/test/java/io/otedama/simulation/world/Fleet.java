@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -31,6 +33,7 @@ public final class Fleet {
     private final Map<Miner, String> connectionFailures = new HashMap<>();
     private final List<WorkSource> sources = new ArrayList<>();
     private final List<Submission> submissions = new ArrayList<>();
+    private final Set<String> switchedOff = new HashSet<>();
     private MinerConnection.Connector connector;
     private boolean isStopped;
     private int hashratePercent = 100;
@@ -82,6 +85,19 @@ public final class Fleet {
     /** Returns every share so far, oldest first. */
     public List<Submission> submissions() {
         return submissions;
+    }
+
+    /** Keeps a miner that has not connected yet from mining, or lets it start. */
+    public void setSwitchedOff(String miner, boolean isOff) {
+        if (isOff) {
+            switchedOff.add(miner);
+        } else {
+            switchedOff.remove(miner);
+        }
+    }
+
+    public boolean isStopped() {
+        return isStopped;
     }
 
     /** Switches all miners off for good. */
@@ -146,7 +162,7 @@ public final class Fleet {
     private List<Miner> active() {
         int hour = world.step() / World.STEPS_PER_HOUR;
         return miners.stream()
-                .filter(miner -> !isStopped)
+                .filter(miner -> !isStopped && !switchedOff.contains(miner.name()))
                 .filter(miner -> miner.idlePercent() == 0
                         || world.choices()
                                         .random(miner.name() + " idle " + hour)

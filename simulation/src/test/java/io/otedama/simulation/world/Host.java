@@ -23,6 +23,12 @@ public interface Host extends AutoCloseable {
     /** Ends the pool at this instant, keeping only what it has written. Thread-safe. */
     void kill();
 
+    /** Like {@link #kill}, but returns false and does nothing while the operator is changing the servers. Thread-safe. */
+    default boolean tryKill() {
+        kill();
+        return true;
+    }
+
     /** Cuts the power while the pool writes a share, so that only the beginning of that record reaches the disk. */
     void cutPower();
 

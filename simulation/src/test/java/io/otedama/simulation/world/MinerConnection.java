@@ -20,8 +20,9 @@ public interface MinerConnection extends AutoCloseable {
      *
      * @param shareWork the expected hashes per share at the job's difficulty
      * @param coinbase as ISO 8859-1 text, in which work sources look for their marks; empty if miners cannot see it
+     * @param fees what the coinbase pays beyond the subsidy
      */
-    record Job(String tip, long shareWork, String coinbase) {}
+    record Job(String tip, long shareWork, String coinbase, long fees) {}
 
     /** Opens connections. */
     interface Connector {

@@ -59,15 +59,23 @@ final class OwnWork implements WorkSource {
 
     @Override
     public long onAccepted(Miner miner, Job job, LuckBand band) {
-        world.oracle().share(miner.name(), job.shareWork());
+        world.oracle().share(miner.name(), job.shareWork(), job.fees());
+        noteCappedFees(job);
         awaitBlocks(job, band);
         return job.shareWork();
+    }
+
+    private void noteCappedFees(Job job) {
+        long paid = world.oracle().terms().paidFees(world.coin().subsidy(), job.fees());
+        if (paid > 0 && paid < job.fees()) {
+            world.noteOnce("miners work on a job whose fees exceed maxFees");
+        }
     }
 
     /** The pool still submits a block that such a share solves, and divides its reward. */
     @Override
     public void onUncredited(Miner miner, Job job, LuckBand band) {
-        world.oracle().share(miner.name(), 0);
+        world.oracle().share(miner.name(), 0, job.fees());
         awaitBlocks(job, band);
     }
 

@@ -32,6 +32,9 @@ public final class RegtestCoin implements Coin {
     private static final long OUTSIDE_FEE = 10_000;
     private static final int VERSION = 0x20000000;
 
+    /** The rewards that {@link #payFee} leaves for the operator's deposits and payments. */
+    private static final int RESERVED_REWARDS = 50;
+
     private final Network network;
     private final long blockWork;
     private final int bits;
@@ -42,6 +45,10 @@ public final class RegtestCoin implements Coin {
     private final Deque<RegtestBlock> unspentRewards = new ArrayDeque<>();
 
     private final Map<Hash256, Map<ByteBuffer, Long>> outputsByBlock = new HashMap<>();
+
+    /** The fees that {@link #payFee} has offered, by transaction id. */
+    private final Map<Hash256, Long> otherPeoplesFees = new HashMap<>();
+
     private int emptyBlocks;
 
     /** @param workBits the binary logarithm of the expected hashes per block, from 9 to 15 */
@@ -57,9 +64,18 @@ public final class RegtestCoin implements Coin {
         this.daemon = new Daemon(chain);
     }
 
-    /** Returns the template for the next block, on which upstream pools build their jobs. */
+    /** Returns the template for the next block, on which upstream pools build their jobs. It has no transactions. */
     public BlockTemplate template() {
-        return chain.template();
+        BlockTemplate full = chain.template();
+        return BlockTemplate.builder()
+                .version(full.version())
+                .previousBlock(full.previousBlock())
+                .height(full.height())
+                .bits(full.bits())
+                .minTime(full.minTime())
+                .curTime(full.curTime())
+                .coinbaseValue(subsidy())
+                .build();
     }
 
     @Override
@@ -144,8 +160,19 @@ public final class RegtestCoin implements Coin {
 
     @Override
     public String send(String address, long amount) {
+        return send(address, amount, OUTSIDE_FEE);
+    }
+
+    /** Lets somebody else send a transaction with this fee, if other miners have the rewards to spare. */
+    public void payFee(long fee) {
+        if (unspentRewards.size() > RESERVED_REWARDS) {
+            otherPeoplesFees.put(Hash256.ofDisplay(send(addressOf("a merchant"), OUTSIDE_FEE, fee)), fee);
+        }
+    }
+
+    private String send(String address, long amount, long fee) {
         List<TxInput> inputs = new ArrayList<>();
-        long change = -amount - OUTSIDE_FEE;
+        long change = -amount - fee;
         while (change < OUTSIDE_FEE) {
             RegtestBlock block = unspentRewards.remove();
             if (chain.confirmations(block.hash()) > 0) {
@@ -234,7 +261,13 @@ public final class RegtestCoin implements Coin {
     @Override
     public long transactionFees() {
         return bestChain()
-                .mapToLong(block -> block.coinbase().outputValue() - subsidy())
+                .mapToLong(block -> block.coinbase().outputValue() - subsidy() - otherPeoplesFees(block))
+                .sum();
+    }
+
+    private long otherPeoplesFees(RegtestBlock block) {
+        return block.transactions().stream()
+                .mapToLong(transaction -> otherPeoplesFees.getOrDefault(transaction.txid(), 0L))
                 .sum();
     }
 

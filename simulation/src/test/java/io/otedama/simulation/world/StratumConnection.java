@@ -3,6 +3,8 @@ package io.otedama.simulation.world;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.ByteArrays;
+import io.otedama.node.regtest.RegtestTransaction;
 import io.otedama.simulation.time.SimulatedTime;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -26,6 +28,7 @@ public final class StratumConnection implements MinerConnection {
     private final Socket socket = new Socket();
     private final BufferedReader lines;
     private final String user;
+    private final long subsidy;
     private final byte[] extranonce1;
     private final int extranonce2Bytes;
     private long announcedWork;
@@ -37,7 +40,9 @@ public final class StratumConnection implements MinerConnection {
 
     private Job job;
 
-    public StratumConnection(InetSocketAddress pool, Miner miner, String user, String password) throws IOException {
+    public StratumConnection(InetSocketAddress pool, Miner miner, String user, String password, long subsidy)
+            throws IOException {
+        this.subsidy = subsidy;
         this.user = user;
         try {
             socket.connect(pool);
@@ -121,11 +126,18 @@ public final class StratumConnection implements MinerConnection {
                         Hash256.ofInternal(Headers.swapWords(bytes(parameters.get(1))))
                                 .toString(),
                         announcedWork,
-                        new String(HEX.parseHex(coinbase), StandardCharsets.ISO_8859_1));
+                        new String(HEX.parseHex(coinbase), StandardCharsets.ISO_8859_1),
+                        coinbaseValue(parameters) - subsidy);
             }
             default -> {}
         }
         return message;
+    }
+
+    private long coinbaseValue(JsonNode work) {
+        byte[] extranonces = new byte[extranonce1.length + extranonce2Bytes];
+        return RegtestTransaction.parse(ByteArrays.concat(bytes(work.get(2)), extranonces, bytes(work.get(3))))
+                .outputValue();
     }
 
     private static byte[] bytes(JsonNode hex) {

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class World implements AutoCloseable {
     private final Operator operator;
     private final Fleet fleet = new Fleet(this);
     private final Excuses excuses = new Excuses(this);
+    private final AccountTerms accountTerms = new AccountTerms(this);
     private final List<Coin> coins = new ArrayList<>();
     private final Set<Coin> unreachable = ConcurrentHashMap.newKeySet();
     private final Map<String, Consumer<SplittableRandom>> faults = new LinkedHashMap<>();
@@ -55,6 +57,7 @@ public final class World implements AutoCloseable {
     private final Set<String> payees = new LinkedHashSet<>();
     private final Deque<Runnable> closers = new ArrayDeque<>();
     private final List<String> notes = Collections.synchronizedList(new ArrayList<>());
+    private final Set<String> notedOnce = new HashSet<>();
     private Oracle oracle;
     private Host host;
     private long startMillis;
@@ -64,6 +67,8 @@ public final class World implements AutoCloseable {
 
     /** The moments at which features can act. */
     public enum Hook {
+        /** The pool has started, or another cluster node has taken over. No miner has connected yet. */
+        STARTED(true),
         /** The primary chain has a new tip. */
         NEW_TIP(false),
         /** Time has passed, and the pool's timers are about to run. */
@@ -75,8 +80,12 @@ public final class World implements AutoCloseable {
         /** The operator has given a wallet to a pool that had none. */
         WALLET_ADDED(false),
         BACKED_UP(false),
+        /** The pool is about to lose its data directory. */
+        BEFORE_RESTORE(true),
         /** The data directory has been replaced by the newest backup. */
-        RESTORED(false);
+        RESTORED(false),
+        /** Every miner has been paid, and the pool is about to stop for good. */
+        FINISHED(true);
 
         private final boolean needsRunningPool;
 
@@ -158,6 +167,7 @@ public final class World implements AutoCloseable {
         if (!host.isUp() && step >= downUntilStep && isReachable(coin()) && fleet.hasWorkingSource()) {
             host.start();
             awaitFirstPayoutCheck();
+            fire(Hook.STARTED);
         }
     }
 
@@ -196,13 +206,16 @@ public final class World implements AutoCloseable {
         return coins;
     }
 
+    /** Returns the running pool's view of a coin. */
+    public PoolCoin poolCoin(Coin coin) {
+        return host.pool().coin(coin.name()).orElseThrow();
+    }
+
     /** Returns the coin that a health issue is about: a merged coin's components end with its ticker. */
     public Coin coinOf(Issue issue) {
         return coins.stream()
                 .skip(1)
-                .filter(coin -> issue.component()
-                        .endsWith(" "
-                                + host.pool().coin(coin.name()).orElseThrow().ticker()))
+                .filter(coin -> issue.component().endsWith(" " + poolCoin(coin).ticker()))
                 .findFirst()
                 .orElse(coin());
     }
@@ -213,6 +226,15 @@ public final class World implements AutoCloseable {
 
     public PaymentTerms paymentTerms(Coin coin) {
         return paymentTerms.get(coin);
+    }
+
+    public AccountTerms accountTerms() {
+        return accountTerms;
+    }
+
+    /** Returns the account with which a miner logs in: its name if that is registered, and otherwise its address. */
+    public String accountOf(Coin coin, String miner) {
+        return oracle.destinations(coin).isNamed(miner) ? miner : coin.addressOf(miner);
     }
 
     /** Returns everybody whose income the oracle checks, for adding to. */
@@ -350,6 +372,13 @@ public final class World implements AutoCloseable {
             if (Boolean.getBoolean("simulation.verbose")) {
                 System.out.println(line);
             }
+        }
+    }
+
+    /** Like {@link #note}, for something that happens too often to list each time. */
+    public void noteOnce(String event) {
+        if (notedOnce.add(event)) {
+            note(event);
         }
     }
 

@@ -1,0 +1,87 @@
+package io.otedama.simulation.customers;
+
+import io.otedama.chain.Hash256;
+import io.otedama.payment.Charge;
+import io.otedama.payment.PayoutRun;
+import io.otedama.simulation.world.Coin;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.World;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What the operator of a restored pool does about its named accounts. */
+final class RestoreRemedies implements Feature {
+    private static final Pattern MISSING_CHARGE = Pattern.compile("in transaction ([0-9a-f]{64}), .*--charge");
+    private static final Pattern EXCESS = Pattern.compile("(\\w+) received ([0-9.]+)");
+
+    private final Application application;
+    private final Map<Coin, PaymentRecords> records = new HashMap<>();
+    private World world;
+    private boolean isSuspended;
+
+    RestoreRemedies(Application application) {
+        this.application = application;
+    }
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        world.coins().forEach(coin -> records.put(coin, new PaymentRecords(world, coin)));
+        world.on(World.Hook.RESTORED, () -> isSuspended = true);
+        world.on(World.Hook.BEFORE_TIMERS, () -> {
+            if (isSuspended) {
+                world.excuses().allow("suspended after a restore", 1);
+            }
+        });
+        world.operator().on("^Run payout book to count them", issue -> bookWithCharges(world.coinOf(issue)));
+        world.operator().on("^Repeat the account changes that the backup lacks", issue -> {
+            if (application.catchUp()) {
+                world.note("the operator resumes the payouts to named accounts");
+                world.host().pool().accounts().resumeTransfers().join();
+                isSuspended = !world.host().isUp();
+            }
+        });
+    }
+
+    /** The pool asks about one transaction at a time. */
+    private void bookWithCharges(Coin coin) {
+        while (world.host().isUp()) {
+            PayoutRun payouts = world.poolCoin(coin).payouts().orElseThrow();
+            try {
+                payouts.bookSends(List.of()).join();
+                return;
+            } catch (CompletionException rejected) {
+                Matcher question = MISSING_CHARGE.matcher(rejected.getMessage());
+                if (!question.find()) {
+                    throw rejected;
+                }
+                String txid = question.group(1);
+                List<Charge> charges = new ArrayList<>();
+                for (MatchResult excess :
+                        EXCESS.matcher(question.group()).results().toList()) {
+                    String address = excess.group(1);
+                    long amount = new BigDecimal(excess.group(2))
+                            .movePointRight(coin.decimals())
+                            .longValueExact();
+                    charges.addAll(charges(address, records.get(coin).attribute(txid, address, amount)));
+                }
+                world.note("the operator books with --charge " + charges);
+                payouts.bookSends(List.of(Hash256.ofDisplay(txid)), charges).join();
+            }
+        }
+    }
+
+    /** What no name is charged for, the address has earned itself. */
+    private static List<Charge> charges(String address, Map<String, Long> byName) {
+        List<Charge> charges = new ArrayList<>(List.of(new Charge(address, Charge.POOL)));
+        byName.forEach((name, amount) -> charges.add(new Charge(address, name, amount)));
+        return charges;
+    }
+}
