@@ -85,7 +85,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   max: 1000000       # default: no maximum
 #   interval: 5        # target seconds between shares, 1 to 120
 
-# Payout scheme: solo, prop, pplns, tides, pps or a plug-in. With a scheme, miners must log in with an address of the mined
+# Payout scheme: solo, prop, pplns, tides, pps, fpps or a plug-in. With a scheme, miners must log in with an address of the mined
 # network. Default: all rewards go to address.
 # payout: "pplns:window=2,fee=100"
 
@@ -228,7 +228,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   maxWorkers: 131072
 #   maxBans: 16384
 
-# Plug-ins from the plugins folder next to otedama-pool.jar; these examples are from examples/integrator. Default: none.
+# Plug-ins from the plugins folder next to otedama-pool.jar; these examples are from examples/plug-ins. Default: none.
 # login: customers:url=jdbc:sqlite:shop.db,every=10
 # listeners:
 #   - block-table:url=jdbc:sqlite:shop.db

@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Customers;
+import io.otedama.accounting.Transfers;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -234,6 +235,12 @@ public final class OfflineLedger {
     @Internal
     public Customers customers() {
         return accounting.customers();
+    }
+
+    /** Returns what has left a named account by transfers and settlements. */
+    @Internal
+    public Transfers.Totals transferTotals(String account) {
+        return accounting.transfers().totals(accounting.accounts().find(account));
     }
 
     /** Returns the pending payments. */

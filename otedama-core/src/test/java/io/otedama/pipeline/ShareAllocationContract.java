@@ -47,6 +47,9 @@ public abstract class ShareAllocationContract {
      */
     protected abstract ShareJournal open();
 
+    /** Writes what the ledger holds before the payout scheme is chosen and the worker "miner" logs in. */
+    void prepare(PipelineRig rig) {}
+
     @ParameterizedTest
     @MethodSource("cases")
     void anAcceptedShareAllocatesLessThanOneByte(int stageThreads, String terms) throws Exception {
@@ -78,6 +81,7 @@ public abstract class ShareAllocationContract {
                 PipelineRig rig = new PipelineRig(config, PipelineRig.SHA256D, journal).started()) {
             rig.pipeline.observeShares(new ShareEvidence(1));
             rig.bits = NETWORK_BITS;
+            prepare(rig);
             Job job = rig.issue(1);
             choose(rig, terms);
             PipelineRig.Miner miner = rig.loop().miner("miner");

@@ -97,5 +97,6 @@ class MetadataTest {
                         .doesNotContain("`", "]("));
         assertThat(HINTS.get("otedama.payout")).contains("pplns", "solo");
         assertThat(HINTS.get("otedama.payments.fee")).containsExactlyInAnyOrder("pool", "miners");
+        assertThat(HINTS.get("otedama.accounts.logins")).containsExactlyInAnyOrder("addresses", "names", "both");
     }
 }

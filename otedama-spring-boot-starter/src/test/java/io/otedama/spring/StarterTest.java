@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.otedama.Pool;
 import io.otedama.PoolState;
+import io.otedama.account.Account;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolEvent;
@@ -255,6 +256,8 @@ class StarterTest {
                         "--otedama.payout=from-bean",
                         "--otedama.data=" + data + "/${random.uuid}",
                         "--otedama.start-timeout=2m",
+                        "--otedama.accounts.logins=both",
+                        "--otedama.accounts.address-delay=12h",
                         "--otedama.payments.interval=1h")) {
             Otedama pool = context.getBean(Otedama.class);
             SpringHabits beans = context.getBean(SpringHabits.class);
@@ -284,6 +287,13 @@ class StarterTest {
                             .snapshot()
                             .counters())
                     .isEmpty();
+
+            Account alice =
+                    pool.accounts().put(Account.named("alice").withFee(350)).join();
+            assertThat(json.readValue(json.writeValueAsString(alice), Account.class))
+                    .isEqualTo(alice);
+            assertThat(pool.accounts().policy().logins().acceptsNames()).isTrue();
+            assertThat(pool.accounts().policy().addressDelay()).hasHours(12);
 
             Info.Builder info = new Info.Builder();
             context.getBean(InfoContributor.class).contribute(info);

@@ -104,4 +104,36 @@ class CheckTermsTest {
             assertThat(hints.contains("wallet: is missing")).as(hints).isEqualTo(expectsWarning);
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "solo:fee=1%, 2, solo:direct=no",
+        "solo:direct=no, 0, balances stay unpaid",
+        "'', 0, they earn nothing because no payout scheme is set",
+        "fpps:reserve=100000000000, 0, declared"
+    })
+    void explainsHowASchemeTreatsNamedAccountsAndDeclaredJobs(
+            String payout, int exitCode, String message, @TempDir Path directory) throws Exception {
+        String settings = "accounts: { logins: names }\n" + (payout.isEmpty() ? "" : "payout: '" + payout + "'");
+        Path file = Files.writeString(directory.resolve("pool.yaml"), settings);
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            CommandRun check = CommandRun.of(
+                    "check",
+                    "--config",
+                    file.toString(),
+                    "--node",
+                    node.url(),
+                    "--address",
+                    ADDRESS,
+                    "--data",
+                    data.toString(),
+                    "--listen",
+                    "127.0.0.1:0",
+                    "--http",
+                    "off");
+
+            assertThat(check.err()).contains(message);
+            assertThat(check.exitCode()).as(check.err()).isEqualTo(exitCode);
+        }
+    }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.otedama.AccountPayout;
 import io.otedama.Assignment;
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
@@ -22,6 +23,7 @@ import io.otedama.account.Schedule;
 import io.otedama.account.Settlement;
 import io.otedama.chain.Hash256;
 import io.otedama.operator.AccountEdit;
+import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
 import io.otedama.operator.CorrectionAction;
 import io.otedama.operator.EditAccountAction;
@@ -34,6 +36,7 @@ import io.otedama.operator.SettlementAction;
 import io.otedama.operator.WatcherAction;
 import io.otedama.operator.WithdrawalAction;
 import io.otedama.operator.WriteOffAction;
+import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.pool.request.RequestCodec.Request;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -107,6 +110,8 @@ class RequestCodecTest {
                             true,
                             null)),
             PUT_REPORT,
+            new AccountPayoutQuery("alice"),
+            new AccountPayout("alice", 1, 2, 3, 4, 5, 6, Map.of("a", 5L), null, Reason.HELD, 7L),
             new WatcherAction("alice", "hash"),
             STORED,
             new SettlementAction("alice", 9),

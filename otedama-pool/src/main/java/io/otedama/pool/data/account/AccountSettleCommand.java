@@ -8,6 +8,8 @@ import io.otedama.operator.SettlementAction;
 import io.otedama.pool.input.BaseUnits;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
+import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,9 +40,17 @@ final class AccountSettleCommand extends AccountActionCommand<Settlement> {
         return coin.chain(journal, snapshots);
     }
 
+    /**
+     * After a restore, a wallet may have paid the balance that is settled here. Without the settings file it is not
+     * known whether there is a wallet, so one is assumed.
+     */
     @Override
     protected AccountSetup accountSetup(JournalSource journal, LedgerStore snapshots) {
-        return AccountSetup.unconfigured(ledgerChain(journal, snapshots));
+        Network chain = ledgerChain(journal, snapshots);
+        AccountSetup setup = super.accountSetup(journal, snapshots);
+        boolean hasWallet = !location().hasFile()
+                || setup.coins().stream().anyMatch(mined -> mined.chain().equals(chain) && mined.hasWallet());
+        return new AccountSetup(List.of(new AccountSetup.Coin(chain, hasWallet, Set.of())), setup.addressDelay());
     }
 
     @Override

@@ -41,7 +41,12 @@ final class AccountShowCommand extends LedgerDataCommand {
         TextTable table = AccountText.table(account, now);
         table.row(prefix + "immature", unit.format(balance.immature()));
         table.row(prefix + "payable", unit.format(balance.payable()));
-        table.row(prefix + "paid", unit.format(balance.paid()));
+        if (account.isAddress()) {
+            table.row(prefix + "paid", unit.format(balance.paid()));
+        } else {
+            table.row(prefix + "transferred", unit.format(balance.transferred()));
+            table.row(prefix + "settled", unit.format(balance.settled()));
+        }
         output().table(table);
         return ExitCode.OK;
     }
