@@ -19,6 +19,10 @@ public final class FeeMarket implements Feature {
 
     @Override
     public void install(World world) {
+        // The pool values upstream work by its own node's latest template, which neither miners nor the oracle can see
+        if (world.choices().isChosen("upstreams")) {
+            return;
+        }
         boolean isFpps = world.oracle().terms().scheme() == Scheme.FPPS;
         if (!(world.coin() instanceof RegtestCoin coin) || !world.choices().chance("feeMarket", isFpps ? 90 : 30)) {
             return;
