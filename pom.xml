@@ -34,8 +34,9 @@
     <module>examples/custom-payout</module>
     <module>examples/custom-family</module>
     <module>examples/wasm-algorithm</module>
-    <module>examples/integrator</module>
+    <module>examples/plug-ins</module>
     <module>examples/spring-boot</module>
+    <module>examples/hosting</module>
     <module>benchmarks</module>
     <module>simulation</module>
     <module>release/javadoc</module>

@@ -85,9 +85,24 @@
     <dependency>
       <!-- its jar goes into the folder plugins of a test -->
       <groupId>io.otedama.examples</groupId>
-      <artifactId>integrator</artifactId>
+      <artifactId>plug-ins</artifactId>
       <version>1.0</version>
+      <type>pom</type>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- built first, because a guide runs its jar; it and Spring stay off the class path -->
+      <groupId>io.otedama.examples</groupId>
+      <artifactId>hosting</artifactId>
+      <version>1.0</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- built first, because the guides put their jars into a plugins folder; they stay off the class path -->
     <dependency>

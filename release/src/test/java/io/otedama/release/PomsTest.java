@@ -66,7 +66,7 @@ class PomsTest {
 
     @Test
     void samplesDependOnlyOnPublishedModules() {
-        assertThat(Modules.names(Modules.SAMPLES)).contains("plain-java", "spring-boot-pool", "integrator");
+        assertThat(Modules.names(Modules.SAMPLES)).contains("plain-java", "spring-boot-pool", "hosting", "plug-ins");
         assertThat(Modules.SAMPLES).allSatisfy(sample -> {
             assertThat(sample.first("parent/groupId")).isNotEqualTo("io.otedama");
             assertThat(sample.all(".//" + OTEDAMA_DEPENDENCY + "/artifactId"))

@@ -53,6 +53,9 @@ final class Substitutions {
             new Rule(POOL + "demo(?= --pools)", "$0 --listen 127.0.0.1:0 --http 127.0.0.1:0"),
             new Rule(POOL + "(init|demo(?!.* --pools)|run(?= --node))", "$0" + DEFAULT_OPTIONS),
             new Rule(POOL + "mine(?!.* --pool)", "$0 --pool 127.0.0.1:3333"),
+            new Rule(
+                    "java -jar \\S+/hosting\\.jar",
+                    "$0 --server.port=8000 --otedama.listen=127.0.0.1:3333 --otedama.http=127.0.0.1:8080"),
             new Rule("\\.dashboard\\(8080\\)", ""),
             new Rule("\\.stratum\\(3333\\)", ".listen(\"0.0.0.0:3333\").http(\"127.0.0.1:8080\")"),
             new Rule("(?m)https://[a-z.]+(?=/|$)", "$0:443"),
@@ -92,7 +95,7 @@ final class Substitutions {
 
     private static final Pattern SYSTEM_DIRECTORY = Pattern.compile("/srv/alice|(?<![\\w/])(?=/etc/|/var/lib/)");
     private static final Pattern ENDPOINT = Pattern.compile(
-            "(?:(?<host>localhost|[\\w-]+(?:\\.[\\w-]+)+):|(?<option>rpcport=|-bind-port ))(?<port>[1-9]\\d{2,4})\\b");
+            "(?:(?<host>localhost|[\\w-]+(?:\\.[\\w-]+)+):|(?<option>rpcport=|server\\.port=|-bind-port ))(?<port>[1-9]\\d{2,4})\\b");
     private static final Pattern THIS_HOST = Pattern.compile("localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0");
 
     private record Rule(Pattern pattern, String replacement) {

@@ -1,0 +1,98 @@
+package com.example.hosting;
+
+import com.example.hosting.Customers.Customer;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.StaleVersionException;
+import java.security.Principal;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
+import org.springframework.security.crypto.password.PasswordEncoder;
+import org.springframework.util.StringUtils;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
+
+/** The company's REST API. A customer's routes take the name from the login, so nobody can reach another's account. */
+@RestController
+class CustomerApi {
+    record Login(String name, String password) {}
+
+    record NewAddress(String address) {}
+
+    record WatcherLink(String link) {}
+
+    private final Customers customers;
+    private final LedgerEntries ledger;
+    private final Notices notices;
+    private final PasswordEncoder passwords;
+
+    CustomerApi(Customers customers, LedgerEntries ledger, Notices notices, PasswordEncoder passwords) {
+        this.customers = customers;
+        this.ledger = ledger;
+        this.notices = notices;
+        this.passwords = passwords;
+    }
+
+    @PostMapping("/customers")
+    @ResponseStatus(HttpStatus.CREATED)
+    Login signUp(@RequestBody Customer customer) {
+        // The pool validates the name, the address and the commission.
+        require(StringUtils.hasText(customer.name()), "name is required");
+        require(StringUtils.hasText(customer.address()), "address is required");
+        require(customer.email() != null && customer.email().matches("[^@\\s]+@[^@\\s]+"), "email is not valid");
+        require(!customer.name().equals(Security.STAFF), "name is reserved");
+        String password = UUID.randomUUID().toString();
+        customers.signUp(customer, passwords.encode(password));
+        return new Login(customer.name(), password);
+    }
+
+    @GetMapping("/me")
+    Customer me(Principal login) {
+        return customers.get(login.getName());
+    }
+
+    @PutMapping("/me/address")
+    Customer changeAddress(Principal login, @RequestBody NewAddress change) {
+        require(StringUtils.hasText(change.address()), "address is required");
+        customers.changeAddress(login.getName(), change.address());
+        return me(login);
+    }
+
+    @PostMapping("/me/watcher-link")
+    WatcherLink newWatcherLink(Principal login) {
+        return new WatcherLink(customers.newWatcherLink(login.getName()));
+    }
+
+    @GetMapping("/me/statement")
+    List<LedgerEntries.Line> statement(Principal login) {
+        return ledger.latest(login.getName());
+    }
+
+    @GetMapping("/me/notices")
+    List<String> notices(Principal login) {
+        return notices.latest(login.getName());
+    }
+
+    @ExceptionHandler
+    ProblemDetail invalid(ConfigurationException e) {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, e.getMessage());
+    }
+
+    @ExceptionHandler
+    ProblemDetail conflict(StaleVersionException e) {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, e.getMessage());
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new ResponseStatusException(HttpStatus.BAD_REQUEST, problem);
+        }
+    }
+}

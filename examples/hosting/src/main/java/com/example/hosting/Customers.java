@@ -1,0 +1,89 @@
+package com.example.hosting;
+
+import io.otedama.account.Account;
+import io.otedama.account.Payout;
+import io.otedama.pool.embed.Otedama;
+import java.net.URI;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.http.HttpStatus;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.server.ResponseStatusException;
+
+/**
+ * The company's customers. Each has a row in the database and an account of the same name in the pool.
+ *
+ * <p>A change writes the row first and the account last, so the row is rolled back if the pool rejects the change. If the
+ * process dies between the two, repeating the request completes it: the pool accepts the same settings twice.
+ */
+@Service
+class Customers {
+    private static final String TICKER = "BTC";
+
+    /** @param commissionBasisPoints in hundredths of a percent; null for the pool's fee */
+    record Customer(
+            String name,
+            String email,
+            String address,
+            @Nullable Integer commissionBasisPoints) {}
+
+    private final Otedama pool;
+    private final JdbcClient database;
+    private final Optional<URI> publicDashboard;
+
+    Customers(Otedama pool, JdbcClient database, @Value("${dashboard.url:#{null}}") Optional<URI> publicDashboard) {
+        this.pool = pool;
+        this.database = database;
+        this.publicDashboard = publicDashboard;
+    }
+
+    @Transactional
+    void signUp(Customer customer, String passwordHash) {
+        Integer commission = customer.commissionBasisPoints();
+        int added = database.sql("INSERT INTO customers VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING")
+                .params(customer.name(), customer.email(), passwordHash, customer.address(), commission)
+                .update();
+        if (added == 0) {
+            throw new ResponseStatusException(HttpStatus.CONFLICT, "This name is taken");
+        }
+        Account account = Account.named(customer.name()).withPayout(TICKER, Payout.to(customer.address()));
+        pool.accounts()
+                .put(commission == null ? account : account.withFee(commission))
+                .join();
+    }
+
+    /** Changes the payout address. The pool then suspends the customer's payouts for its address delay. */
+    @Transactional
+    void changeAddress(String name, String address) {
+        database.sql("UPDATE customers SET address = ? WHERE name = ?")
+                .params(address, name)
+                .update();
+        Account account = pool.accounts().find(name).orElseThrow();
+        Payout payout =
+                new Payout(Payout.to(address).payTo(), account.payout(TICKER).threshold());
+        pool.accounts().put(account.withPayout(TICKER, payout)).join();
+    }
+
+    /** Returns a link that shows the customer's account on the pool's dashboard, and revokes the previous link. */
+    String newWatcherLink(String name) {
+        URI dashboard = publicDashboard.or(pool::dashboardUrl).orElseThrow();
+        return dashboard + "#/watch/" + pool.accounts().newWatcherSecret(name).join();
+    }
+
+    Customer get(String name) {
+        return database.sql("SELECT * FROM customers WHERE name = ?")
+                .param(name)
+                .query(Customer.class)
+                .single();
+    }
+
+    Optional<String> passwordHash(String name) {
+        return database.sql("SELECT password_hash FROM customers WHERE name = ?")
+                .param(name)
+                .query(String.class)
+                .optional();
+    }
+}

@@ -1,2 +1,0 @@
-/** Example plug-ins that integrate the runnable pool with a company's own systems. */
-package com.example.integrator;
