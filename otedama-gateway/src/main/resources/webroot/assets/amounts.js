@@ -10,10 +10,16 @@ export function parseJson(text) {
   return JSON.parse(/[:,[]\s*-?\d{16}/.test(text) ? text.replace(STRING_OR_NUMBER, quoteIfUnsafe) : text);
 }
 
-/** Serializes a flat object. BigInt values become JSON integers, and undefined values are omitted. */
-export function toJson(object) {
-  const members = Object.entries(object).filter(([, value]) => value !== undefined);
-  return "{" + members.map(([key, value]) => JSON.stringify(key) + ":" + (typeof value === "bigint" ? value : JSON.stringify(value))).join(",") + "}";
+/** Like JSON.stringify, but a BigInt becomes a JSON integer. */
+export function toJson(value) {
+  if (Array.isArray(value)) {
+    return "[" + value.map(toJson).join(",") + "]";
+  }
+  if (value !== null && typeof value === "object") {
+    const members = Object.entries(value).filter(([, member]) => member !== undefined);
+    return "{" + members.map(([key, member]) => JSON.stringify(key) + ":" + toJson(member)).join(",") + "}";
+  }
+  return typeof value === "bigint" ? String(value) : JSON.stringify(value);
 }
 
 /** An amount as a BigInt, or null if it is missing. */
@@ -61,9 +67,19 @@ export function about(value, coin) {
   return "≈\u00a0" + amount((baseUnits + step / 2n) / step * step, coin);
 }
 
+/** Parses input such as 1.5 into a BigInt with this many implied decimal places; null unless it is an unambiguous number of that precision. */
+export function parseDecimal(text, decimals) {
+  const [match, integerPart, fraction = ""] = /^(\d*)(?:\.(\d+))?$/.exec(text.trim()) ?? [];
+  return match && fraction.length <= decimals ? BigInt(integerPart + fraction.padEnd(decimals, "0")) : null;
+}
+
 /** Parses input such as 1.5 into base units; null unless it is an unambiguous positive amount of this coin. */
 export function parseCoins(text, coin) {
-  const [match, integerPart, fraction = ""] = /^(\d*)(?:\.(\d+))?$/.exec(text.trim()) ?? [];
-  const value = match && fraction.length <= coin.decimals ? BigInt(integerPart + fraction.padEnd(coin.decimals, "0")) : 0n;
+  const value = parseDecimal(text, coin.decimals);
   return value > 0n ? value : null;
+}
+
+/** The inverse of `parseCoins`: no ticker and no thousands separators. Empty if the amount is missing. */
+export function coinsAsInput(value, coin) {
+  return toBaseUnits(value) === null ? "" : amount(value, coin).split(" ")[0].replaceAll(",", "");
 }

@@ -4,7 +4,11 @@ import { parseJson, toJson } from "./amounts.js";
 const TIMEOUT_MS = 10_000;
 const MAX_ATTEMPTS = 5;
 const TOKEN_KEY = "token";
+const WATCHER_PREFIX = "otw_";
 export const NO_STORE_MESSAGE = "This history is unavailable because the pool runs without a data directory.";
+
+/** Without storage, a sign-in lasts until the page is reloaded. */
+let unstoredToken = null;
 
 export class Problem extends Error {
   constructor(status, title, detail, type = "") {
@@ -18,6 +22,11 @@ export class Problem extends Error {
   /** A retry may succeed: the pool is unreachable, busy or starting. */
   get isTemporary() {
     return [0, 429, 502, 503, 504].includes(this.status);
+  }
+
+  /** The request may have been carried out although it failed, because the response was lost or the pool failed while handling it. */
+  get isOutcomeUnknown() {
+    return this.status === 0 || this.status >= 500;
   }
 
   /** The resource is private: the visitor is signed out or lacks the scope. False if the token itself was rejected. */
@@ -35,7 +44,7 @@ export function token() {
   try {
     return sessionStorage.getItem(TOKEN_KEY);
   } catch (storageError) {
-    return null;
+    return unstoredToken;
   }
 }
 
@@ -47,8 +56,22 @@ export function setToken(value) {
       sessionStorage.removeItem(TOKEN_KEY);
     }
   } catch (storageError) {
-    // Without storage, the visitor stays signed out.
+    unstoredToken = value;
   }
+}
+
+export function watcherCredential(secret) {
+  return WATCHER_PREFIX + secret;
+}
+
+/** The secret of the watcher link with which this tab is signed in, or null. */
+export function watcherSecret() {
+  return token()?.startsWith(WATCHER_PREFIX) ? token().slice(WATCHER_PREFIX.length) : null;
+}
+
+/** Whether the visitor has entered a key or token, rather than opened a watcher link. */
+export function hasKeyOrToken() {
+  return Boolean(token()) && watcherSecret() === null;
 }
 
 export function apiUrl(path) {
@@ -62,11 +85,15 @@ export function query(path, parameters) {
   return text ? path + (path.includes("?") ? "&" : "?") + text : path;
 }
 
+export function get(path, signal) {
+  return getAs(token(), path, signal);
+}
+
 /** Retries after a rate limit, which many tabs from one address can hit together. */
-export async function get(path, signal) {
+export async function getAs(credential, path, signal) {
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await request(path, signal);
+      return await request(path, { credential, signal });
     } catch (problem) {
       if (problem.status !== 429 || attempt === MAX_ATTEMPTS) {
         throw problem;
@@ -77,22 +104,33 @@ export async function get(path, signal) {
 }
 
 export function post(path, body = {}) {
-  return request(path, undefined, { method: "POST", body: toJson(body) });
+  return request(path, { method: "POST", body: toJson(body) });
+}
+
+export function put(path, body) {
+  return request(path, { method: "PUT", body: toJson(body) });
+}
+
+export function remove(path) {
+  return request(path, { method: "DELETE" });
 }
 
 /** Saves a response as a file. */
 export async function download(path, fileName) {
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(await request(path, undefined, undefined, (response) => response.blob()));
+  link.href = URL.createObjectURL(await request(path, { readBody: (response) => response.blob() }));
   link.download = fileName;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), TIMEOUT_MS);
 }
 
-async function request(path, signal, init, readBody = async (response) => parseJson(await response.text())) {
+async function readJson(response) {
+  return response.status === 204 ? null : parseJson(await response.text());
+}
+
+async function request(path, { method = "GET", body, credential = token(), signal, readBody = readJson }) {
   signal?.throwIfAborted();
-  const headers = { Accept: "application/json", ...(init && { "Content-Type": "application/json" }) };
-  const credential = token();
+  const headers = { Accept: "application/json", ...(body && { "Content-Type": "application/json" }) };
   if (credential) {
     headers.Authorization = "Bearer " + credential;
   }
@@ -101,7 +139,7 @@ async function request(path, signal, init, readBody = async (response) => parseJ
   const abort = () => controller.abort();
   signal?.addEventListener("abort", abort);
   try {
-    const response = await fetch(apiUrl(path), { ...init, headers, signal: controller.signal, cache: "no-cache", credentials: "same-origin" });
+    const response = await fetch(apiUrl(path), { method, body, headers, signal: controller.signal, cache: "no-cache", credentials: "same-origin" });
     if (response.ok) {
       return await readBody(response);
     }
@@ -112,7 +150,7 @@ async function request(path, signal, init, readBody = async (response) => parseJ
     }
     throw controller.signal.aborted
       ? new Problem(0, "Timeout", "The pool did not respond within " + TIMEOUT_MS / 1000 + " seconds.")
-      : new Problem(0, "Offline", "The pool is unreachable. Retrying…");
+      : new Problem(0, "Offline", "The pool is unreachable." + (method === "GET" ? " Retrying…" : ""));
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener("abort", abort);

@@ -1,26 +1,28 @@
 // The application shell: header, footer, routing, the live connection and error messages.
-import { get, Problem, setToken, token } from "./api.js";
+import { get, hasKeyOrToken, Problem, setToken, token, watcherSecret } from "./api.js";
 import { rememberedAccount } from "./connect.js";
 import { fill, h, outLink, redraw, setText } from "./dom.js";
 import { eventsPage } from "./events.js";
-import { minerHref, refreshTimes, sanitize } from "./format.js";
+import { minerHref, refreshTimes, safeName, sanitize } from "./format.js";
 import { LiveFeed } from "./live.js";
 import { minerPage } from "./miner.js";
-import { operatorPage } from "./operator.js";
+import { dismiss, dismissAll, showNotice } from "./notices.js";
 import { overviewPage } from "./overview.js";
 import { blocksPage, paymentsPage } from "./pages.js";
+import { loadOnDemand } from "./parts.js";
 import { hasNoPayments } from "./payout.js";
 import { statementPage } from "./statement.js";
 import { watchHealth } from "./troubles.js";
+import { INVALID_LINK, watchPage } from "./watch.js";
 import { workerPage, workersPage } from "./workers.js";
 
 const PAGES = new Map([["", overviewPage], ["blocks", blocksPage], ["workers", workersPage], ["payments", paymentsPage], ["events", eventsPage], ["operator", operatorPage]]);
 /** Pages about the account or worker that follows in the URL. */
-const SUBJECT_PAGES = new Map([["miner", minerPage], ["worker", workerPage], ["statement", statementPage]]);
+const SUBJECT_PAGES = new Map([["miner", minerPage], ["worker", workerPage], ["statement", statementPage], ["watch", watchPage], ["account", accountPage]]);
+const WATCH_ROUTE = "#/watch/";
 const CONNECTION_LABELS = { connecting: "Connecting", live: "Live", reconnecting: "Reconnecting", polling: "Polling" };
 const THEMES = ["auto", "dark", "light"];
 const TIME_REFRESH_MS = 10_000;
-const MAX_NOTICES = 3;
 /** How long a temporary error is displayed; longer than the interval at which pages retry. */
 const TEMPORARY_ERROR_MS = 35_000;
 
@@ -30,28 +32,7 @@ let pool = null;
 let page = null;
 const poolListeners = new Set();
 
-// messages
-
-const notices = new Map();
-
-/** Shows a message once, however often it is reported. */
-function showNotice(text, action) {
-  if (notices.has(text)) {
-    return;
-  }
-  if (notices.size >= MAX_NOTICES) {
-    dismiss(notices.keys().next().value);
-  }
-  const node = h("div", { class: "notice" }, h("p", null, text), action,
-    h("button", { type: "button", "aria-label": "Dismiss: " + text, click: () => dismiss(text) }, "Dismiss"));
-  notices.set(text, node);
-  byId("notices").append(node);
-}
-
-function dismiss(text) {
-  notices.get(text)?.remove();
-  notices.delete(text);
-}
+// errors
 
 const connectionErrors = new Set();
 const dismissTimers = new Map();
@@ -62,6 +43,11 @@ function showError(problem) {
   }
   if (!(problem instanceof Problem)) {
     console.error(problem);
+  }
+  if (problem.status === 401 && watcherSecret()) {
+    forgetToken();
+    showNotice(INVALID_LINK);
+    return;
   }
   if (problem.status === 401 || problem.status === 403) {
     const rejectedToken = token();
@@ -102,12 +88,12 @@ function showPool(value) {
   setText(byId("foot-text"), "Powered by Otedama " + sanitize(pool.version ?? ""));
   redraw(byId("links"), pool.links ?? [], () => (pool.links ?? []).map((link) => outLink(link.url, sanitize(link.name))));
   redraw(byId("contact"), pool.site?.contact, () => contactLine(pool.site?.contact));
-  byId("nav-workers").hidden = pool.site?.leaderboard === false && !token();
+  byId("nav-workers").hidden = pool.site?.leaderboard === false && !hasKeyOrToken();
   byId("nav-payments").hidden = hasNoPayments(pool) && pool.coins?.length === 1;
   poolListeners.forEach((listener) => listener(pool));
   if (isFirstResponse && page) {
     // The page was built before the pool responded, so it lacks the coins and shows errors.
-    [...notices.keys()].forEach(dismiss);
+    dismissAll();
     route(false);
   }
 }
@@ -141,6 +127,7 @@ class PageContext {
   /** Pages call this after a successful request. */
   reached = clearConnectionErrors;
   openTokenDialog = openTokenDialog;
+  signIn = useToken;
 
   get signal() {
     return this.#controller.signal;
@@ -199,8 +186,8 @@ function route(navigated) {
   fill(main, h("div", { class: view.untitled ? "hidden" : "title" }, heading, view.subject), view.node);
   document.title = view.title + " · " + sanitize(pool?.name || "Mining pool");
   const account = rememberedAccount();
-  byId("nav-miner").hidden = !account;
-  byId("nav-miner").setAttribute("href", minerHref(account));
+  byId("nav-miner").hidden = !account && !watcherSecret();
+  byId("nav-miner").setAttribute("href", watcherSecret() ? WATCH_ROUTE + watcherSecret() : minerHref(account));
   for (const link of byId("nav").children) {
     if (link.getAttribute("href") === (location.hash || "#/")) {
       link.setAttribute("aria-current", "page");
@@ -225,6 +212,15 @@ function decode(text) {
 
 function notFoundPage() {
   return { title: "Page not found", node: [h("p", { class: "empty" }, "There is no such page. ", h("a", { href: "#/" }, "Go to the overview"))] };
+}
+
+function operatorPage(context) {
+  return { title: "Operator", node: loadOnDemand(context, import("./operator.js"), ({ operatorPanels }) => operatorPanels(context)) };
+}
+
+function accountPage(context, name) {
+  const subject = h("p", { class: "subject" }, h("strong", null, safeName(name)));
+  return { title: "Account", subject, node: loadOnDemand(context, import("./account.js"), ({ accountPanels }) => accountPanels(context, name)) };
 }
 
 // theme and token
@@ -257,9 +253,17 @@ function useToken(value) {
   setToken(value);
   byId("token-dialog").close();
   showSignInState();
-  [...notices.keys()].forEach(dismiss);
+  dismissAll();
   live.reconnect();
   start();
+}
+
+/** The page of a watcher link would sign in with that link again, so it is left. */
+function useEnteredToken(value) {
+  if (location.hash.startsWith(WATCH_ROUTE) && value !== token()) {
+    location.hash = "#/";
+  }
+  useToken(value);
 }
 
 /** Drops a rejected token, so that it is not sent again every few seconds. */
@@ -270,7 +274,7 @@ function forgetToken() {
 
 function showSignInState() {
   setText(byId("token-open"), token() ? "Signed in" : "Sign in");
-  byId("nav-operator").hidden = !token();
+  byId("nav-operator").hidden = !hasKeyOrToken();
 }
 
 async function start() {
@@ -289,10 +293,10 @@ async function start() {
 byId("theme").addEventListener("click", () => setTheme(THEMES[(THEMES.indexOf(theme()) + 1) % THEMES.length]));
 byId("token-open").addEventListener("click", openTokenDialog);
 byId("token-cancel").addEventListener("click", () => byId("token-dialog").close());
-byId("token-clear").addEventListener("click", () => useToken(null));
+byId("token-clear").addEventListener("click", () => useEnteredToken(null));
 byId("token-form").addEventListener("submit", (event) => {
   event.preventDefault();
-  useToken(byId("token-input").value.trim() || null);
+  useEnteredToken(byId("token-input").value.trim() || null);
 });
 byId("skip").addEventListener("click", (event) => {
   event.preventDefault();

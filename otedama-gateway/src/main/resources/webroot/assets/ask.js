@@ -1,29 +1,144 @@
-// The confirmation dialog for an operator action. An error is shown in the dialog, so nothing that was typed is lost.
-import { h, uniqueId } from "./dom.js";
+// The dialog of an operator's action: a form, then an optional preview, then an optional result. An error is shown in the dialog, so
+// nothing that was typed is lost.
+import { fill, h, setText, uniqueId } from "./dom.js";
+import { readFields } from "./fields.js";
+import { sanitize, withFullStop } from "./format.js";
 
-/** `fields` are `{name, label, optional}`; `run(values)` performs the action, and the dialog closes when it succeeds. */
-export function confirmAction({ title, text, fields = [], action, run }) {
-  const titleId = uniqueId("ask");
-  const inputs = fields.map((field) => h("input", { type: "text", name: field.name, required: !field.optional, maxlength: "200", autocomplete: "off", spellcheck: "false" }));
-  const error = h("p", { class: "error", role: "alert" });
-  const confirmButton = h("button", { type: "submit", class: "primary" }, action);
-  const submit = async (event) => {
-    event.preventDefault();
-    confirmButton.disabled = true;
-    try {
-      await run(Object.fromEntries(inputs.map((input) => [input.name, input.value.trim() || undefined])));
-      dialog.close();
-    } catch (problem) {
-      error.textContent = problem.message;
-      confirmButton.disabled = false;
+const OUTCOME_UNKNOWN = "The pool did not confirm this request, so it may or may not have been carried out. ";
+
+/**
+ * A button that opens a dialog. `order` identifies the action in the markup. `describe()` is called at each click, so that every dialog
+ * starts with fresh fields, and returns:
+ * - `title`, `text` and `fields` (see fields.js), and `action` if the confirming button should not repeat `label`.
+ * - `preview(values)`, optional: resolves to `{summary, request}`. The summary is shown, and `run` receives that request unchanged.
+ * - `run(request)`: performs the action. Without a preview it receives the fields' values.
+ * - `result(response)`, optional: what to show afterwards. Without it the dialog closes.
+ * - `ifUnconfirmed`, for an action that is unsafe to repeat: how to find out whether it was carried out. No retry is offered then.
+ */
+export function actionButton(label, order, describe, { primary, subject } = {}) {
+  const open = () => new ActionDialog({ action: label, ...describe() }).open();
+  return h("button", { type: "button", class: primary ? "primary" : null, "data-order": order, "aria-label": subject ? label + " " + sanitize(subject) : null, click: open }, label);
+}
+
+class ActionDialog {
+  #options;
+  #dialog;
+  #inputs;
+  #summary = h("div", { class: "summary", tabindex: "-1" });
+  #error = h("p", { class: "error", role: "alert" });
+  #backButton = h("button", { type: "button", click: () => this.#onBack() });
+  // The second click of a double click would confirm a preview that nobody has read.
+  #submitButton = h("button", { type: "submit", class: "primary", click: (event) => event.detail > 1 && event.preventDefault() });
+  #onBack;
+  #onSubmit;
+  #busy = false;
+
+  constructor({ fields = [], ...options }) {
+    this.#options = { fields: fields.filter(Boolean), ...options };
+    const titleId = uniqueId("ask");
+    this.#inputs = h("div", { class: "fields" }, h("p", null, options.text), this.#options.fields.map((field) => field.node));
+    const submit = (event) => {
+      event.preventDefault();
+      this.#submit();
+    };
+    this.#dialog = h("dialog", { class: "ask", "aria-labelledby": titleId, close: () => this.#dialog.open || this.#dialog.remove(), cancel: (event) => this.#busy && event.preventDefault() },
+      h("form", { class: "dialog", submit }, h("h2", { id: titleId }, options.title), this.#inputs, this.#summary, this.#error,
+        h("div", { class: "dialog-buttons" }, this.#backButton, this.#submitButton)));
+  }
+
+  open() {
+    this.#showForm();
+    this.#reveal();
+    if (this.#options.preview && this.#options.fields.length === 0) {
+      this.#submit();
     }
-  };
-  const dialog = h("dialog", { class: "ask", "aria-labelledby": titleId, close: () => dialog.remove() },
-    h("form", { class: "dialog", submit },
-      h("h2", { id: titleId }, title), h("p", null, text),
-      fields.map((field, index) => h("label", null, field.label, inputs[index])),
-      error,
-      h("div", { class: "dialog-buttons" }, h("button", { type: "button", click: () => dialog.close() }, "Back"), confirmButton)));
-  document.body.append(dialog);
-  dialog.showModal();
+  }
+
+  /** Browsers let a second Escape close even a busy dialog, so it is opened again to show an outcome. */
+  #reveal() {
+    if (!this.#dialog.open) {
+      document.body.append(this.#dialog);
+      this.#dialog.showModal();
+    }
+  }
+
+  async #submit() {
+    if (this.#busy || !this.#onSubmit) {
+      return;
+    }
+    this.#setBusy(true);
+    setText(this.#error, "");
+    try {
+      await this.#onSubmit();
+    } catch (problem) {
+      this.#reveal();
+      setText(this.#error, sanitize(problem.message));
+      this.#error.scrollIntoView({ block: "nearest" });
+      problem.input?.focus();
+    } finally {
+      this.#setBusy(false);
+    }
+  }
+
+  /** The buttons are not `disabled`, which would drop the keyboard focus. */
+  #setBusy(busy) {
+    this.#busy = busy;
+    [this.#backButton, this.#submitButton].forEach((button) => button.setAttribute("aria-disabled", String(busy)));
+  }
+
+  /** `back` and `submit` are `[label, handler]`; a step without `submit` is the last. */
+  #showStep(step, back, submit) {
+    this.#dialog.dataset.step = step;
+    this.#inputs.hidden = step !== "form";
+    this.#summary.hidden = step === "form";
+    setText(this.#error, "");
+    setText(this.#backButton, back[0]);
+    this.#onBack = () => this.#busy || back[1]();
+    setText(this.#submitButton, submit?.[0] ?? "");
+    this.#submitButton.hidden = !submit;
+    this.#onSubmit = submit?.[1];
+  }
+
+  /** Focuses the text rather than a button, so that it is read out and a held Enter key confirms nothing. */
+  #showSummary(...children) {
+    this.#reveal();
+    fill(this.#summary, children).focus();
+  }
+
+  #showForm() {
+    const { fields, preview, action } = this.#options;
+    this.#showStep("form", ["Back", () => this.#dialog.close()],
+      preview ? ["Preview", async () => this.#showPreview(await preview(readFields(fields)))] : [action, () => this.#run(readFields(fields))]);
+  }
+
+  #showPreview({ summary, request }) {
+    const { fields, action } = this.#options;
+    this.#showStep("preview", ["Back", () => (fields.length > 0 ? this.#showForm() : this.#dialog.close())], [action, () => this.#run(request)]);
+    this.#showSummary(h("p", null, h("strong", null, "Preview."), " Nothing has been changed yet."), summary);
+  }
+
+  async #run(request) {
+    const { run, result, ifUnconfirmed } = this.#options;
+    let response;
+    try {
+      response = await run(request);
+    } catch (problem) {
+      // A conflict is also how the pool reports a ledger write that timed out.
+      if (ifUnconfirmed && (problem.isOutcomeUnknown || problem.status === 409)) {
+        this.#showLastStep("unconfirmed", h("p", { class: "trouble" }, problem.isOutcomeUnknown ? OUTCOME_UNKNOWN : withFullStop(sanitize(problem.message)) + " ", ifUnconfirmed));
+        return;
+      }
+      throw problem.isOutcomeUnknown ? new Error(OUTCOME_UNKNOWN + "It is safe to send it again from this dialog.") : problem;
+    }
+    if (result) {
+      this.#showLastStep("result", result(response));
+    } else {
+      this.#dialog.close();
+    }
+  }
+
+  #showLastStep(step, content) {
+    this.#showStep(step, ["Close", () => this.#dialog.close()]);
+    this.#showSummary(content);
+  }
 }

@@ -1,9 +1,10 @@
 // Getting started: the address lookup for a miner's page, and the settings to copy into a device.
 import { fill, h, redraw } from "./dom.js";
 import { minerHref, sanitize, si } from "./format.js";
-import { copyButton, fact, loading, section, sectionWithControls, switcher } from "./parts.js";
+import { copyLine, fact, loading, section, sectionWithControls, switcher } from "./parts.js";
 
 const ACCOUNT_KEY = "address";
+const LOOKUP_LABELS = { names: "Your account name", both: "Your payout address or account name" };
 /** A port in `pool.stratum`. It has no host if the pool listens on all interfaces. */
 const PORT = /^(?:stratum\+(tcp|ssl):\/\/)?(?:port |(\S+):)(\d+)( \(TLS\))?$/;
 
@@ -24,8 +25,9 @@ function rememberAccount(account) {
   }
 }
 
-export function lookupPanel(value = rememberedAccount()) {
-  const input = h("input", { id: "lookup", type: "text", value, autocomplete: "off", spellcheck: "false", placeholder: "Your payout address", maxlength: "128", "aria-label": "Your payout address" });
+export function lookupPanel(pool, value = rememberedAccount()) {
+  const label = LOOKUP_LABELS[pool?.logins] ?? "Your payout address";
+  const input = h("input", { id: "lookup", type: "text", value, autocomplete: "off", spellcheck: "false", placeholder: label, maxlength: "128", "aria-label": label });
   const submit = (event) => {
     event.preventDefault();
     const account = input.value.trim();
@@ -43,10 +45,6 @@ function endpointsOf({ endpoints = [], stratum = [] }) {
     const [match, scheme, host, port, tls] = PORT.exec(text) ?? [];
     return match ? { host, port, tls: Boolean(tls) || scheme === "ssl" } : { url: text };
   });
-}
-
-function copyLine(text, label) {
-  return h("span", { class: "copy-line" }, h("code", null, sanitize(text)), copyButton(String(text), label));
 }
 
 function endpointLabel({ url, port, tls, authorityKey }) {
@@ -68,13 +66,24 @@ function endpointFacts(endpoint) {
     difficulty ? fact("Difficulty", vardiff ? "Variable (vardiff), starting at " : "Fixed at ", si(difficulty)) : null];
 }
 
+function userPlaceholder({ logins, scheme, coinUnit }, mergedTickers) {
+  if (logins === "names") {
+    return "your account";
+  }
+  return scheme === "" ? "name" : "your " + (mergedTickers.length > 0 ? sanitize(coinUnit) + " " : "") + "address";
+}
+
 function loginFacts(pool, endpoint, account) {
-  const tickers = (pool.coins ?? []).slice(1).map((coin) => sanitize(coin.ticker));
+  // A named account earns merged coins without addresses in its login.
+  const isNamed = pool.logins === "names";
+  const tickers = isNamed ? [] : (pool.coins ?? []).slice(1).map((coin) => sanitize(coin.ticker));
   const passwordRequired = pool.site?.passwordRequired;
-  const user = account ?? (pool.scheme === "" ? "name" : "your " + (tickers.length > 0 ? sanitize(pool.coinUnit) + " " : "") + "address");
+  const user = account ?? userPlaceholder(pool, tickers);
   const addresses = tickers.map((ticker) => ticker + "=your address");
   const hint = (...text) => h("span", { class: "hint" }, text);
   const notes = [
+    isNamed ? hint("Miners log in with an account name. Ask the operator for one.") : null,
+    pool.logins === "both" ? hint("If the operator has given you an account name, use it instead of any address.") : null,
     passwordRequired ? hint("This pool is private. Ask the operator for the password.") : null,
     tickers.length > 0 ? hint("Merged mining: without your " + tickers.join(" and ") + " address you earn none of it.") : null];
   if (endpoint.authorityKey) {
@@ -93,7 +102,7 @@ function xmrigFact(pool, { url, host, port, tls }, account) {
   }
   const options = [
     "--url", (host ?? location.hostname) + ":" + port,
-    "--user", (account ?? "YOUR_ADDRESS") + ".rig1",
+    "--user", (account ?? (pool.logins === "names" ? "YOUR_ACCOUNT" : "YOUR_ADDRESS")) + ".rig1",
     "--pass", pool.site?.passwordRequired ? "POOL_PASSWORD" : "x",
     "--coin monero --keepalive", ...tls ? ["--tls"] : []];
   return fact("Command line", copyLine("xmrig " + options.join(" "), "xmrig command line"));

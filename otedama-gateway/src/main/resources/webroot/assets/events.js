@@ -2,7 +2,7 @@
 import { amount } from "./amounts.js";
 import { get, query } from "./api.js";
 import { fill, h } from "./dom.js";
-import { integer, safeName, sanitize, statusLabel, time } from "./format.js";
+import { dateTime, integer, safeName, sanitize, statusLabel, time } from "./format.js";
 import { healthPanels } from "./health.js";
 import { load, loading, sectionWithControls } from "./parts.js";
 
@@ -21,9 +21,15 @@ const SENTENCES = {
   state: (event) => ["The pool is now ", strong(sanitize(event.state).toLowerCase()), "."],
   alarm: (event) => ["Alarm ", strong(sanitize(event.kind ?? "")), event.subject ? [" about ", safeName(event.subject)] : null, event.detail ? ": " + sanitize(event.detail) : "."],
   ban: (event) => [safeName(event.network ?? event.address ?? ""), " was banned", event.reason ? ": " + sanitize(event.reason) : "."],
+  "worker-silent": (event) => ["Worker ", safeName(event.worker), " has stopped submitting shares."],
+  "worker-resumed": (event) => ["Worker ", safeName(event.worker), " is submitting shares again."],
+  "payout-address-changed": (event) => ["The ", sanitize(event.ticker), " payout addresses of ", strong(safeName(event.account)),
+    event.addresses.length > 0 ? " were changed to " + sanitize(event.addresses.join(", ")) : " were removed", event.effectiveAt > event.at ? ". This takes effect on " + dateTime(event.effectiveAt) + "." : "."],
 };
-const TONES = { "block-found": "good", "block-submitted": "good", "block-status": "busy", "merged-block": "busy", "upstream-block": "good", alarm: "warn", ban: "warn", state: "busy" };
-const LABELS = { "block-found": "Block found", "block-submitted": "Submitted", "block-status": "Block", "merged-block": "Merged block", "upstream-block": "Upstream block", source: "Work source", job: "Job", state: "State", alarm: "Alarm", ban: "Ban" };
+const TONES = { "block-found": "good", "block-submitted": "good", "block-status": "busy", "merged-block": "busy", "upstream-block": "good", alarm: "warn", ban: "warn", state: "busy",
+  "worker-silent": "warn", "worker-resumed": "good", "payout-address-changed": "warn" };
+const LABELS = { "block-found": "Block found", "block-submitted": "Submitted", "block-status": "Block", "merged-block": "Merged block", "upstream-block": "Upstream block", source: "Work source", job: "Job", state: "State", alarm: "Alarm", ban: "Ban",
+  "worker-silent": "Worker", "worker-resumed": "Worker", "payout-address-changed": "Account" };
 
 /** A block that no node accepted may have lost a race, or the nodes may be down; a later event has the outcome. */
 function tone(event) {

@@ -46,6 +46,15 @@ export function percent(value, digits = 1) {
   return isNumber(value) ? value.toFixed(digits) + "%" : NONE;
 }
 
+/** 350 as 3.5, for a form field. Empty if the value is missing. */
+export function basisPointsAsInput(value) {
+  return isNumber(value) ? String(value / 100) : "";
+}
+
+export function basisPointsAsPercent(value) {
+  return isNumber(value) ? basisPointsAsInput(value) + "%" : NONE;
+}
+
 /** A ratio as a percentage with three significant digits. */
 export function ratioAsPercent(ratio) {
   return !isNumber(ratio) ? NONE : ratio > 0 && ratio < 1e-6 ? "< 0.0001%" : SMALL_PERCENT.format(ratio);
@@ -93,6 +102,11 @@ export function wait(seconds) {
 /** A future time on the visitor's clock, and how long it is until then. */
 export function futureTime(at) {
   return at - Date.now() < 5_000 ? "Now" : (at - Date.now() < 86_400_000 ? TIME : DATE).format(at) + ", " + relative(at);
+}
+
+/** The date and time on the visitor's clock. */
+export function dateTime(at) {
+  return DATE_TIME.format(at);
 }
 
 export function relative(at, now = Date.now()) {
@@ -181,11 +195,12 @@ const STATUS_LABELS = {
   UP: "Up", DEGRADED: "Degraded", DOWN: "Down", READY: "Available", AWAY: "Unavailable", MINING: "Mining",
   ONLINE: "Online", OFFLINE: "Offline", IDLE: "Idle", REJECTED: "Shares rejected", STARTING: "No shares yet", RETIRED: "Inactive",
   ACTIVE: "Mining", STANDBY: "Standby", RECOVERING: "Recovering",
+  OPEN: "Open", HELD: "Payouts on hold", CLOSED: "Closed", ADDRESS_CHANGE: "Address change pending",
 };
 const TONES = {
-  good: ["MATURE", "CREDITED", "CONFIRMED", "UP", "READY", "MINING", "ONLINE", "ACTIVE"],
-  warn: ["DEGRADED", "AWAY", "CANCELLED", "IDLE", "STARTING", "RECOVERING"],
-  bad: ["ORPHANED", "LOST", "CONFLICTED", "DOWN", "OFFLINE", "REJECTED"],
+  good: ["MATURE", "CREDITED", "CONFIRMED", "UP", "READY", "MINING", "ONLINE", "ACTIVE", "OPEN"],
+  warn: ["DEGRADED", "AWAY", "CANCELLED", "IDLE", "STARTING", "RECOVERING", "HELD", "ADDRESS_CHANGE"],
+  bad: ["ORPHANED", "LOST", "CONFLICTED", "DOWN", "OFFLINE", "REJECTED", "CLOSED"],
 };
 
 export function statusLabel(status) {

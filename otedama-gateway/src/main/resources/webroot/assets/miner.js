@@ -1,19 +1,18 @@
-// A miner's page. Its headline figures depend on the payout scheme: odds for solo, the share window and balance for shared pools.
-import { about, amount, isPositive, sum } from "./amounts.js";
+// A miner's page: its problems, hashrate, workers, earnings and history.
+import { ownersAddressAlert, settingsAlerts, settingsPanel } from "./account-settings.js";
 import { get } from "./api.js";
 import { chartPanel } from "./chart.js";
 import { connectPanel, lookupPanel } from "./connect.js";
 import { fill, h, redraw } from "./dom.js";
-import { compactNumber, count, encode, integer, minerHref, NONE, odds, percent, ratioAsPercent, relative, sanitize, shortHash, si, statusLabel, time, wait, withFullStop } from "./format.js";
+import { count, encode, minerHref, safeName, sanitize, shortHash, statusLabel, time, withFullStop } from "./format.js";
 import { coinList, coinPath, CREDITS, paymentListOptions } from "./lists.js";
-import { copyButton, explorerLink, figures, hero, loading, section, sectionWithControls, signInPrompt } from "./parts.js";
-import { hasNoPayments, isAllUpstream, nextPayout, nextRun } from "./payout.js";
+import { earningsPanel, hasLedger, headline } from "./miner-figures.js";
+import { copyButton, explorerLink, hero, loading, section, signInPrompt } from "./parts.js";
+import { hasNoPayments } from "./payout.js";
 import { glossary } from "./words.js";
 import { workerLink, workerTable } from "./workers.js";
 
 const REFRESH_MS = 15_000;
-const DAY_S = 86_400;
-const YEAR_S = 365.25 * DAY_S;
 /** More would push the hashrate off a phone's first screen. */
 const MAX_PROBLEMS_SHOWN = 2;
 const HISTORY_ROWS = 10;
@@ -32,7 +31,11 @@ export function minerPage(context, account) {
     if (!view) {
       view = minerView(context, miner, coin);
       fill(body, view.node);
-      showAddress(coin);
+      if (miner.settings?.named) {
+        fill(subject, h("strong", null, safeName(account)));
+      } else {
+        showAddress(coin);
+      }
     }
     view.show(miner);
   };
@@ -51,7 +54,7 @@ export function minerPage(context, account) {
       }
     }
     if (!view) {
-      redraw(body, login, () => (login.account ? welcomePanels(context, account) : invalidAddressPanels(account, login.problem)));
+      redraw(body, login, () => (login.account ? welcomePanels(context, account) : invalidAddressPanels(context, account, login.problem)));
     }
   };
   // Subscribes only after a successful request: for a private account, subscribing would raise a second error.
@@ -86,24 +89,19 @@ function welcomePanels(context, account) {
     connectPanel(context, account)];
 }
 
-function invalidAddressPanels(account, problem) {
-  return [section("This address is mistyped or belongs to another coin", h("p", null, "The pool would reject it as a user name: " + sanitize(problem))), lookupPanel(account)];
-}
-
-/** Without a payout scheme every block goes to the pool's owner, as in solo mining. Work for an upstream pool is not solo: its blocks belong to that pool. */
-function isSolo(miner) {
-  return (miner.scheme === "solo" || miner.scheme === "") && !isAllUpstream(miner);
-}
-
-/** Without a scheme nothing is credited, but an account may have a balance from a scheme that was configured earlier. */
-function hasLedger({ scheme, balance }) {
-  return scheme !== "" || isPositive(sum(balance?.immature, balance?.payable, balance?.paying, balance?.paid));
+function invalidAddressPanels(context, account, problem) {
+  const explanation = ["names", "both"].includes(context.pool()?.logins)
+    ? section("This account is private or does not exist", h("p", null, "The pool reports: " + withFullStop(sanitize(problem))))
+    : section("This address is mistyped or belongs to another coin", h("p", null, "The pool would reject it as a user name: " + sanitize(problem)));
+  return [explanation, lookupPanel(context.pool(), account)];
 }
 
 function minerView(context, initial, coin) {
   const path = "miners/" + encode(initial.account);
   const notices = h("div", { class: "alerts account-notices" });
   const mergedNotices = h("div", { class: "alerts account-notices" });
+  const accountAlerts = h("div", { class: "alerts" });
+  const settings = h("div", { class: "column" });
   const problems = h("div", { class: "alerts silent" });
   const addressWarnings = h("div", { class: "alerts missing" });
   const banner = hero("Hashrate", "miner-hashrate");
@@ -114,24 +112,37 @@ function minerView(context, initial, coin) {
   const workers = workerTable(context, coinPath(path + "/workers", coin), false);
   let mergedPanels = [];
   let lastWorkerState = null;
+  let latest = initial;
+  let historySources = null;
+  let mergedSettings = [];
 
+  const showSettings = () => {
+    const byCoin = latest.settings && coin ? [{ settings: latest.settings, coin }, ...mergedSettings] : null;
+    const state = byCoin?.map((item) => item.settings);
+    redraw(accountAlerts, state, () => byCoin && [settingsAlerts(latest.settings, coin), mergedSettings.map((item) => ownersAddressAlert(item.settings, item.coin))]);
+    redraw(settings, state, () => byCoin && settingsPanel(byCoin));
+  };
+  // The lists subscribe to updates, so they are rebuilt only when an address is added or removed, or the first balance appears.
+  const showHistory = () => historySources && redraw(history, [hasLedger(latest), historySources.map((source) => source.account)],
+    () => (hasLedger(latest) ? historyLists(context, historySources, latest) : null));
   const showMerged = (items) => {
     const mergedCoins = items.map((item) => ({ ...item, coin: context.coin(item.ticker) }));
     const withAddress = mergedCoins.filter((item) => item.account);
     showNotices(mergedNotices, mergedCoins.flatMap((item) => item.notices ?? []));
     redraw(addressWarnings, mergedCoins.map((item) => item.workersWithoutAddress), () => missingAddresses(mergedCoins));
     redraw(mergedEarnings, withAddress.map((item) => [item.ticker, item.account]), () => {
-      mergedPanels = withAddress.map((item) => earningsPanel(item.account, item.coin));
+      mergedPanels = withAddress.map((item) => earningsPanel(item.account, item.coin, initial.settings?.named));
       return mergedPanels.map((panel) => panel.node);
     });
     withAddress.forEach((item, index) => mergedPanels[index].show(item));
-    const sources = [{ account: initial.account, coin }, ...withAddress.filter((item) => item.balance)];
-    // The lists subscribe to updates, so they are rebuilt only when an address is added or removed.
-    redraw(history, sources.map((source) => source.account), () => (hasLedger(initial) ? historyLists(context, sources, initial) : null));
+    mergedSettings = withAddress.filter((item) => item.settings?.named);
+    showSettings();
+    historySources = [{ account: initial.account, coin }, ...withAddress.filter((item) => item.balance)];
+    showHistory();
   };
   const refreshMerged = () => get(path + "/merged", context.signal).then(({ items }) => showMerged(items), (problem) => {
     context.showError(problem);
-    return history.firstChild || showMerged([]);
+    return historySources || showMerged([]);
   });
   if (context.coins().length > 1 && !coin.merged) {
     refreshMerged();
@@ -140,18 +151,21 @@ function minerView(context, initial, coin) {
     showMerged([]);
   }
   return {
-    node: [notices, mergedNotices, problems, addressWarnings, banner.node, chart.node, section("Workers", workers.node), primaryEarnings.node, mergedEarnings, history, glossary()],
+    node: [accountAlerts, notices, mergedNotices, problems, addressWarnings, banner.node, chart.node, section("Workers", workers.node), primaryEarnings.node, mergedEarnings, settings, history, glossary()],
     show(miner) {
-      const state = JSON.stringify([miner.connected, miner.silentCount]);
+      const state = JSON.stringify([miner.connected, miner.silentCount, miner.droppedCount]);
       if (lastWorkerState !== null && lastWorkerState !== state) {
         workers.refresh();
       }
       lastWorkerState = state;
       showNotices(notices, miner.notices ?? []);
-      redraw(problems, miner.silent, () => workerProblems(miner));
+      redraw(problems, [miner.silent, miner.droppedCount], () => [workerProblems(miner), droppedWorkers(miner)]);
       banner.show(miner.hashrate, headline(miner, coin, context.pool()));
       chart.setLiveRate(miner.hashrate?.fiveMinutes);
       primaryEarnings.show(miner);
+      latest = miner;
+      showSettings();
+      showHistory();
     },
   };
 }
@@ -167,96 +181,6 @@ function historyLists(context, sources, miner) {
     omitPayments ? null : coinList(context, "Payments", sourcesOf("payments"), { ...paymentListOptions(true), ...paging })];
 }
 
-function headline(miner, coin, pool) {
-  const onlineWorkers = miner.connected - (miner.silent ?? []).filter((worker) => worker.connected).length;
-  const workers = ["workers", "Workers online", integer(onlineWorkers) + " of " + integer(miner.workers), miner.lastShareAt ? "last share " + relative(miner.lastShareAt) : "no shares yet"];
-  const best = miner.bestShare?.ever;
-  if (isSolo(miner)) {
-    const networkDifficulty = coin?.merged ? null : Number(pool?.networkDifficulty);
-    return [
-      workers,
-      ["best", "Best share", si(best), networkDifficulty ? "a block needs " + si(networkDifficulty) + (best < networkDifficulty && best ? ", " + compactNumber(networkDifficulty / best) + "× more" : "") : "today " + si(miner.bestShare?.today)],
-      ["odds-day", "Block odds per day", odds(DAY_S, miner.blockSeconds), miner.blockSeconds ? "at this hashrate" : "shown once it is hashing"],
-      ["odds-year", "Block odds per year", odds(YEAR_S, miner.blockSeconds), miner.blockSeconds ? "one block in " + wait(miner.blockSeconds) : ""],
-    ];
-  }
-  if (miner.scheme === "") {
-    return [workers, ["best", "Best share", si(best), "today " + si(miner.bestShare?.today)], ["upstream", "Work sent upstream", percent(miner.upstreamPercent, 0), "paid to the operator's account there"]];
-  }
-  return [
-    workers,
-    expectationTile(miner, coin),
-    ["payable", "Unpaid balance", amount(miner.balance?.payable, coin), isPositive(miner.balance?.immature) ? "+ " + amount(miner.balance.immature, coin) + " immature" : ""],
-    ["payout", "Next payout", ...nextPayout(miner, coin)],
-  ];
-}
-
-/** What the miner's recent work is worth in a shared pool. */
-function expectationTile(miner, coin) {
-  const next = miner.nextBlock;
-  if (isAllUpstream(miner)) {
-    return unsettledTile(miner, coin);
-  }
-  return miner.scheme === "pps" ? ["day", "Estimated per day", about(miner.dayEarnings, coin), "paid per share"]
-    : ["window", miner.scheme === "prop" ? "Share of the round" : "Share of the window", next ? ratioAsPercent(next.percent / 100) : NONE, next ? "a block now pays " + about(next.amount, coin) : ""];
-}
-
-function unsettledTile({ unsettled }, coin) {
-  return ["unsettled", "Unsettled value", about(unsettled ?? 0, coin), "before the pool fee; credited once the upstream pool pays"];
-}
-
-/** The panel of one coin: balances, estimates and the link to the statement. */
-function earningsPanel(account, coin) {
-  const ticker = sanitize(coin?.ticker);
-  const tiles = figures("Earnings in " + ticker, "boxed");
-  const note = h("p", { class: "quiet" });
-  const statement = h("a", { href: "#/statement/" + encode(ticker) + "/" + encode(account) }, ticker + " statement");
-  const node = sectionWithControls(coin?.merged ? "Merged mining: " + ticker : "Earnings", statement,
-    coin?.merged ? h("p", { class: "subject" }, "Paid to ", explorerLink(coin, "address", account, h("code", { title: sanitize(account) }, shortHash(account)))) : null, tiles.node, note);
-  node.dataset.coin = ticker;
-  return {
-    node,
-    show(miner) {
-      node.hidden = isAllUpstream(miner) && !hasLedger(miner);
-      statement.hidden = !miner.balance || !hasLedger(miner);
-      tiles.show(earningTiles(miner, coin));
-      const text = earningsNote(miner, coin);
-      redraw(note, text, () => [text]);
-    },
-  };
-}
-
-function earningTiles(miner, coin) {
-  const { balance, nextBlock: next } = miner;
-  const solo = isSolo(miner);
-  const balanceTile = (key, label, note, always) => (always || isPositive(balance?.[key])) && [key, label, amount(balance?.[key], coin), note];
-  return [
-    solo && coin?.reward && ["reward", "A block pays you", amount(coin.reward, coin), "after the pool fee"],
-    solo && coin?.merged && ["odds-day", "Block odds per day", odds(DAY_S, miner.blockSeconds), odds(YEAR_S, miner.blockSeconds) + " per year"],
-    coin?.merged && balanceTile("payable", "Unpaid balance", "", !solo),
-    !coin?.merged && (solo || miner.scheme === "") && balanceTile("payable", "Unpaid balance", ""),
-    !isAllUpstream(miner) && isPositive(miner.unsettled) && unsettledTile(miner, coin),
-    balanceTile("immature", "Immature", miner.maturity ? "unlocks after " + integer(miner.maturity) + " confirmations" : "", !solo && miner.scheme !== "pps" && !isAllUpstream(miner)),
-    balanceTile("paying", "Being sent", "awaiting confirmation"),
-    balanceTile("paid", "Total paid", "", !solo),
-    next && ["next-block", "If a block is found now", about(next.amount, coin), "for " + ratioAsPercent(next.percent / 100) + " of the work"],
-    miner.scheme !== "" && !isAllUpstream(miner) && ["day", solo ? "Long-run average per day" : "Estimated per day", about(miner.dayEarnings, coin), solo ? "a block pays all at once" : "at this hashrate, after the fee"],
-    (solo || coin?.merged) && ["payout", "Next payout", ...nextPayout(miner, coin)],
-    !coin?.merged && ["today", "Best share today", si(miner.bestShare?.today), "all time: " + si(miner.bestShare?.ever)],
-  ];
-}
-
-function earningsNote({ nextBlock: next, nextPayout: payout, balance, upstreamPercent }, coin) {
-  const isWindowFilling = next && next.windowFilledPercent < 99.95;
-  const isBelowThreshold = payout?.state && isPositive(payout.missing) && isPositive(sum(balance?.payable, balance?.immature));
-  return [
-    isWindowFilling && "The share window is " + percent(next.windowFilledPercent, 0) + " full. Until it fills, the rest of each block stays in the pool's reserve.",
-    isBelowThreshold && "You are paid once your balance reaches " + amount(payout.threshold, coin) + ". Next payout run: " + withFullStop(nextRun(payout)),
-    payout?.by === "OPERATOR" && isPositive(balance?.payable) && "The operator must pay your unpaid balance: this pool has no wallet that pays automatically, and no later block is sure to pay it.",
-    upstreamPercent > 0 && upstreamPercent < 100 && "Estimates leave out the " + percent(upstreamPercent, 0) + " of your work that goes to upstream pools.",
-  ].filter(Boolean).join(" ");
-}
-
 /** Shows the issues that the pool's outcome checks have found for this account. */
 function showNotices(node, notices) {
   redraw(node, notices, () => notices.map((notice) => h("p", { class: "trouble" }, sanitize(notice.text))));
@@ -270,6 +194,10 @@ function workerProblems({ account, silent: problemWorkers = [], silentCount: pro
     h("strong", null, count(problemCount, "worker"), problemCount === 1 ? " needs" : " need", " attention"),
     h("ul", null, problemWorkers.slice(0, MAX_PROBLEMS_SHOWN).map(row)),
     remaining.length > 0 ? h("details", null, h("summary", null, "Show more"), h("ul", null, remaining.map(row))) : null);
+}
+
+function droppedWorkers({ droppedCount }) {
+  return droppedCount > 0 && h("p", { class: "trouble" }, h("strong", null, "The hashrate of " + count(droppedCount, "worker") + " has dropped."), " See the marks under Workers.");
 }
 
 function missingAddresses(items) {

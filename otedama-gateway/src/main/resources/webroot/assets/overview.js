@@ -1,5 +1,5 @@
 // The front page: the pool at a glance, and how to connect to it.
-import { amount } from "./amounts.js";
+import { about, amount } from "./amounts.js";
 import { backupsPanel } from "./backups.js";
 import { chartPanel } from "./chart.js";
 import { connectPanel, lookupPanel } from "./connect.js";
@@ -29,7 +29,7 @@ export function overviewPage(context) {
     untitled: true,
     node: [
       banner.node,
-      h("div", { class: "first" }, h("div", { class: "column" }, lookupPanel(), connectPanel(context)), h("div", { class: "column" }, chart.node, network.node)),
+      h("div", { class: "first" }, h("div", { class: "column" }, lookupPanel(context.pool()), connectPanel(context)), h("div", { class: "column" }, chart.node, network.node)),
       upstreamsPanel(context),
       mergedMiningPanel(context),
       coinList(context, "Recent blocks", coinSources(context, "blocks"), RECENT_BLOCKS, h("p", { class: "more" }, h("a", { href: "#/blocks" }, "All blocks and rounds"))),
@@ -61,6 +61,23 @@ function networkHashrate(pool) {
   return [hashrate(estimate), poolShare > 0 && poolShare <= 1 ? "this pool: " + ratioAsPercent(poolShare) : "estimated from the difficulty"];
 }
 
+/** What miners compare between pools that pay per share. */
+function priceFigures({ coins: [coin] = [], scheme }) {
+  if (!(coin?.hashPrice > 0)) {
+    return [];
+  }
+  // The smallest unit of hashrate whose daily price still has three digits.
+  let rate = 1;
+  while (coin.hashPrice * rate < 100) {
+    rate *= 1000;
+  }
+  const fees = scheme === "fpps" ? "of the block subsidy; included in the price" : "of the block subsidy; not paid under this scheme";
+  return [
+    ["hashPrice", "Hashprice", about(BigInt(Math.round(coin.hashPrice * rate)), coin), "per " + hashrate(rate).replace(".00", "") + " per day, after the fee"],
+    ["dayFees", "Transaction fees, 24 h", percent(coin.dayFeesPercent, 2), fees],
+  ];
+}
+
 function networkFigures(pool) {
   const totalShares = pool.acceptedShares + pool.rejectedShares;
   return [
@@ -70,5 +87,6 @@ function networkFigures(pool) {
     ["luck", "Luck", pool.luck?.blocks > 0 ? percent(pool.luck.percent, 0) : NONE, pool.luck?.blocks > 0 ? "over " + count(pool.luck.blocks, "block") : "shown after the first block"],
     ["accepted", "Accepted shares", si(pool.acceptedShares), totalShares > 0 ? percent(pool.rejectedShares * 100 / totalShares, 2) + " rejected" : "none yet"],
     ["uptime", "Uptime", duration(Date.now() - pool.startedAt), count(pool.connections, "connection")],
+    ...priceFigures(pool),
   ];
 }

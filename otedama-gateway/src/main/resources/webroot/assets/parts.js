@@ -5,6 +5,10 @@ import { hashrate, minerHref, NONE, safeName, sanitize, shortHash } from "./form
 
 const COPIED_MS = 1_500;
 
+/** The number of the latest request whose response `load` has shown, by element. */
+const shownRequests = new WeakMap();
+let requestCount = 0;
+
 /** A panel with a heading. */
 export function section(title, ...children) {
   return sectionWithControls(title, null, children);
@@ -66,7 +70,7 @@ export function fact(label, ...value) {
 export function copyButton(text, label) {
   const button = h("button", { type: "button", class: "copy", "aria-label": "Copy " + label, title: "Copy " + label }, "Copy");
   button.addEventListener("click", async () => {
-    const copied = await copy(text);
+    const copied = await copy(text, button);
     button.textContent = copied ? "Copied" : "Failed";
     setTimeout(() => {
       button.textContent = "Copy";
@@ -75,7 +79,11 @@ export function copyButton(text, label) {
   return button;
 }
 
-async function copy(text) {
+export function copyLine(text, label) {
+  return h("span", { class: "copy-line" }, h("code", null, sanitize(text)), copyButton(String(text), label));
+}
+
+async function copy(text, button) {
   try {
     await navigator.clipboard.writeText(text);
     return true;
@@ -83,10 +91,11 @@ async function copy(text) {
     // The Clipboard API is unavailable over plain HTTP, which is how most home pools are reached.
     const area = h("textarea", { class: "hidden", "aria-hidden": "true" });
     area.value = text;
-    document.body.append(area);
+    button.after(area); // Outside an open dialog, nothing can be selected.
     area.select();
     const copied = document.execCommand("copy");
     area.remove();
+    button.focus();
     return copied;
   }
 }
@@ -105,13 +114,27 @@ export function accountLink(text) {
   return text ? safeName(text, minerHref(text), shortHash(text)) : NONE;
 }
 
-/** Fills part of a page from one request, or shows the error there. */
+/**
+ * Fills part of a page from one request, or shows the error there. A response is dropped if that of a later request for the same element
+ * has been shown. `render(response, isLatest)` must ask `isLatest()` again after it has awaited anything.
+ */
 export async function load(context, element, path, render) {
+  requestCount += 1;
+  const request = requestCount;
+  const isLatest = () => {
+    shownRequests.set(element, Math.max(request, shownRequests.get(element) ?? 0));
+    return shownRequests.get(element) === request;
+  };
   try {
     const response = await get(path, context.signal);
     context.reached();
-    await render(response);
+    if (isLatest()) {
+      await render(response, isLatest);
+    }
   } catch (problem) {
+    if (!isLatest()) {
+      return;
+    }
     if (problem.isNoStore) {
       fill(element, h("p", { class: "empty" }, NO_STORE_MESSAGE));
     } else if (problem.isPrivate) {
@@ -133,4 +156,13 @@ export function signInPrompt(context, problem) {
 
 export function loading() {
   return h("p", { class: "empty" }, "Loading…");
+}
+
+/** A placeholder that is filled with `render(module)` once the imported module has arrived. */
+export function loadOnDemand(context, imported, render) {
+  const node = h("div", { class: "column" }, loading());
+  // A browser does not repeat a failed import until the page is reloaded.
+  const showFailure = () => fill(node, h("p", { class: "empty" }, "Failed to load this page. ", h("button", { type: "button", click: () => location.reload() }, "Reload")));
+  imported.then((module) => context.signal.aborted || fill(node, render(module)), showFailure);
+  return node;
 }

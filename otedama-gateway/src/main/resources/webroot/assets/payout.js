@@ -18,6 +18,10 @@ export function isAllUpstream({ upstreamPercent }) {
   return upstreamPercent === 100;
 }
 
+export function isPaidPerShare({ scheme }) {
+  return scheme === "pps" || scheme === "fpps";
+}
+
 /** Whether there can be no payments to list: a solo miner's block pays its finder in full. Takes the pool or an account. */
 export function hasNoPayments({ scheme, nextPayout: next }) {
   return !next?.state && (next?.by === "NOBODY" || (next?.by === "COINBASE" && scheme === "solo"));
@@ -32,8 +36,11 @@ function remainderNote(next, balance, scheme, minimum) {
 }
 
 /** Returns `[when, details]` for what the API reports about one account and coin. */
-export function nextPayout({ nextPayout: next, balance, scheme, maturity }, coin) {
+export function nextPayout({ nextPayout: next, balance, scheme, maturity, settings }, coin) {
   const minimum = "Minimum payout " + amount(next?.threshold, coin);
+  if (settings?.held) {
+    return ["On hold", "Until the operator resumes your payouts"];
+  }
   switch (next?.by) {
     case "WALLET":
       return [isPositive(next.missing) ? amount(next.missing, coin) + " to go" : nextRun(next), minimum];
@@ -41,7 +48,7 @@ export function nextPayout({ nextPayout: next, balance, scheme, maturity }, coin
       return [scheme === "solo" ? "When you find a block" : "With the next block",
         "Paid in the block itself, spendable after " + integer(maturity) + " confirmations" + remainderNote(next, balance, scheme, minimum)];
     case "OPERATOR":
-      return ["By the operator", "Manually, at no fixed time"];
+      return ["By the operator", settings?.named ? "This account has no payout address" : "Manually, at no fixed time"];
     case "NOBODY":
       return ["None", "Rewards go to the pool's own address or account"];
     default:

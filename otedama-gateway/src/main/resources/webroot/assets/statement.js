@@ -8,7 +8,7 @@ import { PagedTable } from "./table.js";
 
 const DAY_MS = 86_400_000;
 const DEFAULT_DAYS = 30;
-const EXPLORER_LINK_KINDS = { PAYMENT: "transaction", RECEIPT: "transaction", NETWORK_FEE: "transaction", BLOCK: "block", COINBASE: "block", ORPHAN: "block", REVERSAL: "block" };
+const EXPLORER_LINK_KINDS = { PAYMENT: "transaction", TRANSFER: "transaction", RECEIPT: "transaction", NETWORK_FEE: "transaction", BLOCK: "block", COINBASE: "block", ORPHAN: "block", REVERSAL: "block" };
 
 function formatUtc(at, length) {
   return new Date(at).toISOString().slice(0, length).replace("T", " ");
@@ -73,6 +73,7 @@ function statementPanels(context, statement, coin, csv) {
   entries.load();
   return [
     statement.complete ? null : h("p", { class: "trouble" }, "The pool no longer has every entry of this period. Earlier ones are included in the opening balance."),
-    section("Summary", totals.node, h("p", { class: "quiet" }, "The balance is what the pool owes you. Immature rewards are added when their block matures.")),
+    section("Summary", totals.node, h("p", { class: "quiet" }, "The balance is what the pool owes you. Immature rewards are added when their block matures.",
+      statement.items.some((entry) => entry.kind === "TRANSFER" || entry.kind === "SETTLEMENT") && " Transfers to your payout addresses and settlements count as payments.")),
     sectionWithControls("Entries (" + integer(statement.items.length) + ")", csv, entries.node)];
 }

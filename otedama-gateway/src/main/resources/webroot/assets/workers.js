@@ -27,10 +27,18 @@ function rejectedPercent(worker) {
   return totalShares > 0 ? percent(worker.rejectedShares * 100 / totalShares, 1) : NONE;
 }
 
+function dropBadge({ hashrateDrop: drop }) {
+  return drop && h("span", { class: "badge dropped", "data-tone": "warn", title: dropText(drop) }, "Hashrate −" + percent(drop.percent, 0));
+}
+
+function dropText(drop) {
+  return "Its hashrate is " + percent(drop.percent, 0) + " below its usual " + hashrate(drop.usualHashrate) + ". Check its hashboards, fans and power supply.";
+}
+
 function columns(withAccount) {
   return [
     { label: "Worker", spot: "a", wide: true, sort: "name", initialOrder: "asc", cell: (worker) => workerLink(worker.name, worker.account, withAccount) },
-    { label: "Status", spot: "c", sort: "status", initialOrder: "asc", cell: (worker) => [badge(worker.status), h("span", { class: "phone-only quiet" }, worker.device ? safeName(worker.device) : null)] },
+    { label: "Status", spot: "c", sort: "status", initialOrder: "asc", cell: (worker) => [badge(worker.status), dropBadge(worker), h("span", { class: "phone-only quiet" }, worker.device ? safeName(worker.device) : null)] },
     { label: "Device", cell: (worker) => h("span", { class: "device" }, worker.device ? safeName(worker.device) : NONE) },
     { label: "Hashrate", spot: "b", number: true, sort: "hashrate", initialOrder: "desc", cell: (worker) => hashrate(worker.hashrate?.fiveMinutes) },
     { label: "Best share", spot: "d", hint: "Best", number: true, sort: "bestShare", initialOrder: "desc", cell: (worker) => si(worker.bestEver) },
@@ -76,7 +84,8 @@ export function workerPage(context, fullName) {
       fill(body, alert, banner.node, chart.node, section("Details", details));
     }
     redraw(owner, worker.account, () => [h("strong", null, safeName(shortName(fullName, worker.account))), " of ", accountLink(worker.account)]);
-    redraw(alert, worker.reason, () => worker.reason && h("p", { class: "trouble" }, sanitize(worker.reason)));
+    const problem = worker.reason ?? (worker.hashrateDrop && dropText(worker.hashrateDrop));
+    redraw(alert, problem, () => problem && h("p", { class: "trouble" }, sanitize(problem)));
     banner.show(worker.hashrate, [
       ["status", "Status", statusLabel(worker.status), worker.lastShareAt ? "last share " + relative(worker.lastShareAt) : "no accepted share yet"],
       ["best", "Best share", si(worker.bestEver), "network: " + si(context.pool()?.networkDifficulty)],

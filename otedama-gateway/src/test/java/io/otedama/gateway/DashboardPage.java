@@ -27,8 +27,8 @@ import org.openqa.selenium.logging.LogType;
 final class DashboardPage {
     static final Path SCREENSHOTS = Path.of("target", "screenshots");
     static final int PHONE_WIDTH = 360;
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String AXE = "META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final ChromeDriver browser;
 
@@ -40,6 +40,54 @@ final class DashboardPage {
     void open(String url) {
         browser.get("about:blank");
         browser.get(url);
+    }
+
+    /** Opens the Operator page of the dashboard at this URL, and enters a key or token there. */
+    void signIn(String url, String credential) {
+        open(url + "#/operator");
+        find("main .primary").click();
+        type("#token-input", credential);
+        press(Keys.ENTER);
+    }
+
+    /** Lets the next request that changes something reach the pool, and then fails it as a broken connection would. */
+    void loseNextResponse() {
+        script("""
+                const send = window.fetch;
+                window.fetch = async (url, init) => {
+                  if (init.method === 'GET') {
+                    return send(url, init);
+                  }
+                  window.fetch = send;
+                  await send(url, init);
+                  throw new TypeError('connection lost');
+                };""");
+    }
+
+    /** Withholds from the page the response to the next request whose URL contains this text. */
+    void holdNextResponse(String urlPart) {
+        script("""
+                const send = window.fetch;
+                const urlPart = arguments[0];
+                window.fetch = async (url, init) => {
+                  if (!String(url).includes(urlPart)) {
+                    return send(url, init);
+                  }
+                  window.fetch = send;
+                  const text = await (await send(url, init)).text();
+                  await new Promise(resolve => window.deliverHeld = resolve);
+                  return {ok: true, status: 200, text: async () => text};
+                };""", urlPart);
+    }
+
+    void awaitHeldResponse() {
+        await().atMost(TIMEOUT)
+                .until(() -> script("return 'deliverHeld' in window").equals(true));
+    }
+
+    /** The page has handled the response on return, because that takes only microtasks. */
+    void deliverHeldResponse() {
+        script("window.deliverHeld()");
     }
 
     void desktop(boolean dark) {

@@ -63,6 +63,7 @@ final class ScriptedGateway implements AutoCloseable {
 
     private final Vertx vertx = Vertx.vertx();
     private final Set<ServerWebSocket> sockets = ConcurrentHashMap.newKeySet();
+    private final Map<String, JsonObject> responses = new ConcurrentHashMap<>();
     private final AtomicLong ids = new AtomicLong(1);
     private final HttpServer server;
     private volatile boolean rejectsSockets;
@@ -96,6 +97,11 @@ final class ScriptedGateway implements AutoCloseable {
     /** Makes every API request fail with this status; 0 restores normal responses. */
     void failWith(int status) {
         failureStatus = status;
+    }
+
+    /** Sets the response for a path below {@code /api/v1/}, whatever the query. */
+    void respondWith(String path, JsonObject body) {
+        responses.put(path, body);
     }
 
     /** Makes the history routes respond like a pool without a store. */
@@ -221,6 +227,9 @@ final class ScriptedGateway implements AutoCloseable {
             reject(response, 400, "Bad request", "No such order.");
         } else if (noStore && path.matches("rounds|luck|payments|miners/[^/]+/(payments|credits|hashrate)")) {
             reject(response, 404, "urn:otedama:problem:no-store", "No store", "The pool keeps no store.");
+        } else if (responses.containsKey(path)) {
+            response.putHeader("Content-Type", "application/json")
+                    .end(responses.get(path).toBuffer());
         } else {
             String[] parts = path.split("/");
             JsonObject body = parts.length == 1 ? topLevelResource(request, parts[0]) : nestedResource(request, parts);

@@ -104,7 +104,8 @@ final class ScriptedPool {
         this.workers = IntStream.range(0, names.size())
                 .mapToObj(i -> worker(names.get(i), i))
                 .toList();
-        this.blocks = IntStream.range(0, blocks).mapToObj(this::block).toList();
+        this.blocks = new CopyOnWriteArrayList<>(
+                IntStream.range(0, blocks).mapToObj(this::block).toList());
         this.hashrate = workers.stream().mapToDouble(ScriptedPool::rate).sum();
         for (int i = blocks - 1; i >= 0; i--) {
             addEvents(this.blocks.get(i), i);
@@ -394,7 +395,12 @@ final class ScriptedPool {
                 .map(block -> new JsonObject()
                         .put("id", block.getInteger("height"))
                         .put("decidedAt", block.getLong("foundAt") + 40 * MINUTE)
-                        .put("status", block.equals(blocks.get(4)) ? "BROADCAST" : "CONFIRMED")
+                        .put(
+                                "status",
+                                block.equals(blocks.get(4))
+                                                || block.getString("status").equals("LOST")
+                                        ? "BROADCAST"
+                                        : "CONFIRMED")
                         .put(
                                 "txid",
                                 new StringBuilder(block.getString("hash"))

@@ -30,7 +30,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.StaleElementReferenceException;
 
 /** A miner on a phone and an operator on a laptop use the dashboard of a real pool through its real gateway. */
 class VisitorsIT extends BrowserSession {
@@ -165,10 +164,7 @@ class VisitorsIT extends BrowserSession {
     }
 
     private void signIn() {
-        open("operator");
-        page.find("main .primary").click();
-        page.type("#token-input", rig.adminKey);
-        page.press(Keys.ENTER);
+        page.signIn(rig.uri("/").toString(), rig.adminKey);
     }
 
     @Test
@@ -278,8 +274,9 @@ class VisitorsIT extends BrowserSession {
         wallet.before = call -> {
             throw new WalletException(WalletException.Reason.LOCKED, "the wallet is encrypted");
         };
-        page.find("[data-order=approve]").click();
-        page.find(".ask .primary").click();
+        DashboardDialog approval = DashboardDialog.open(page, "approve");
+        assertThat(approval.summary()).contains("50 BTC to 1 miner", RigPool.ALICE);
+        approval.finish();
         page.awaitText(
                 "#troubles",
                 text -> text.contains("locked") && text.contains("passphrase") && text.contains("Started"));
@@ -293,13 +290,10 @@ class VisitorsIT extends BrowserSession {
         await().until(() -> wallet.transactions().size() == 1
                 && rig.get("/api/v1/payments").body().contains("BROADCAST"));
         open("operator");
-        page.find("[data-order=cancel]").click();
-        page.find(".ask .primary").click();
-        page.awaitText(".ask .error", text -> !text.isEmpty());
+        assertThat(DashboardDialog.open(page, "cancel").submitForError()).isNotEmpty();
         page.press(Keys.ESCAPE);
-        page.find("[data-order=raise]").click();
-        page.find(".ask .primary").click();
-        await().until(() -> page.count(".ask") == 0);
+        DashboardDialog.open(page, "raise").submit();
+        assertThat(page.count(DashboardDialog.ROOT)).isZero();
         assertThat(page.count(".notice")).isZero();
         assertStatementAndCsv();
     }
@@ -322,7 +316,7 @@ class VisitorsIT extends BrowserSession {
         page.phone(false);
         signIn();
 
-        decide("withdraw", Map.of("coins", "0.125", "reason", "rent"));
+        decide("withdraw", Map.of("amount", "0.125", "reason", "rent"));
         page.awaitText("[data-tile=fees]", "0.375 BTC");
         decide("hold", Map.of());
         decide("release", Map.of());
@@ -360,14 +354,7 @@ class VisitorsIT extends BrowserSession {
 
     /** Clicks a decision's button, fills in its dialog and waits until the pool has accepted it. */
     private void decide(String action, Map<String, String> fields) {
-        await().ignoreException(StaleElementReferenceException.class).until(() -> {
-            page.find("[data-order=" + action + "]").sendKeys(Keys.ENTER);
-            return true;
-        });
-        fields.forEach((name, value) -> page.type(".ask [name=" + name + "]", value));
-        page.find(".ask .primary").click();
-        await().until(() -> page.count(".ask") == 0 || !page.text(".ask .error").isEmpty());
-        assertThat(page.text(".ask .error")).as(action).isEmpty();
+        DashboardDialog.open(page, action).type(fields).finish();
     }
 
     private void assertStatementAndCsv() {

@@ -2,6 +2,7 @@ package io.otedama.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.gateway.http.StaticPages;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,6 +30,11 @@ class WebrootTest {
     /** The gateway speaks HTTP/1.1, over which a browser fetches six modules per round trip. */
     private static final int MAX_SCRIPTS = 30;
 
+    /** What the gateway serves besides {@link #FILES}: the PNG icon, the operator's logo, and uPlot's two files. */
+    private static final int OTHER_FILES = 4;
+
+    private static final Pattern STATIC_IMPORT = Pattern.compile("from \"\\./([^\"]+)\"");
+    private static final Pattern DYNAMIC_IMPORT = Pattern.compile("import\\(\"\\./([^\"]+)\"\\)");
     private static final int MAX_LINES = 320;
     private static final String UPLOT = "META-INF/resources/webjars/uplot/1.6.30/dist/";
     private static final Map<String, String> FILES = read();
@@ -69,14 +77,45 @@ class WebrootTest {
                 .toList();
     }
 
-    @Test
-    void compressedDashboardStaysWithinTheSizeBudget() throws IOException {
-        int sum = compressedSize(library("uPlot.iife.min.js")) + compressedSize(library("uPlot.min.css"));
-        for (String file : FILES.values()) {
-            sum += compressedSize(file.getBytes(StandardCharsets.UTF_8));
+    /** Returns the files that a module names in the pattern's first group. */
+    private static Stream<String> imports(Pattern pattern, String file) {
+        return pattern.matcher(Objects.requireNonNull(FILES.get(file), file))
+                .results()
+                .map(found -> "assets/" + found.group(1));
+    }
+
+    /** Adds a module, and all that the browser loads before it can run it. */
+    private static void addWithImports(String module, Set<String> files) {
+        if (files.add(module)) {
+            imports(STATIC_IMPORT, module).forEach(imported -> addWithImports(imported, files));
         }
-        assertThat(sum).as("compressed bytes of the whole page").isBetween(20_000, MAX_COMPRESSED_BYTES);
-        assertThat(FILES.keySet()).filteredOn(name -> name.endsWith(".js")).hasSizeLessThanOrEqualTo(MAX_SCRIPTS);
+    }
+
+    /** Returns the files of a first visit, which leaves out the modules that are loaded on demand. */
+    private static Set<String> firstVisit() {
+        Set<String> files = new TreeSet<>(FILES.keySet());
+        files.removeIf(name -> name.endsWith(".js"));
+        addWithImports("assets/theme.js", files);
+        addWithImports("assets/app.js", files);
+        return files;
+    }
+
+    @Test
+    void firstVisitStaysWithinTheSizeBudget() throws IOException {
+        int sum = compressedSize(library("uPlot.iife.min.js")) + compressedSize(library("uPlot.min.css"));
+        for (String file : firstVisit()) {
+            sum += compressedSize(Objects.requireNonNull(FILES.get(file)).getBytes(StandardCharsets.UTF_8));
+        }
+        assertThat(sum).as("compressed bytes of a first visit").isBetween(20_000, MAX_COMPRESSED_BYTES);
+        assertThat(firstVisit()).filteredOn(name -> name.endsWith(".js")).hasSizeLessThanOrEqualTo(MAX_SCRIPTS);
+    }
+
+    @Test
+    void everyModuleIsUsedAndTheGatewayHasRoomForAllFiles() {
+        Set<String> reachable = firstVisit();
+        imports(DYNAMIC_IMPORT, "assets/app.js").forEach(module -> addWithImports(module, reachable));
+        assertThat(reachable).containsExactlyInAnyOrderElementsOf(FILES.keySet());
+        assertThat(FILES.size() + OTHER_FILES).isLessThanOrEqualTo(StaticPages.MAX_FILES);
     }
 
     @Test
@@ -125,11 +164,6 @@ class WebrootTest {
                                 || file.equals("assets/logo"))
                         .as(file)
                         .isTrue());
-        Pattern imported = Pattern.compile("from \"\\./([^\"]+)\"");
-        FILES.forEach((file, text) -> assertThat(
-                        imported.matcher(text).results().map(found -> "assets/" + found.group(1)))
-                .as("imports of %s", file)
-                .allSatisfy(module -> assertThat(FILES).containsKey(module)));
     }
 
     @Test

@@ -1,0 +1,106 @@
+// The operator's page of one customer account: its settings, pending address changes, settlements and watcher link.
+import { accountFacts, accountPath, editAccountButton, forCoin, putAccount, withAccountPreview } from "./account-form.js";
+import { addressChangeAlert } from "./account-settings.js";
+import { amount, isPositive, sum, toBaseUnits } from "./amounts.js";
+import { post, remove } from "./api.js";
+import { actionButton } from "./ask.js";
+import { shownOnce } from "./credentials.js";
+import { h, redraw } from "./dom.js";
+import { factList, withDryRun } from "./dry-run.js";
+import { amountField } from "./fields.js";
+import { minerHref, sanitize } from "./format.js";
+import { coinPath } from "./lists.js";
+import { load, loading, section, sectionWithControls } from "./parts.js";
+
+const REFRESH_MS = 15_000;
+
+export function accountPanels(context, name) {
+  const coins = context.coins().filter(Boolean);
+  const body = h("div", { class: "column" }, loading());
+  // Returns nothing, so that a dialog does not wait for it.
+  const refresh = () => {
+    load(context, body, accountPath(name), (account) => redraw(body, account, () => [
+      coins.map((coin) => pendingChange(account, coin, coins, refresh)),
+      settingsPanel(account, coins, refresh),
+      settlementPanel(account, coins, refresh),
+      watcherPanel(account, refresh)]));
+  };
+  refresh();
+  context.every(REFRESH_MS, refresh);
+  return [body, h("p", { class: "more" }, h("a", { href: "#/operator" }, "Back to the Operator page"))];
+}
+
+function pendingChange(account, coin, coins, refresh) {
+  const { name, version } = account;
+  const change = forCoin(account.addressChanges, coin);
+  return change && addressChangeAlert(change, coin, h("p", { class: "toolbar" }, actionButton("Undo the change", "undo-change", () => ({
+    title: "Undo the " + sanitize(coin.ticker) + " address change",
+    text: "Restores the previous addresses, which ends the delay.",
+    ...withAccountPreview(coins, () => ({ name, version, payouts: { [coin.ticker.toUpperCase()]: { payTo: change.previous } } }), refresh),
+  }))));
+}
+
+function settingsPanel(account, coins, refresh) {
+  const { name, version } = account;
+  const changeButton = (label, order, text, changes) => actionButton(label, order, () => ({
+    title: label + " (" + sanitize(name) + ")", text, run: () => putAccount({ name, version, ...changes }).finally(refresh) }));
+  const holdButton = account.held
+    ? changeButton("Resume payouts", "release-account", "The next payout run pays this account if it is due.", { held: false })
+    : changeButton("Hold payouts", "hold-account", "The account keeps earning, but is not paid until you resume its payouts.", { held: true });
+  const closeButton = account.closed
+    ? changeButton("Reopen", "reopen-account", "Its miners can log in again.", { closed: false })
+    : changeButton("Close the account", "close-account", "Disconnects its miners and rejects their logins. Its balance is still paid, and you can reopen it.", { closed: true });
+  return sectionWithControls("Settings", h("a", { href: minerHref(name) }, "Hashrate, balance and statement"), accountFacts(account, coins),
+    h("p", { class: "toolbar" }, editAccountButton(account, coins, refresh), holdButton, !account.address && closeButton));
+}
+
+/** The pool pays an address, and a coin with payout addresses, by itself. */
+function settlementPanel(account, coins, refresh) {
+  const unpaidCoins = account.address ? [] : coins.filter((coin) => !(forCoin(account.payouts, coin)?.payTo.length > 0));
+  return unpaidCoins.length > 0 && section("Settlement",
+    h("p", null, "Without a payout address the balance accumulates. Settle it once you have credited the customer elsewhere."),
+    h("p", { class: "toolbar" }, unpaidCoins.map((coin) => settleButton(account.name, coin, refresh))));
+}
+
+function settleButton(name, coin, refresh) {
+  const path = coinPath(accountPath(name) + "/settle", coin);
+  return actionButton("Settle " + sanitize(coin.ticker), "settle", () => {
+    // The pool takes the total ever settled. A dialog reads the starting point only once, so that a second attempt cannot add to the first.
+    let start = null;
+    const body = async (values) => {
+      start ??= await post(path, { total: 0, dryRun: true });
+      const settledNow = values.amount ?? toBaseUnits(start.payable);
+      if (!isPositive(settledNow)) {
+        throw new Error("This account has no unpaid balance to settle.");
+      }
+      return { total: sum(start.total, settledNow) };
+    };
+    const describe = (report) => factList([
+      ["Settled now", isPositive(report.amount) ? amount(report.amount, coin) : "Nothing more: this total has already been recorded"],
+      ["Settled in total", amount(report.total, coin)],
+      ["Unpaid balance afterwards", amount(report.payable, coin)]]);
+    return {
+      title: "Settle " + sanitize(coin.ticker) + " for " + sanitize(name),
+      text: "Records the amount as paid. It sends no coins, and cannot be undone.",
+      fields: [amountField({ name: "amount", label: "Amount", coin, optional: true, hint: "Leave it empty to settle the whole unpaid balance." })],
+      ...withDryRun(path, { body, describe, refresh }),
+    };
+  });
+}
+
+function watcherPanel({ name, watcher: hasLink }, refresh) {
+  const path = accountPath(name) + "/watcher";
+  const label = hasLink ? "Replace the link" : "Create a link";
+  return section("Watcher link",
+    h("p", null, hasLink ? "This account has a watcher link. " : null, "Whoever has the link can see the account's workers, balance and payout addresses, but cannot change anything."),
+    h("p", { class: "toolbar" },
+      actionButton(label, "create-watcher", () => ({
+        title: label,
+        text: hasLink ? "The current link stops working immediately." : "Send it only to the account's owner.",
+        run: () => post(path).finally(refresh),
+        // Relative to this page, because a reverse proxy may serve the dashboard below a path.
+        result: ({ secret }) => shownOnce("link", new URL("#/watch/" + secret, document.baseURI).href),
+      })),
+      hasLink && actionButton("Revoke the link", "revoke-watcher", () => ({
+        title: "Revoke the link", text: "It stops working immediately.", run: () => remove(path).finally(refresh) }))));
+}

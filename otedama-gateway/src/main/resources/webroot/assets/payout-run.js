@@ -1,0 +1,127 @@
+// The operator's payout decisions for one coin: the next run, unconfirmed payments, and wallet transactions that the ledger lacks.
+import { amount, coins, isPositive } from "./amounts.js";
+import { get, post } from "./api.js";
+import { actionButton } from "./ask.js";
+import { h } from "./dom.js";
+import { amountList } from "./dry-run.js";
+import { amountField, reasonField, rowsField, textField } from "./fields.js";
+import { badge, count, sanitize, time, withFullStop } from "./format.js";
+import { coinPath } from "./lists.js";
+import { manualPaymentButton } from "./manual-payment.js";
+import { copyableHash, section } from "./parts.js";
+import { nextRun } from "./payout.js";
+import { DataTable } from "./table.js";
+
+const MAX_CHARGES = 20;
+const WITHOUT_WALLET = {
+  COINBASE: "Miners are paid directly in the coinbase. No wallet is configured, so you must pay any reward that a coinbase has no room for.",
+  OPERATOR: "No wallet is configured, so you must pay miners manually. Nothing is owed at the moment.",
+  NOBODY: "All rewards go to the pool's own address or account.",
+};
+
+export function payoutsPanel({ balances, coin, hasScheme, payout, unconfirmed }, refresh) {
+  const ticker = sanitize(balances.ticker);
+  /** A button for `POST admin/payout/COMMAND`. `describe()` returns the dialog's options; its `body` is added to the fields' values. */
+  const commandButton = (label, command, describe, options) => actionButton(label, command, () => {
+    const { body, ...dialog } = describe();
+    return { title: label + " (" + ticker + ")", run: (values) => post(coinPath("admin/payout/" + command, coin), { ...values, ...body }).finally(refresh), ...dialog };
+  }, options);
+  const manualPayment = coin && isPositive(balances.payable) && manualPaymentButton(coin, Boolean(payout), refresh);
+  return section(ticker + " payouts", payout
+    ? [runStatus(payout, balances.nextPayout, coin), h("p", { class: "toolbar" }, runButtons(payout, balances.nextPayout, coin, commandButton), manualPayment),
+      unconfirmedPayments(unconfirmed, coin, commandButton), unknownTransactions(payout, coin, commandButton)]
+    : [withoutWallet(balances, coin, hasScheme), manualPayment && h("p", { class: "toolbar" }, manualPayment)]);
+}
+
+function withoutWallet({ payable, nextPayout: next }, coin, hasScheme) {
+  if (next.by !== "OPERATOR" || !isPositive(payable)) {
+    return h("p", null, (!next.state && WITHOUT_WALLET[next.by]) || "The payout status is unavailable.");
+  }
+  const code = (text) => h("code", null, text);
+  const coinOption = coin?.merged ? " --coin " + sanitize(coin.ticker) : "";
+  return h("div", { class: "column" },
+    h("p", { class: "trouble" }, h("strong", null, "You must pay miners " + amount(payable, coin) + "."),
+      " Their rewards went to the pool's own address, and no wallet is configured to pay them out."),
+    h("p", null, "To pay automatically, set ", code("wallet"), coin?.merged ? " for this coin" : null, " in the settings to a wallet that holds these coins, and restart the pool.",
+      hasScheme ? null : [" A wallet needs ", code("payout"), ", so set that again too."]),
+    h("p", null, "To pay manually, list the balances with ", code("payout plan" + coinOption), ", send the coins, and record them here or with ", code("payout paid" + coinOption), "."));
+}
+
+function planTotal(plan, coin) {
+  return amount(plan.total, coin) + " to " + count(plan.payees, "miner");
+}
+
+function runStatus({ status, plan }, next, coin) {
+  return [
+    h("p", null, "Next payout: ", h("strong", null, withFullStop(nextRun(next))), " ",
+      plan.payees > 0 ? "It would send " + planTotal(plan, coin) + "." : "No miner has reached the minimum payout of " + amount(next.threshold, coin) + "."),
+    status.reason ? h("p", { class: "trouble decision" }, sanitize(status.reason)) : null];
+}
+
+function runButtons({ status, plan }, next, coin, commandButton) {
+  if (status.state === "HELD") {
+    return commandButton("Resume payouts", "release", () => ({ text: "Ends a pause that you set. Payouts that the pool itself is holding stay on hold until their cause is resolved." }));
+  }
+  // With `approval: held`, a run started by "Pay now" would only wait for approval, so the button approves it instead.
+  const [label, command] = next.needsApproval || status.state === "AWAITING_APPROVAL" ? ["Approve and pay", "approve"] : ["Pay now", "run"];
+  return [
+    plan.payees > 0 && commandButton(label, command, () => ({ text: "Pays every account that is due.", preview: () => previewRun(coin) }), { primary: true }),
+    commandButton("Pause payouts", "hold", () => ({ text: "No new payments are made until you resume.", fields: [reasonField({ optional: true })] }))];
+}
+
+/** The plan is a payout run's dry run. It is fetched again, because the one on the page may be outdated. */
+async function previewRun(coin) {
+  const { plan } = await get(coinPath("admin/payout", coin));
+  return {
+    request: {},
+    summary: [h("p", null, "Sends ", h("strong", null, planTotal(plan, coin)), ", and whatever else becomes due before the run starts."), amountList("Planned payments", plan.items, coin, plan.payees),
+      plan.transferCount > 0 && [h("p", null, "This includes " + amount(plan.transferred, coin) + " from " + count(plan.transferCount, "named account") + ":"),
+        amountList("Planned transfers", plan.transfers, coin, plan.transferCount)]],
+  };
+}
+
+function unconfirmedPayments({ items, error }, coin, commandButton) {
+  const buttons = ({ id }) => [
+    commandButton("Bump fee", "raise", () => ({
+      text: "Replaces the transaction of payment #" + id + " with one that pays a higher fee (RBF).", body: { payment: id },
+      ifUnconfirmed: "If the payment has a new transaction ID, its fee was bumped." })),
+    commandButton("Cancel payment", "cancel", () => ({
+      text: "Returns payment #" + id + " to the miners' balances. The pool allows this only if it can no longer confirm.", body: { payment: id } }))];
+  const table = new DataTable({
+    caption: "Unconfirmed " + sanitize(coin?.ticker) + " payments",
+    columns: [
+      { label: "Payment", spot: "a", cell: (payment) => "#" + payment.id },
+      { label: "Status", spot: "c", cell: (payment) => badge(payment.status) },
+      { label: "Transaction", cell: (payment) => copyableHash(payment.txid, "transaction ID", coin, "transaction") },
+      { label: "Amount", spot: "b", number: true, cell: (payment) => coins(payment.sent, coin) },
+      { label: "Time", spot: "d", number: true, cell: (payment) => time(payment.decidedAt) },
+      { label: "Actions", spot: "g", number: true, cell: buttons },
+    ],
+  });
+  table.show(items);
+  return [
+    error ? h("p", { class: "trouble decision" }, "Failed to list unconfirmed payments: " + sanitize(error)) : null,
+    items.length > 0 && [h("h3", null, "Unconfirmed payments"), table.node]];
+}
+
+function unknownTransactions({ status }, coin, commandButton) {
+  const txidField = () => textField({ name: "txid", label: "Transaction ID", optional: true, hint: "Leave it empty for all of them." });
+  return h("details", { class: "unknown", open: status.state === "HELD" }, h("summary", null, "Wallet transactions missing from the ledger"),
+    h("p", { class: "quiet" }, "If the wallet has sent coins that the ledger does not know about, for example after a restore, payouts are held until you decide what they were."),
+    h("p", { class: "toolbar" },
+      commandButton("Record as payments", "book", () => ({ text: "Deducts what these transactions paid from the miners' balances.", fields: [txidField(), chargesField(coin)] })),
+      commandButton("Ignore", "ignore", () => ({ text: "Marks these transactions as unrelated to payouts. Balances stay as they are and will be paid.", fields: [txidField(), reasonField()] }))));
+}
+
+/** Whose money an address received. The pool asks for this when no named account, or more than one, lists the address. */
+function chargesField(coin) {
+  const rows = rowsField({
+    name: "charge", noun: "charge", values: [], max: MAX_CHARGES,
+    hint: "Only if the pool asks which named account an address was paid for.",
+    rowFields: () => [
+      textField({ name: "address", label: "Address that was paid" }),
+      textField({ name: "account", label: "Account to charge" }),
+      amountField({ name: "amount", label: "Amount", coin, optional: true })],
+  });
+  return { ...rows, read: () => (rows.read().length > 0 ? rows.read() : undefined) };
+}

@@ -1,0 +1,163 @@
+package io.otedama.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.Accounts;
+import io.otedama.account.Account;
+import io.otedama.account.AccountPolicy;
+import io.otedama.account.Logins;
+import io.otedama.account.Payout;
+import io.otedama.gateway.http.PublicAccess;
+import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.testkit.FaultyJournal;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** An operator manages the customer accounts of a real pool in the dashboard, and a customer watches one of them. */
+class CustomerAccountsIT extends BrowserSession {
+    private static final String CUSTOMER = "acme";
+
+    private RigPool pool;
+    private GatewayRig rig;
+    private Accounts accounts;
+
+    private void start(FaultyJournal journal, PublicAccess access) {
+        pool = RigPool.withWallet(builder ->
+                builder.journal(journal).accounts(AccountPolicy.defaults().withLogins(Logins.BOTH)));
+        rig = new GatewayRig(pool, builder -> builder.access(access));
+        accounts = pool.pool.accounts();
+    }
+
+    @AfterEach
+    void stop() {
+        rig.close();
+        pool.pool.close();
+    }
+
+    private String url() {
+        return rig.uri("/").toString();
+    }
+
+    private Account customer() {
+        return accounts.find(CUSTOMER).orElseThrow();
+    }
+
+    @Test
+    void operatorCreatesASplitAndUndoesAnAddressChangeWithoutOverwritingOthers() {
+        start(new FaultyJournal(), PublicAccess.MINERS);
+        page.phone(false);
+        page.signIn(url(), rig.adminKey);
+        DashboardDialog creation = DashboardDialog.open(page, "create-account")
+                .type(Map.of("name", CUSTOMER, "feeBasisPoints", "1.15", "threshold", "0.005"))
+                .click(".add")
+                .type(Map.of("address", RigPool.ALICE, "basisPoints", "90"));
+        assertThat(creation.submitForError()).contains("add up to 90%");
+        creation.click(".add");
+        page.press(RigPool.BOB, Keys.TAB, "10");
+        page.assertFitsThePhone();
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshot("accounts-create-phone");
+        assertThat(creation.submit().summary()).contains("1.15%", "10% to " + RigPool.BOB);
+        assertThat(accounts.count()).as("accounts after a preview").isZero();
+        creation.finish();
+        Payout split = Payout.to(RigPool.ALICE, 9000).and(RigPool.BOB, 1000).withThreshold(500_000);
+        assertThat(customer())
+                .isEqualTo(Account.named(CUSTOMER)
+                        .withFee(115)
+                        .withPayout("BTC", split)
+                        .withVersion(1));
+
+        page.desktop(false);
+        DashboardDialog edit = DashboardDialog.open(page, "edit-account").type(Map.of("feeBasisPoints", ""));
+        accounts.put(customer().withPayout("BTC", Payout.to(RigPool.BOB).withThreshold(500_000)))
+                .join();
+        assertThat(edit.submitForError()).contains("changed by someone else");
+        edit.back();
+        page.awaitText("main .address-change", "90% to " + RigPool.ALICE);
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshot("accounts-address-change");
+        DashboardDialog.open(page, "undo-change").finish();
+        page.awaitText("main", text -> !text.contains("take effect"));
+        assertThat(accounts.addressChanges(CUSTOMER)).isEmpty();
+
+        DashboardDialog.open(page, "edit-account")
+                .type(Map.of("feeBasisPoints", ""))
+                .finish();
+        page.awaitText("main", "The pool's fee");
+        DashboardDialog.open(page, "hold-account").finish();
+        assertThat(customer())
+                .isEqualTo(Account.named(CUSTOMER)
+                        .withPayout("BTC", split)
+                        .withHeld(true)
+                        .withVersion(5));
+
+        page.find("#nav-operator").click();
+        page.awaitText("td[data-label=Status]", "Payouts on hold");
+        page.screenshot("accounts-list");
+        page.type("#account-search", "nobody");
+        page.awaitText("main", "Nothing matches this search.");
+    }
+
+    @Test
+    void customerSeesASettlementThroughAWatcherLinkUntilItIsRevoked() {
+        start(new FaultyJournal(), PublicAccess.NONE);
+        accounts.put(Account.named(CUSTOMER)).join();
+        pool.mineMature(CUSTOMER + ".rig");
+        page.signIn(url(), rig.adminKey);
+        page.find("td[data-label=Account] a").sendKeys(Keys.ENTER);
+
+        DashboardDialog settlement = DashboardDialog.open(page, "settle")
+                .type(Map.of("amount", "20"))
+                .submit();
+        page.loseNextResponse();
+        assertThat(settlement.submitForError()).contains("may or may not");
+        assertThat(settlement.back().submit().summary()).as("a second preview").contains("already been recorded");
+        settlement.finish();
+        DashboardDialog watcher = DashboardDialog.open(page, "create-watcher").submit();
+        String link = page.text(DashboardDialog.ROOT + " .secret code");
+        watcher.finish();
+        await().until(() -> pool.pool
+                .query()
+                .orElseThrow()
+                .account(CUSTOMER)
+                .filter(stored -> stored.paid() > 0)
+                .isPresent());
+
+        page.script("sessionStorage.clear()");
+        page.phone(false);
+        page.open(link);
+        page.awaitText("[data-tile=payable]", "30 BTC");
+        page.awaitText("main", "The balance accumulates");
+        page.awaitText(LIVE, "Live");
+        assertThat(page.text("#nav")).contains("My stats").doesNotContain("Operator");
+        assertThat(page.count(".notice")).isZero();
+        page.assertFitsThePhone();
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshot("accounts-watcher-phone");
+        page.find("a[href^='#/statement']").sendKeys(Keys.ENTER);
+        page.awaitText("main", "Settled outside the pool");
+
+        accounts.revokeWatcher(CUSTOMER).join();
+        page.open(link);
+        page.awaitText("main", "has been revoked");
+    }
+
+    @Test
+    void operatorResumesPayoutsAfterARestore() {
+        FaultyJournal journal = new FaultyJournal();
+        start(journal, PublicAccess.MINERS);
+        accounts.put(Account.named(CUSTOMER).withPayout("BTC", Payout.to(RigPool.BOB)))
+                .join();
+        stop();
+        journal.append(PaymentNoteRecord.restored(1));
+        journal.flush();
+        start(journal, PublicAccess.MINERS);
+        page.signIn(url(), rig.adminKey);
+        DashboardDialog.open(page, "resume").finish();
+        page.awaitText("main", text -> !text.contains("Resume them"));
+        assertThat(accounts.resumeTransfers().join()).as("still suspended").isFalse();
+    }
+}

@@ -1,0 +1,125 @@
+package io.otedama.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonObject;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The dashboard shows the right state when responses span many pages, fail, arrive out of order, or change. */
+class DashboardResponsesIT extends BrowserSession {
+    private static final String MINER = ScriptedPool.address(2);
+
+    private static JsonObject items(JsonObject item) {
+        return new JsonObject().put("items", List.of(item));
+    }
+
+    @Test
+    void oldLostBlocksAndUnconfirmedPaymentsHaveButtonsAndAFailedListIsReported() {
+        ScriptedPool pool = ScriptedPool.of(20);
+        JsonObject block = pool.blocks.get(5).copy().put("height", 78);
+        pool.blocks.addAll(Collections.nCopies(600, block));
+        pool.blocks.add(block.copy().put("status", "LOST").put("height", 77));
+        try (ScriptedGateway gateway = new ScriptedGateway(pool)) {
+            JsonObject running = new JsonObject().put("state", "IDLE").put("openPayments", 2);
+            gateway.respondWith(
+                    "admin/balances",
+                    items(new JsonObject().put("ticker", "LTC").put("nextPayout", running)));
+            gateway.respondWith(
+                    "admin/payout", new JsonObject().put("status", running).put("plan", new JsonObject()));
+            page.signIn(gateway.url(), "otk_secret");
+            page.awaitText("main", "Block 77 left the chain");
+            assertThat(page.count("[data-order=reverse]")).isOne();
+            assertThat(page.column("Payment"))
+                    .as("the newest and the oldest")
+                    .endsWith("#77")
+                    .hasSize(2);
+
+            gateway.disableStore();
+            page.open(gateway.url() + "#/operator");
+            page.awaitText("main", "Failed to list unconfirmed payments: The pool keeps no store.");
+        }
+    }
+
+    @Test
+    void statementOfAnEarlierRequestDoesNotReplaceThatOfALaterOne() {
+        try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
+            String path = "miners/" + MINER + "/statement";
+            gateway.respondWith(path, statement(100_000_000));
+            page.open(gateway.url() + "#/statement/LTC/" + MINER);
+            page.awaitText("[data-tile=closing]", "1 LTC");
+
+            page.holdNextResponse("/statement");
+            page.find("form .primary").click();
+            page.awaitHeldResponse();
+            gateway.respondWith(path, statement(200_000_000));
+            page.find("form .primary").click();
+            page.awaitText("[data-tile=closing]", "2 LTC");
+            page.deliverHeldResponse();
+            assertThat(page.text("[data-tile=closing]")).isEqualTo("2 LTC");
+        }
+    }
+
+    private static JsonObject statement(long closing) {
+        return new JsonObject().put("complete", true).put("closing", closing).put("items", List.of());
+    }
+
+    @Test
+    void fppsPriceDroppedHashrateAndAccountEventsAreShown() {
+        ScriptedPool pool = ScriptedPool.of(20);
+        pool.workersOf(MINER)
+                .get(0)
+                .put("hashrateDrop", new JsonObject().put("percent", 42.0).put("usualHashrate", 1.1e14));
+        pool.events.add(new JsonObject()
+                .put("id", 1_000)
+                .put("at", 1_700_000_000_000L)
+                .put("type", "payout-address-changed")
+                .put("account", "acme")
+                .put("ticker", "LTC")
+                .put("addresses", List.of(MINER))
+                .put("effectiveAt", 1_700_172_800_000L));
+        try (ScriptedGateway gateway = new ScriptedGateway(pool)) {
+            page.open(gateway.url());
+            page.awaitText(LIVE, "Live");
+            JsonObject fpps = pool.pool().copy().put("scheme", "fpps");
+            fpps.getJsonArray("coins")
+                    .getJsonObject(0)
+                    .put("hashPrice", 4.56e-11)
+                    .put("dayFeesPercent", 5.6);
+            gateway.respondWith("pool", fpps);
+            gateway.push("pool", "pool", fpps);
+            page.awaitText("[data-tile=hashPrice]", "0.000456 LTC");
+            assertThat(page.text("[data-note=hashPrice]")).matches("per 1.PH/s per day.*");
+            assertThat(page.text("[data-tile=dayFees]")).isEqualTo("5.60%");
+            page.screenshot("overview-fpps");
+
+            page.script("location.hash = '#/events'");
+            page.awaitText(
+                    ".events", "The LTC payout addresses of acme were changed to " + MINER + ". This takes effect");
+
+            gateway.respondWith("miners/" + MINER, pool.miner(MINER).put("droppedCount", 1));
+            page.phone(false);
+            page.script("location.hash = '#/miner/' + arguments[0]", MINER);
+            page.awaitText(".silent", "The hashrate of 1 worker has dropped.");
+            page.awaitText(".dropped", "42%");
+            page.assertFitsThePhone();
+            page.screenshot("miner-dropped-phone");
+        }
+    }
+
+    @Test
+    void earningsHistoryAppearsOnceAnAccountHasABalance() {
+        try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
+            JsonObject miner = gateway.pool.miner(MINER).put("scheme", "");
+            gateway.respondWith("miners/" + MINER, miner.copy().putNull("balance"));
+            page.open(gateway.url() + "#/miner/" + MINER);
+            page.find("[data-tile=miner-hashrate]");
+            assertThat(page.text("main")).doesNotContain("Earnings history");
+
+            gateway.respondWith("miners/" + MINER, miner);
+            gateway.push("miner:" + MINER, "miner", miner);
+            page.awaitText("main", "Earnings history");
+        }
+    }
+}

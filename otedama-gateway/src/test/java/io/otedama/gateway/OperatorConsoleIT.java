@@ -1,0 +1,162 @@
+package io.otedama.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.Finances;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.testkit.InMemoryQueryStore;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** An operator changes a real pool from the Operator page. */
+class OperatorConsoleIT extends BrowserSession {
+    private static final PayoutTerms ONE_PERCENT_FEE = PayoutTerms.parse("prop:fee=100");
+    private static final long FEES = 50_000_000;
+    private static final long ALICES_REWARD = 4_950_000_000L;
+
+    private RigPool pool;
+    private GatewayRig rig;
+
+    @AfterEach
+    void stop() {
+        rig.close();
+        pool.pool.close();
+    }
+
+    private void signIn(GatewayRig gateway) {
+        rig = gateway;
+        page.signIn(rig.uri("/").toString(), rig.adminKey);
+    }
+
+    /** Serves a pool without a wallet, whose only block Alice has found. */
+    private void signInToPoolWithFees() {
+        pool = new RigPool(false, builder -> builder.payout(ONE_PERCENT_FEE).store(new InMemoryQueryStore()));
+        pool.mineMature(RigPool.ALICE_RIG);
+        signIn(new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool))));
+    }
+
+    private Finances finances() {
+        return pool.pool.coins().get(0).treasury().finances().join();
+    }
+
+    @Test
+    void correctionMovesThePreviewedAmountOnceAlthoughItsResponseIsLost() {
+        signInToPoolWithFees();
+        DashboardDialog dialog = DashboardDialog.open(page, "correct")
+                .type(Map.of("from", "pool:fee", "to", RigPool.BOB, "amount", "0,1", "reason", "refund"));
+        assertThat(dialog.submitForError()).startsWith("Amount in BTC: enter a positive amount");
+
+        dialog.type(Map.of("amount", "0.14500001")).submit().secondClickOfADoubleClick();
+        assertThat(dialog.summary()).contains("Nothing has been changed", "from 0.5 BTC to 0.35499999 BTC");
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshot("console-correction");
+        assertThat(finances().fees()).as("fees after a preview").isEqualTo(FEES);
+
+        page.loseNextResponse();
+        assertThat(dialog.submitForError()).contains("may or may not have been carried out");
+        assertThat(finances().fees()).isEqualTo(FEES - 14_500_001);
+        assertThat(dialog.submit().summary()).contains("Recorded in the ledger");
+        assertThat(finances().fees()).isEqualTo(FEES - 14_500_001);
+    }
+
+    @Test
+    void withdrawalIsNotRepeatedAndManualPaymentIsBookedExactly() {
+        signInToPoolWithFees();
+        page.phone(false);
+        DashboardDialog withdrawal = DashboardDialog.open(page, "withdraw")
+                .type(Map.of("amount", "0.1", "reason", "rent"))
+                .submit();
+        page.loseNextResponse();
+        withdrawal.finish();
+        assertThat(finances().withdrawn()).isEqualTo(10_000_000);
+
+        DashboardDialog payment = DashboardDialog.open(page, "paid")
+                .type(Map.of("txid", "ab".repeat(32), "amounts", RigPool.ALICE + " 1 000"));
+        assertThat(payment.submitForError()).contains("is not an account followed by an amount");
+        payment.type(Map.of("amounts", RigPool.ALICE + " 0.29\n")).submit();
+        assertThat(payment.summary()).contains("0.29 BTC to 1 miner", RigPool.ALICE);
+        page.assertFitsThePhone();
+        page.screenshot("console-manual-payment-phone");
+        payment.finish();
+        // In floating point, 0.29 coins are one base unit less.
+        assertThat(finances().payable()).isEqualTo(ALICES_REWARD - 29_000_000);
+    }
+
+    @Test
+    void upstreamDayIsWrittenOffAndALatePaymentIsAssignedToIt() {
+        pool = new RigPool(false, builder -> builder.payout(ONE_PERCENT_FEE).journal(EarningsJournal.create()));
+        signIn(GatewayRig.over(pool));
+        page.awaitText("main", "Unassigned payments");
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshot("console-operator");
+
+        DashboardDialog assignment = DashboardDialog.open(page, "assign")
+                .type(Map.of("reason", "bonus"))
+                .submit();
+        assertThat(assignment.summary()).contains("0.05 BTC for " + EarningsJournal.DAY, "0.04950000 BTC");
+        assignment.back().back();
+
+        DashboardDialog writeOff = DashboardDialog.open(page, "write-off")
+                .type(Map.of("reason", "never paid"))
+                .submit();
+        assertThat(writeOff.summary()).contains(EarningsJournal.DAY, "Value that miners lose");
+        writeOff.finish();
+        await().until(() -> page.count("[data-order=write-off]") == 0);
+
+        assignment = DashboardDialog.open(page, "assign").type(Map.of("reason", "paid after all"));
+        page.script(
+                "document.querySelectorAll('.ask [type=date]').forEach(day => day.value = arguments[0])",
+                EarningsJournal.DAY);
+        assertThat(assignment.submit().summary()).contains("already settled");
+        assertThat(finances().payable()).isZero();
+        assignment.finish();
+        page.awaitText("[data-tile=owed]", "0.0495 BTC");
+        page.awaitText("main", text -> !text.contains("Unassigned payments"));
+    }
+
+    @Test
+    void operatorManagesBansDifficultiesAndCredentials() {
+        pool = new RigPool(false);
+        pool.connect(RigPool.HOSTILE_RIG);
+        signIn(GatewayRig.over(pool));
+
+        DashboardDialog.open(page, "ban")
+                .type(Map.of("network", "203.0.113.0/24"))
+                .finish();
+        page.awaitText("td[data-label=Network]", "203.0.113.0/24");
+        DashboardDialog.open(page, "unban").finish();
+        assertThat(rig.source.control.bans()).isEmpty();
+
+        DashboardDialog pin = DashboardDialog.open(page, "pin").type(Map.of("worker", "nobody", "difficulty", "512"));
+        assertThat(pin.submitForError()).isEqualTo("No such worker");
+        pin.type(Map.of("worker", RigPool.HOSTILE_RIG)).finish();
+        assertThat(pool.pool.snapshot().workers().get(0).fixedDifficulty()).hasToString("512");
+        DashboardDialog.open(page, "unpin")
+                .type(Map.of("worker", RigPool.HOSTILE_RIG))
+                .finish();
+        assertThat(pool.pool.snapshot().workers().get(0).fixedDifficulty()).isNull();
+
+        DashboardDialog key = DashboardDialog.open(page, "create-key").type(Map.of("name", "monitoring"));
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshot("console-create-key");
+        assertThat(statusOfAdminRead(createReadOnlyCredential(key))).isEqualTo(200);
+        String token = createReadOnlyCredential(DashboardDialog.open(page, "create-token"));
+        assertThat(statusOfAdminRead(token)).isEqualTo(200);
+        DashboardDialog.open(page, "revoke-token").finish();
+        assertThat(statusOfAdminRead(token)).isEqualTo(401);
+    }
+
+    private String createReadOnlyCredential(DashboardDialog dialog) {
+        dialog.click("[name='admin:read']").submit();
+        String secret = page.text(DashboardDialog.ROOT + " .secret code");
+        dialog.finish();
+        return secret;
+    }
+
+    private int statusOfAdminRead(String credential) {
+        return rig.getAs(credential, "/api/v1/admin/bans").statusCode();
+    }
+}
