@@ -63,6 +63,13 @@ public final class StatementText {
                     coinUnit.format(line.carried()));
         }
         text.addAll(table.lines());
+        for (Line line : shownLines()) {
+            Integer fee = line.feeBasisPoints();
+            if (fee != null) {
+                text.add(line.account() + " pays its own fee of "
+                        + BigDecimal.valueOf(fee, 2).stripTrailingZeros().toPlainString() + "%");
+            }
+        }
         return text;
     }
 
