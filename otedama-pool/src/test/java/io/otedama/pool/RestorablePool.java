@@ -3,6 +3,7 @@ package io.otedama.pool;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.Pool;
+import io.otedama.account.AccountPolicy;
 import io.otedama.chain.Network;
 import io.otedama.node.CoreNode;
 import io.otedama.node.rpc.NodeEndpoint;
@@ -64,6 +65,7 @@ final class RestorablePool implements AutoCloseable {
                 .journal(FileJournal.open(data.resolve("journal"), JournalConfig.defaults()))
                 .payout(terms)
                 .maturity(MATURITY)
+                .accounts(AccountPolicy.defaults().withAddressDelay(Duration.ZERO))
                 .payments(
                         CoreWallet.builder()
                                 .endpoint(NodeEndpoint.parse(url).forWallet(wallet))
@@ -76,6 +78,14 @@ final class RestorablePool implements AutoCloseable {
         pool.start();
         awaitTip();
         payouts().refresh().join();
+    }
+
+    Pool pool() {
+        return pool;
+    }
+
+    Path data() {
+        return data;
     }
 
     PayoutRun payouts() {
@@ -125,9 +135,13 @@ final class RestorablePool implements AutoCloseable {
         return to;
     }
 
-    /** Stops the pool; it can be started again. */
     @Override
     public void close() {
+        stop();
+    }
+
+    /** Stops the pool; it can be started again. */
+    void stop() {
         if (pool != null) {
             pool.close();
         }

@@ -68,7 +68,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         output().table(table);
         plan.transfers()
                 .forEach(transfer -> transfer.amounts()
-                        .forEach((address, amount) -> output().note("# " + transfer.account() + " transfers "
+                        .forEach((address, amount) -> output().note(transfer.account() + " transfers "
                                 + coinUnit.format(amount) + " to " + address)));
         long pending = ledger.payments().stream()
                 .mapToLong(PayoutStatusCommand::debited)
