@@ -63,7 +63,7 @@ class CustomerAccountsIT extends BrowserSession {
         assertThat(creation.submit().summary()).contains("1.15%", "10% to " + RigPool.BOB);
         assertThat(accounts.count()).as("accounts after a preview").isZero();
         creation.finish();
-        Payout split = Payout.to(RigPool.ALICE, 9000).and(RigPool.BOB, 1000).withThreshold(500_000);
+        Payout split = Payout.to(RigPool.BOB, 1000).and(RigPool.ALICE, 9000).withThreshold(500_000);
         assertThat(customer())
                 .isEqualTo(Account.named(CUSTOMER)
                         .withFee(115)

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** The dashboard shows the right state when responses span many pages, fail, arrive out of order, or change. */
 class DashboardResponsesIT extends BrowserSession {
-    private static final String MINER = ScriptedPool.address(2);
+    private static final String MINER = ScriptedPool.of(20).workers.get(0).getString("account");
 
     private static JsonObject items(JsonObject item) {
         return new JsonObject().put("items", List.of(item));
