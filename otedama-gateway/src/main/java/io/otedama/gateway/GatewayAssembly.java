@@ -24,6 +24,7 @@ import io.otedama.gateway.route.AccountRoutes;
 import io.otedama.gateway.route.ControlRoutes;
 import io.otedama.gateway.route.HealthProbe;
 import io.otedama.gateway.route.KeyRoutes;
+import io.otedama.gateway.route.LedgerFeedRoute;
 import io.otedama.gateway.route.LedgerRoutes;
 import io.otedama.gateway.route.MetaRoutes;
 import io.otedama.gateway.route.MinerRoutes;
@@ -81,6 +82,7 @@ final class GatewayAssembly implements AutoCloseable {
     private final @Nullable Logo logo;
     private final EventRing events;
     private final List<PoolListener> listeners;
+    private final LedgerFeedRoute ledgerFeed;
     private final ApiRouter api;
     private final LiveHub hub;
     private final LiveRoute live;
@@ -115,6 +117,7 @@ final class GatewayAssembly implements AutoCloseable {
         PoolViews views =
                 new PoolViews(coins, eventTimes, () -> pool.elsewhere().orElse(localAbout));
         ApiContext context = createContext(config, parts, coins, views);
+        this.ledgerFeed = new LedgerFeedRoute(pool);
         this.api = new ApiRouter(routes(config, parts, views), context);
         this.hub = new LiveHub(context, views, events, clock, config.limits().maxLiveClients());
         this.live = new LiveRoute(hub, context, clock, watch);
@@ -149,6 +152,7 @@ final class GatewayAssembly implements AutoCloseable {
                         new ControlRoutes(pool).routes(),
                         new PayoutRoutes().routes(),
                         new LedgerRoutes(pool, parts.clock()).routes(),
+                        ledgerFeed.routes(),
                         new AccountRoutes(pool, parts.clock()).routes(),
                         new KeyRoutes(authenticator, parts.clock()).routes(),
                         new MetaRoutes(events, new HealthProbe(pool, parts.clock()), parts.metrics(), config.access())
@@ -282,6 +286,7 @@ final class GatewayAssembly implements AutoCloseable {
         hub.close();
         listeners.forEach(pool::removeListener);
         pools.close();
+        ledgerFeed.close();
         sampled.save();
         try {
             authenticator.keys().close();

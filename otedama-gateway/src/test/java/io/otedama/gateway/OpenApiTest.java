@@ -159,6 +159,8 @@ class OpenApiTest {
         get(admin + "alarms");
         get(admin + "balances");
         get(admin + "earnings");
+        get(admin + "ledger/feed");
+        get(admin + "ledger/feed", admin + "ledger/feed?after=nonsense", 400);
         String difficulty = admin + "workers/{name}/difficulty";
         String rigs = admin + "workers/" + GatewayRig.encode(RigPool.HOSTILE_RIG) + "/difficulty";
         addCase("PUT", difficulty, rigs, "{\"difficulty\":\"0.5\"}", 200);

@@ -198,4 +198,13 @@ class PoolRoutesTest {
                 .isEqualTo(404);
         assertThat(rig.get("/assets/nothing.js").statusCode()).isEqualTo(404);
     }
+
+    @Test
+    void blocksCanBeSelectedByStatus() {
+        try (GatewayRig own = GatewayRig.open(PublicAccess.MINERS)) {
+            assertThat(GatewayRig.json(own.get("/api/v1/blocks?status=LOST,MATURE"))
+                            .findValuesAsText("hash"))
+                    .containsExactly(own.pool.mature.toString());
+        }
+    }
 }

@@ -58,10 +58,14 @@ final class RigPool {
     }
 
     RigPool(boolean withHistory, UnaryOperator<PoolBuilder> settings) {
-        this(withHistory, PayoutTerms.of("prop"), settings);
+        this(withHistory, withHistory, PayoutTerms.of("prop"), settings);
     }
 
-    private RigPool(boolean withHistory, @Nullable PayoutTerms scheme, UnaryOperator<PoolBuilder> settings) {
+    private RigPool(
+            boolean withHistory,
+            boolean withWallet,
+            @Nullable PayoutTerms scheme,
+            UnaryOperator<PoolBuilder> settings) {
         var builder = PlainPool.builder(node, frontEnd)
                 .payoutAddress(POOL_ADDRESS)
                 .journal(new InMemoryJournal())
@@ -69,7 +73,10 @@ final class RigPool {
         if (scheme != null) {
             builder.payout(scheme);
         }
-        if (withHistory) {
+        if (withWallet) {
+            for (int i = 0; i < 3; i++) {
+                wallet.fund(10_000_000_000L);
+            }
             builder.store(store)
                     .payments(
                             wallet,
@@ -86,20 +93,12 @@ final class RigPool {
 
     /** A new pool that has no payout scheme unless the settings give it one. */
     static RigPool withoutScheme(UnaryOperator<PoolBuilder> settings) {
-        return new RigPool(false, null, settings);
+        return new RigPool(false, false, null, settings);
     }
 
     /** A new pool with a query store and a funded wallet that pays on request, but without history. */
     static RigPool withWallet(UnaryOperator<PoolBuilder> settings) {
-        FakeWallet wallet = new FakeWallet();
-        wallet.fund(10_000_000_000L);
-        PaymentPolicy policy = PaymentPolicy.defaults()
-                .withThreshold(10_000)
-                .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(1));
-        return new RigPool(
-                false,
-                builder ->
-                        settings.apply(builder.store(new InMemoryQueryStore()).payments(wallet, policy)));
+        return new RigPool(false, true, PayoutTerms.of("prop"), settings);
     }
 
     static RigPool shared() {
@@ -107,9 +106,6 @@ final class RigPool {
     }
 
     private void createHistory() {
-        for (int i = 0; i < 3; i++) {
-            wallet.fund(10_000_000_000L);
-        }
         FakeMiner alice = connect(ALICE_RIG);
         mature = mine(alice, 1);
         Hash256 next = node.pushBlock(2, 1).previousBlock();

@@ -36,6 +36,9 @@ final class RigSource implements PoolSource {
     volatile List<SourceView> sources = List.of();
     volatile Map<String, List<AccountIssue>> issues = Map.of();
 
+    /** Whether corrections leave the ledger alone, as they must if other tests share the pool. */
+    volatile boolean fakesCorrections = true;
+
     /** Runs before each snapshot is taken. */
     volatile Runnable beforeSnapshot = () -> {};
 
@@ -121,7 +124,7 @@ final class RigSource implements PoolSource {
 
     @Override
     public Optional<LedgerCorrections> corrections() {
-        return Optional.of(new RigCorrections());
+        return fakesCorrections ? Optional.of(new RigCorrections()) : pool.corrections();
     }
 
     @Override

@@ -89,9 +89,14 @@ public record ApiRequest(
 
     /** Returns the requested page size. */
     public int limit() {
-        long limit = number("limit").orElse((long) DEFAULT_LIMIT);
-        if (limit < 1 || limit > PoolQuery.MAX_PAGE) {
-            throw badRequest("limit must be 1 to " + PoolQuery.MAX_PAGE);
+        return limit(DEFAULT_LIMIT, PoolQuery.MAX_PAGE);
+    }
+
+    /** Returns the requested page size of a list with its own default and maximum. */
+    public int limit(int defaultLimit, int maxLimit) {
+        long limit = number("limit").orElse((long) defaultLimit);
+        if (limit < 1 || limit > maxLimit) {
+            throw badRequest("limit must be 1 to " + maxLimit);
         }
         return (int) limit;
     }

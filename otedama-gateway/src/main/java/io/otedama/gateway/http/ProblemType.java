@@ -15,6 +15,8 @@ public enum ProblemType {
     CONFLICT(409, "Not possible in the current state"),
     STALE_VERSION(409, "The account has changed"),
     NAME_IN_LEDGER(409, "The name is already in the ledger"),
+    POSITION_DIVERGED(409, "The ledger has another history"),
+    POSITION_PRUNED(410, "The position is no longer available"),
     BODY_TOO_LARGE(413, "The body is too large"),
     NOT_JSON(415, "The body must be JSON"),
     TOO_MANY_REQUESTS(429, "Too many requests"),

@@ -27,11 +27,9 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -175,6 +173,7 @@ final class HttpDelivery implements Delivery {
                                 truncate(digest.title() + "\n" + digest.text(), MAX_TEXT),
                                 "link_preview_options",
                                 Map.of("is_disabled", true)));
+            case EVENTS -> json(target.to(), eventPayload(digest));
             default -> json(target.to(), webhookPayload(digest));
         };
     }
@@ -201,7 +200,8 @@ final class HttpDelivery implements Delivery {
     private HttpRequest json(String url, Map<String, Object> content) throws IOException {
         byte[] body = JSON.writeValueAsBytes(content);
         HttpRequest.Builder request = newRequest(url).header("Content-Type", "application/json");
-        if (target.form() == NotifyTarget.Form.WEBHOOK && !target.secret().isEmpty()) {
+        boolean isWebhook = target.form() == Form.WEBHOOK || target.form() == Form.EVENTS;
+        if (isWebhook && !target.secret().isEmpty()) {
             request.header(SIGNATURE_HEADER, "sha256=" + signature(target.secret(), body));
         }
         return request.POST(BodyPublishers.ofByteArray(body)).build();
@@ -210,19 +210,32 @@ final class HttpDelivery implements Delivery {
     /** Builds the webhook's JSON payload. Fields may be added, but existing ones never change. */
     private static Map<String, Object> webhookPayload(Digest digest) {
         Map<String, Object> content = new LinkedHashMap<>();
-        content.put("kind", digest.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        content.put("kind", digest.kind().wireName());
         content.put("count", digest.count());
         content.put("title", digest.title());
-        List<Object> newest = new ArrayList<>();
-        for (Notification notification : digest.newest()) {
-            Map<String, Object> entry = new LinkedHashMap<>();
-            entry.put("time", Instant.ofEpochMilli(notification.epochMillis()).toString());
-            entry.put("text", notification.text());
-            entry.putAll(notification.facts());
-            newest.add(entry);
-        }
-        content.put("newest", newest);
+        content.put("newest", digest.newest().stream().map(HttpDelivery::fields).toList());
         return content;
+    }
+
+    /** Builds the payload of a single event. Only the report of lost events has a count above 1. */
+    private static Map<String, Object> eventPayload(Digest digest) {
+        Notification event = digest.newest().get(digest.newest().size() - 1);
+        Map<String, Object> content = new LinkedHashMap<>();
+        content.put("id", event.id());
+        content.put("kind", digest.kind().wireName());
+        content.putAll(fields(event));
+        if (digest.kind() == Notification.Kind.EVENTS_LOST) {
+            content.put("count", digest.count());
+        }
+        return content;
+    }
+
+    private static Map<String, Object> fields(Notification notification) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("time", Instant.ofEpochMilli(notification.epochMillis()).toString());
+        fields.put("text", notification.text());
+        fields.putAll(notification.facts());
+        return fields;
     }
 
     static String signature(String secret, byte[] body) {

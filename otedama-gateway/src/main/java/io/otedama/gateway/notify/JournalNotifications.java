@@ -8,6 +8,7 @@ import io.otedama.chain.Network;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.RecentMap;
+import io.otedama.spi.AccountRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
@@ -24,7 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the journal and produces notifications for the blocks and payments of all coins. Not thread-safe. */
+/** Reads the journal and produces notifications for blocks, payments and changed payout addresses. Not thread-safe. */
 final class JournalNotifications implements AutoCloseable {
     /** The maximum number of records to read per poll. */
     private static final int MAX_RECORDS = 65_536;
@@ -41,6 +42,7 @@ final class JournalNotifications implements AutoCloseable {
     private final BlockRecord block = new BlockRecord();
     private final PaymentIntentRecord intent = new PaymentIntentRecord();
     private final PaymentStatusRecord status = new PaymentStatusRecord();
+    private final AccountRecord account = new AccountRecord();
     private final MergedRecord merged = new MergedRecord();
     private final Map<String, Object> recent = RecentMap.byAge(MAX_RECENT);
     private final Set<String> sentPayments;
@@ -72,6 +74,9 @@ final class JournalNotifications implements AutoCloseable {
         for (int i = 0; i < MAX_RECORDS && records.next(); i++) {
             RecordView record = records.record();
             sequence = record.sequence();
+            if (record.type() == RecordType.ACCOUNT) {
+                notifications.addAll(AccountNotifications.addressChanges((AccountRecord) account.wrap(record)));
+            }
             Notification notification = record.type() == RecordType.MERGED
                     ? toNotification(((MergedRecord) merged.wrap(record)).record(), merged.chain())
                     : toNotification(record, "");

@@ -1,7 +1,12 @@
 package io.otedama.gateway.notify;
 
+import io.otedama.internal.Sha256;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * One event to notify the operator of.
@@ -10,6 +15,8 @@ import java.util.Map;
  * @param facts the same as named fields, for programs
  */
 record Notification(Kind kind, long epochMillis, String text, Map<String, Object> facts) {
+    private static final int ID_BYTES = 16;
+
     /**
      * The kinds of notifications. Webhooks receive the constant's name as {@code kind}, and the outbox stores it, so the names
      * never change.
@@ -24,6 +31,9 @@ record Notification(Kind kind, long epochMillis, String text, Map<String, Object
         COMPONENT_DOWN("components", "health issue", "health issues"),
         COMPONENT_UP("components", "health issue resolved", "health issues resolved"),
         WORKER_SILENT("workers", "worker offline", "workers offline"),
+        WORKER_RESUMED("workers", "worker back online", "workers back online"),
+        ADDRESS_CHANGED("accounts", "payout address changed", "payout addresses changed"),
+        EVENTS_LOST("", "event lost", "events lost"),
         TEST("", "test notification", "test notifications");
 
         private final String topic;
@@ -54,8 +64,19 @@ record Notification(Kind kind, long epochMillis, String text, Map<String, Object
             return this == COMPONENT_DOWN ? 12 : 5;
         }
 
+        /** Returns the name that webhooks receive as {@code kind}. */
+        String wireName() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
         String title(long count) {
             return count == 1 ? singular : count + " " + plural;
         }
+    }
+
+    /** Returns an ID that is derived from the content, so that it stays the same if a crash repeats the notification. */
+    String id() {
+        String content = kind + " " + epochMillis + " " + new TreeMap<>(facts);
+        return HexFormat.of().formatHex(Sha256.digest().digest(content.getBytes(StandardCharsets.UTF_8)), 0, ID_BYTES);
     }
 }

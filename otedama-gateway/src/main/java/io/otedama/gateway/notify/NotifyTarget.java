@@ -30,7 +30,8 @@ public record NotifyTarget(
         Duration workerSilence,
         String user) {
     /** The values that {@code only} accepts. */
-    public static final List<String> TOPICS = List.of("blocks", "payments", "alarms", "components", "workers");
+    public static final List<String> TOPICS =
+            List.of("blocks", "payments", "alarms", "components", "workers", "accounts");
 
     private static final Pattern MAIL = Pattern.compile("[^\\s@<>,;]+@[^\\s@<>,;]+");
     private static final Pattern CHAT = Pattern.compile("-?\\d+|@\\w+");
@@ -44,7 +45,9 @@ public record NotifyTarget(
         NTFY,
         DISCORD,
         TELEGRAM,
-        EMAIL
+        EMAIL,
+        /** A webhook that receives every event in a request of its own, in order, instead of batches. */
+        EVENTS
     }
 
     /**
@@ -77,6 +80,11 @@ public record NotifyTarget(
         }
         boolean validToken = form != Form.NTFY || HEADER.matcher(secret).matches();
         checks.require(validToken, "secret", "contains a space or a non-ASCII character", "Copy the token again");
+        checks.require(
+                form != Form.EVENTS || workerSilence.isZero(),
+                "workerSilence",
+                "does not apply to the form events",
+                "Set accounts.workerSilence instead");
         for (String topic : only) {
             String topics = String.join(", ", TOPICS);
             checks.require(
@@ -100,6 +108,11 @@ public record NotifyTarget(
     /** Returns a webhook target that receives everything except offline workers. */
     public static NotifyTarget webhook(String url, String secret) {
         return new NotifyTarget(Form.WEBHOOK, url, secret, "", "", List.of(), Duration.ZERO);
+    }
+
+    /** Returns a webhook target that receives every event separately, including offline workers with their accounts. */
+    public static NotifyTarget events(String url, String secret) {
+        return new NotifyTarget(Form.EVENTS, url, secret, "", "", List.of(), Duration.ZERO);
     }
 
     private static boolean isUrl(String text, String schemes) {

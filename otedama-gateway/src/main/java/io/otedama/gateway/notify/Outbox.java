@@ -9,8 +9,8 @@ import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The queue of undelivered notifications for all recipients. It is saved to disk, together with the position up to
- * which the pool's journal has been turned into notifications, so that a restart loses none. Notifications of one kind
- * for one recipient are combined into a single {@link Digest}.
+ * which the pool's journal has been turned into notifications, so that a restart loses none. Each recipient has its own
+ * {@link Backlog}.
  *
  * <p>Thread-safe. Only the thread that reads the journal waits for disk I/O, so the delivery threads can still notify
  * the operator when the disk hangs.
@@ -41,7 +41,7 @@ final class Outbox implements AutoCloseable {
     private final Path file;
     private final List<NotifyTarget> targets;
     private final List<TargetQueue> queues = new CopyOnWriteArrayList<>();
-    private final Map<String, Map<Kind, Digest>> waiting = new HashMap<>();
+    private final Map<NotifyTarget, Backlog> waiting = new HashMap<>();
     private Set<String> sentPayments;
     private List<ReportedIssue> reportedIssues;
     private long sequence;
@@ -76,9 +76,8 @@ final class Outbox implements AutoCloseable {
         this.sequence = Math.min(sequence, content.sequence()); // An older journal may have been restored.
         this.sentPayments = content.sentPayments();
         this.reportedIssues = content.toldTroubles();
-        for (NotifyTarget target : targets) {
-            Map<Kind, Digest> digests = digestsOf(target);
-            content.waiting().getOrDefault(key(target), List.of()).forEach(d -> digests.put(d.kind(), d));
+        for (NotifyTarget target : this.targets) {
+            waiting.put(target, Backlog.of(target, content.waiting().getOrDefault(key(target), List.of())));
         }
         if (saved == null) {
             save(); // Save now, so that a restart after a crash resumes from this position.
@@ -156,42 +155,57 @@ final class Outbox implements AutoCloseable {
 
     /** Adds notifications that do not come from the journal. */
     synchronized void add(List<Notification> notifications) {
-        for (NotifyTarget target : targets) {
-            Map<Kind, Digest> digests = digestsOf(target);
-            notifications.stream()
-                    .filter(notification -> isSubscribed(target, notification))
-                    .forEach(notification -> digests.merge(
-                            notification.kind(), Digest.of(notification), (old, first) -> old.with(notification)));
-        }
+        waiting.forEach((target, backlog) -> notifications.stream()
+                .filter(notification -> isSubscribed(target, notification))
+                .forEach(backlog::add));
         changed |= !notifications.isEmpty();
     }
 
     private static boolean isSubscribed(NotifyTarget target, Notification notification) {
-        long silence = target.workerSilence().toSeconds();
-        return (target.only().isEmpty()
-                        || target.only().contains(notification.kind().topic()))
-                && (notification.kind() != Kind.WORKER_SILENT
-                        || Objects.equals(notification.facts().get(PoolNotifications.SECONDS), silence));
+        Kind kind = notification.kind();
+        if (!target.only().isEmpty() && !target.only().contains(kind.topic())) {
+            return false;
+        }
+        if (kind != Kind.WORKER_SILENT && kind != Kind.WORKER_RESUMED) {
+            return true;
+        }
+        // The pool's own worker events name no threshold. The other forms each have a threshold of their own.
+        Object threshold = notification.facts().get(PoolNotifications.SECONDS);
+        return target.form() == NotifyTarget.Form.EVENTS
+                ? threshold == null
+                : Objects.equals(threshold, target.workerSilence().toSeconds());
     }
 
-    /** Returns the oldest waiting digest among the given kinds. */
+    /** Returns the target's next message among the given kinds. */
     synchronized Optional<Digest> next(NotifyTarget target, Predicate<Kind> kinds) {
-        return digestsOf(target).values().stream()
-                .filter(digest -> kinds.test(digest.kind()))
-                .min((a, b) -> Long.compare(
-                        a.newest().get(0).epochMillis(), b.newest().get(0).epochMillis()));
+        return backlogOf(target).next(kinds);
     }
 
     synchronized void delivered(NotifyTarget target, Digest digest) {
-        digestsOf(target)
-                .computeIfPresent(
-                        digest.kind(),
-                        (kind, current) -> current.count() == digest.count() ? null : current.since(digest));
+        backlogOf(target).remove(digest);
         changed = true;
     }
 
-    private Map<Kind, Digest> digestsOf(NotifyTarget target) {
-        return waiting.computeIfAbsent(key(target), key -> new EnumMap<>(Kind.class));
+    /** Removes a message that the target keeps rejecting. A target that expects every event learns of the loss. */
+    synchronized void dropped(NotifyTarget target, Digest digest) {
+        delivered(target, digest);
+        if (target.form() == NotifyTarget.Form.EVENTS && digest.kind() != Kind.EVENTS_LOST) {
+            backlogOf(target).add(EventBacklog.lossOf(digest.newest().get(0)));
+        }
+    }
+
+    /** Returns the minimum time between two of the target's messages of this kind. */
+    synchronized Duration interval(NotifyTarget target, Kind kind) {
+        return backlogOf(target).interval(kind);
+    }
+
+    /** Returns how many notifications did not fit into the target's backlog since the start. */
+    synchronized long overflowed(NotifyTarget target) {
+        return backlogOf(target).overflowed();
+    }
+
+    private Backlog backlogOf(NotifyTarget target) {
+        return Objects.requireNonNull(waiting.get(target));
     }
 
     void saveChanges() {
@@ -229,7 +243,7 @@ final class Outbox implements AutoCloseable {
         savedSequence = sequence;
         changed = false;
         Map<String, List<Digest>> lists = new HashMap<>();
-        waiting.forEach((target, digests) -> lists.put(target, List.copyOf(digests.values())));
+        waiting.forEach((target, backlog) -> lists.put(key(target), backlog.content()));
         return new Content(sequence, lists, sentPayments, reportedIssues);
     }
 }

@@ -50,6 +50,10 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
             Map<String, Object> facts = Map.of("alarm", alarm.kind(), "subject", alarm.subject());
             String text = alarm.kind() + " " + alarm.subject() + ": " + alarm.detail();
             outbox.add(List.of(new Notification(Kind.ALARM, alarm.epochMillis(), text, facts)));
+        } else if (event instanceof PoolEvent.WorkerSilent silent) {
+            outbox.add(List.of(AccountNotifications.of(silent)));
+        } else if (event instanceof PoolEvent.WorkerResumed resumed) {
+            outbox.add(List.of(AccountNotifications.of(resumed)));
         } else if (event instanceof PoolEvent.UpstreamBlock block) {
             Map<String, Object> facts = Map.of(
                     "upstream",
@@ -93,7 +97,8 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
                 long minutes = threshold.toMinutes();
                 String time = minutes < 2 ? threshold.toSeconds() + " seconds" : minutes + " minutes";
                 String text = worker.name() + " has sent no share for " + time;
-                Map<String, Object> facts = Map.of("worker", worker.name(), SECONDS, threshold.toSeconds());
+                Map<String, Object> facts =
+                        Map.of("worker", worker.name(), "account", worker.account(), SECONDS, threshold.toSeconds());
                 notifications.add(new Notification(Kind.WORKER_SILENT, nowMillis, text, facts));
             }
         }

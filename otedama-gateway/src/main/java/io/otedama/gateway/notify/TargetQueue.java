@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Failed deliveries are retried with a growing delay. While the recipient's server is failing, all of its
  * notifications wait in order. If the server works but rejects one particular message, only notifications of the same
- * kind (for example, found blocks) wait, and the others are still sent.
+ * kind (for example, found blocks) wait, and the others are still sent, unless the recipient
+ * expects every event in order.
  */
 final class TargetQueue implements AutoCloseable {
     /** After a message has been sent, further notifications of its kind are batched for this long. */
@@ -57,6 +58,7 @@ final class TargetQueue implements AutoCloseable {
     private final Map<Kind, RetryState> retryByKind = new EnumMap<>(Kind.class);
     private @Nullable DroppedMessage lastDropped;
     private long deliveredNs;
+    private long overflowed;
     private volatile ComponentHealth health;
 
     private record DroppedMessage(String message, long atNs) {}
@@ -106,14 +108,22 @@ final class TargetQueue implements AutoCloseable {
     }
 
     void start() {
-        var unused = thread.scheduleWithFixedDelay(this::sendNext, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+        var unused = thread.scheduleWithFixedDelay(this::sendDue, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Sends one message, if one is due. */
-    void sendNext() {
+    private void sendDue() {
+        boolean hasSent = true;
+        while (hasSent && !Thread.currentThread().isInterrupted()) {
+            hasSent = sendNext() && target.form() == Form.EVENTS;
+        }
+    }
+
+    /** Tries to send one message. Returns false if none was due. */
+    boolean sendNext() {
         Optional<Digest> next =
                 outbox.next(target, kind -> serverRetry.isDue() && retryOf(kind).isDue());
         next.ifPresent(this::send);
+        reportOverflow();
         if (lastDropped != null
                 && deliveredNs - lastDropped.atNs > 0
                 && clock.nanoTime() - lastDropped.atNs >= DROP_DEGRADES_NS) {
@@ -131,6 +141,18 @@ final class TargetQueue implements AutoCloseable {
             LOG.info("Notifications are being delivered to {} again", target.name());
         }
         health = current;
+        return next.isPresent();
+    }
+
+    private void reportOverflow() {
+        long total = outbox.overflowed(target);
+        if (total > overflowed) {
+            overflowed = total;
+            String message = total + " events were dropped since the start because " + target.name()
+                    + " does not accept them fast enough";
+            REPEAT_LOG.warn("overflow " + target.name(), message);
+            lastDropped = new DroppedMessage(message, clock.nanoTime());
+        }
     }
 
     private RetryState retryOf(Kind kind) {
@@ -145,7 +167,7 @@ final class TargetQueue implements AutoCloseable {
             deliveredNs = clock.nanoTime();
             serverRetry.reset();
             kindRetry.reset();
-            kindRetry.waitAtLeast(digest.kind().batchInterval(BATCH_INTERVAL).toNanos());
+            kindRetry.waitAtLeast(outbox.interval(target, digest.kind()).toNanos());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // The queue is closing; the message is sent after the next start.
         } catch (DeliveryRejectedException e) {
@@ -177,9 +199,10 @@ final class TargetQueue implements AutoCloseable {
                 digest.newest().stream()
                         .map(notification -> RepeatLog.clean(notification.text()))
                         .toList());
-        outbox.delivered(target, digest);
+        outbox.dropped(target, digest);
         retryOf(digest.kind()).reset();
-        retryOf(digest.kind()).waitAtLeast(BATCH_INTERVAL.toNanos());
+        retryOf(digest.kind())
+                .waitAtLeast(outbox.interval(target, digest.kind()).toNanos());
         lastDropped = new DroppedMessage(message, clock.nanoTime());
     }
 

@@ -5,13 +5,16 @@ import io.otedama.account.RegisteredAccount;
 import io.otedama.gateway.view.AccountDirectory;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ReportStore;
+import io.otedama.spi.StoredAccount;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -99,5 +102,26 @@ final class ReportedAccounts implements AccountDirectory {
     @Override
     public Logins logins() {
         return logins;
+    }
+
+    /** Also asks the store, whose rows can be newer than the pool's last report. */
+    @Override
+    public Set<String> privateAmong(Collection<String> accounts) {
+        Set<String> names = new HashSet<>(AccountDirectory.super.privateAmong(accounts));
+        names.addAll(
+                accounts.size() == 1
+                        ? registeredInCache(accounts)
+                        : store.query().registeredNames(accounts));
+        return names;
+    }
+
+    /** Uses the cached row that the account's page reads anyway, so that a visitor causes no further query. */
+    private List<String> registeredInCache(Collection<String> accounts) {
+        return accounts.stream()
+                .filter(name -> store.query()
+                        .account(name)
+                        .filter(StoredAccount::registered)
+                        .isPresent())
+                .toList();
     }
 }

@@ -127,11 +127,31 @@ public final class AccountRoutes {
         if (version > stored.version()) {
             throw stale(new StaleVersionException(name, version, stored.version()));
         }
-        PutAccountsAction action =
-                new PutAccountsAction(List.of(changed.withVersion(version)), request.bodyFlag("adopt"));
-        PutAccountsAction.Result result =
-                perform(request, ledger(), action).accounts().get(0);
-        return Reply.ok(new Stored(view(result.account()), result.isChanged()));
+        List<Account> accounts = List.of(changed.withVersion(version));
+        try {
+            PutAccountsAction action = new PutAccountsAction(accounts, request.bodyFlag("adopt"));
+            PutAccountsAction.Result result =
+                    perform(request, ledger(), action).accounts().get(0);
+            return Reply.ok(new Stored(view(result.account()), result.isChanged()));
+        } catch (ProblemException e) {
+            throw e.type() == ProblemType.BAD_REQUEST && canBeAdopted(accounts) ? nameInLedger() : e;
+        }
+    }
+
+    private boolean canBeAdopted(List<Account> accounts) {
+        try {
+            ledger().preview(new PutAccountsAction(accounts, true));
+            return true;
+        } catch (ConfigurationException invalidAnyway) {
+            return false;
+        }
+    }
+
+    private static ProblemException nameInLedger() {
+        return new ProblemException(
+                ProblemType.NAME_IN_LEDGER,
+                "The name is already in the ledger, and may have a balance. Choose another name, or send"
+                        + " \"adopt\":true if this customer owns those earnings");
     }
 
     /**
@@ -186,12 +206,6 @@ public final class AccountRoutes {
     }
 
     private static ProblemException invalid(List<ConfigProblem> problems) {
-        if (problems.stream().anyMatch(problem -> problem.problem().startsWith("is already in the ledger"))) {
-            return new ProblemException(
-                    ProblemType.NAME_IN_LEDGER,
-                    "The name is already in the ledger, and may have a balance. Choose another name, or send"
-                            + " \"adopt\":true if this customer owns those earnings");
-        }
         return ProblemException.invalid(problems.stream()
                 .map(problem -> new FieldError(
                         problem.key().equals("fee") ? AccountPatch.FEE : problem.key(),

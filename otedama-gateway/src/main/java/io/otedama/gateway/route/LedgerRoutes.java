@@ -62,7 +62,7 @@ public final class LedgerRoutes {
     }
 
     public List<ApiRoute> routes() {
-        List<String> keys = List.of("from", "to", "amount", "reason", "additional", "dryRun");
+        List<String> keys = List.of("from", "to", "amount", "reason", "reference", "additional", "dryRun");
         return List.of(
                 ApiRoute.list("/api/v1/admin/balances", Permission.ADMIN_READ, request -> balances()),
                 ApiRoute.post("/api/v1/admin/ledger/correct", keys, this::correct)
@@ -221,9 +221,11 @@ public final class LedgerRoutes {
         String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
         Long amount = request.bodyNumber("amount").orElse(null);
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
+        String reference = request.optionalBodyText("reference", Correction.MAX_REFERENCE_CHARS)
+                .orElse(null);
         boolean dryRun = request.bodyFlag("dryRun");
         return validated(() -> {
-            Correction correction = new Correction(from, to, amount, reason, request.bodyFlag("additional"));
+            Correction correction = new Correction(from, to, amount, reason, request.bodyFlag("additional"), reference);
             return Reply.ok(
                     CorrectionResponse.of(dryRun ? corrections.preview(correction) : corrections.write(correction)));
         });
@@ -234,20 +236,23 @@ public final class LedgerRoutes {
      *
      * @param record the journal sequence number; null if nothing was written
      * @param alreadyPaid see {@link CorrectionReport#alreadyPaid}
+     * @param repeated whether an earlier correction had the same reference, so that nothing moved
      */
     public record CorrectionResponse(
             CorrectionReport.Side from,
             CorrectionReport.Side to,
             long amount,
             @Nullable Long record,
-            long alreadyPaid) {
+            long alreadyPaid,
+            boolean repeated) {
         public static CorrectionResponse of(CorrectionReport report) {
             return new CorrectionResponse(
                     report.from(),
                     report.to(),
                     report.amount(),
                     report.record() == 0 ? null : report.record(),
-                    report.alreadyPaid());
+                    report.alreadyPaid(),
+                    report.repeated());
         }
     }
 

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param roundEffortPercent the current round's work relative to the expected work per block; null without a query
  *     store
  * @param explorer null if the coin has no explorer links
+ * @param hashPrice what one hash per second earns in a day at the current price, after the fee, in base units; null
+ *     unless the scheme pays per share
+ * @param dayFeesPercent the transaction fees of the last day's jobs relative to their subsidy; null if unknown
  */
 public record CoinView(
         String ticker,
@@ -20,4 +23,6 @@ public record CoinView(
         @Nullable Double networkHashrate,
         @Nullable Long reward,
         @Nullable Double roundEffortPercent,
-        @Nullable Explorer explorer) {}
+        @Nullable Explorer explorer,
+        @Nullable Double hashPrice,
+        @Nullable Double dayFeesPercent) {}

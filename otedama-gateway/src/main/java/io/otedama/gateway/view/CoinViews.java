@@ -227,9 +227,11 @@ public final class CoinViews {
     /** Returns the expected earnings of an account's workers in this coin. */
     public Prospects prospects(MinerTotals miner, MinerView.@Nullable Balance balance) {
         BlockForecast nextBlock = miner.account().isEmpty() ? BlockForecast.NONE : forecast.get();
-        CoinOutlook coin = outlook().orElse(null);
-        RegisteredAccount registered =
-                miner.account().isEmpty() ? null : pool.accountDirectory().find(miner.account());
+        RegisteredAccount registered = pool.accountDirectory().find(miner.account());
+        Integer ownFee = registered == null ? null : registered.settings().feeBasisPoints();
+        CoinOutlook coin = outlook()
+                .map(usual -> ownFee == null ? usual : usual.withFee(ownFee))
+                .orElse(null);
         long now = clock.epochMillis();
         Prospects.Payout payout = coin == null
                 ? null
@@ -293,7 +295,13 @@ public final class CoinViews {
                         .map(CoinOutlook::reward)
                         .orElse(null),
                 roundEffort(),
-                site.explorer(name).orElse(null));
+                site.explorer(name).orElse(null),
+                activeOutlook.map(CoinOutlook::hashPrice).orElse(null),
+                activeOutlook
+                        .map(CoinOutlook::value)
+                        .map(CoinOutlook.BlockValue::dayFeeRatio)
+                        .map(ratio -> Math.round(ratio * 10_000) / 100.0)
+                        .orElse(null));
     }
 
     private @Nullable Double roundEffort() {

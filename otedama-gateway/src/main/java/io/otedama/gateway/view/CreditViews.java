@@ -91,7 +91,7 @@ public final class CreditViews {
                     .append(coin.format(reserve))
                     .append(
                             miners.isEmpty()
-                                    ? " went to the pool's reserve, from which PPS pays for every share."
+                                    ? " went to the pool's reserve, from which it pays for every share."
                                     : " stayed in the pool's reserve. Under PPLNS this happens while the share window is not yet full.");
         }
         return text.toString();

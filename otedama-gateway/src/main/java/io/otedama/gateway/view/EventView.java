@@ -59,7 +59,7 @@ public record EventView(
         String account = "";
         if (event instanceof PoolEvent.BlockFound found) {
             type = BLOCK_FOUND;
-            account = found.worker().split("\\.", 2)[0];
+            account = found.account();
             details.put("hash", found.hash().toString());
             details.put("height", found.height());
             details.put(WORKER, found.worker());

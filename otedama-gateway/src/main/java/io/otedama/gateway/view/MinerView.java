@@ -27,7 +27,7 @@ public record MinerView(
         public static Balance of(@Nullable StoredAccount account) {
             return account == null
                     ? new Balance(0, 0, 0, 0)
-                    : new Balance(account.immature(), account.payable(), account.paying(), account.paid());
+                    : new Balance(account.immature(), account.payable(), account.paying(), account.paidOut());
         }
     }
 

@@ -5,11 +5,12 @@ import io.otedama.payment.PayoutStatus;
 import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredPaymentTotal;
 import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The API views of payments and of the payout run. Amounts are base units, and times are epoch milliseconds. */
 public final class PaymentViews {
-    /** The maximum number of payees that a plan lists; its totals include all of them. */
+    /** The maximum number of payees, and of transfers, that a plan lists; its totals include all of them. */
     public static final int MAX_LISTED = 1_000;
 
     private PaymentViews() {}
@@ -70,8 +71,14 @@ public final class PaymentViews {
         }
     }
 
-    /** The accounts that a run would pay now. */
-    public record Plan(int payees, long total, List<Item> items) {
+    /**
+     * The addresses that a run would pay now.
+     *
+     * @param transferCount the number of named accounts whose balances it would first transfer to their addresses
+     * @param transferred the sum of those transfers; the payees' amounts include it
+     */
+    public record Plan(
+            int payees, long total, List<Item> items, int transferCount, long transferred, List<Transfer> transfers) {
         public static Plan of(PayoutPlan plan) {
             return new Plan(
                     plan.payees(),
@@ -81,10 +88,31 @@ public final class PaymentViews {
                             .limit(MAX_LISTED)
                             .map(payee ->
                                     new Item(payee.address(), payee.output().amount()))
+                            .toList(),
+                    plan.transfers().size(),
+                    plan.transfers().stream()
+                            .mapToLong(PayoutPlan.Transfer::total)
+                            .sum(),
+                    plan.transfers().stream()
+                            .limit(MAX_LISTED)
+                            .map(Transfer::of)
                             .toList());
         }
     }
 
     /** One account's entry in a payout plan. */
     public record Item(String account, long amount) {}
+
+    /** A planned transfer of a named account's balance to its payout addresses. */
+    public record Transfer(String account, long amount, List<Item> to) {
+        static Transfer of(PayoutPlan.Transfer transfer) {
+            return new Transfer(
+                    transfer.account(),
+                    transfer.total(),
+                    new TreeMap<>(transfer.amounts())
+                            .entrySet().stream()
+                                    .map(part -> new Item(part.getKey(), part.getValue()))
+                                    .toList());
+        }
+    }
 }

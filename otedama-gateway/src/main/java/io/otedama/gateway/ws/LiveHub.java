@@ -161,9 +161,17 @@ public final class LiveHub {
             return; // The next tick disconnects it.
         }
         for (String topic : topics) {
-            String account = LiveTopic.accountOf(topic);
-            boolean hasCredential = account != null && apiContext.access().hasCredentialFor(caller, account);
-            client.offerState(topic, states.computeIfAbsent(new Audience(topic, hasCredential), this::state));
+            Audience audience = new Audience(topic, hasCredential(caller, topic));
+            client.offerState(topic, states.computeIfAbsent(audience, this::state));
+        }
+    }
+
+    private boolean hasCredential(Caller caller, String topic) {
+        String account = LiveTopic.accountOf(topic);
+        try {
+            return account != null && apiContext.access().hasCredentialFor(caller, account);
+        } catch (PoolException e) { // Comparing two spellings needs a snapshot. Without one, there is no state either.
+            return false;
         }
     }
 

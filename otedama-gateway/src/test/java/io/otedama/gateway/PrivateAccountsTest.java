@@ -1,0 +1,297 @@
+package io.otedama.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.Accounts;
+import io.otedama.account.Account;
+import io.otedama.account.AccountPolicy;
+import io.otedama.account.Logins;
+import io.otedama.account.Payout;
+import io.otedama.event.PoolEvent;
+import io.otedama.gateway.auth.Watchers;
+import io.otedama.gateway.http.PublicAccess;
+import io.otedama.gateway.metrics.PrometheusExposition;
+import io.otedama.gateway.remote.PoolReporter;
+import io.otedama.gateway.remote.ReportedPool;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.gateway.ws.LiveRoute;
+import io.otedama.operator.WatcherAction;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * No public route or WebSocket topic reveals a registered name. The routes come from the OpenAPI document, so a new one
+ * is covered as soon as it is documented.
+ */
+class PrivateAccountsTest {
+    private static final OpenApiDocument DOCUMENT = new OpenApiDocument();
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** A customer who has found a block and has been paid. */
+    private static final String CUSTOMER = "zelda-corp";
+
+    private static final String WORKER = "hidden-rig";
+    private static final String UNKNOWN = "zelda-firm";
+    private static final String NEIGHBOUR = "other-corp";
+
+    private static final PrometheusExposition METRICS = new PrometheusExposition("test");
+
+    private static RigPool pool;
+    private static GatewayRig local;
+    private static GatewayRig remote;
+    private static PoolReporter reporter;
+    private static ReportedPool reported;
+    private static String customersWatcher;
+    private static String neighboursWatcher;
+
+    @BeforeAll
+    static void open() {
+        pool = RigPool.withWallet(
+                builder -> builder.accounts(AccountPolicy.defaults().withLogins(Logins.BOTH))
+                        .metrics(METRICS.metrics()));
+        METRICS.watch(pool.pool::health);
+        local = gateway(PublicAccess.MINERS);
+        MemoryReports reports = new MemoryReports();
+        reporter = new PoolReporter(local.source, reports, local.gateway::about);
+        reported = new ReportedPool(pool.store, reports);
+        remote = new GatewayRig(pool, builder -> builder.pool(reported));
+        reporter.start();
+        reported.start();
+
+        Accounts accounts = pool.pool.accounts();
+        accounts.putAll(List.of(
+                        Account.named(CUSTOMER).withFee(350).withPayout("BTC", Payout.to(RigPool.BOB)),
+                        Account.named(NEIGHBOUR),
+                        Account.named(RigPool.ALICE).withFee(100)))
+                .join();
+        customersWatcher = newWatcher(CUSTOMER);
+        neighboursWatcher = newWatcher(NEIGHBOUR);
+        pool.connect(RigPool.ALICE_RIG);
+        pool.mineMature(CUSTOMER + "." + WORKER);
+        pool.pool.payouts().orElseThrow().runNow().join();
+        local.source.publish(new PoolEvent.WorkerSilent(1, CUSTOMER + "." + WORKER, CUSTOMER, 1));
+        for (GatewayRig rig : List.of(local, remote)) {
+            await().atMost(TIMEOUT).ignoreExceptions().until(() -> isUpToDate(rig));
+        }
+    }
+
+    private static boolean isUpToDate(GatewayRig rig) {
+        return rig.get("/api/v1/miners/" + RigPool.BOB + "/payments").body().contains("txid")
+                && rig.get("/api/v1/workers").body().contains(RigPool.ALICE_RIG)
+                && rig.get("/api/v1/blocks").body().contains("MATURE")
+                && rig.get("/api/v1/events").body().contains("block-found")
+                && (rig == local
+                        || reported.elsewhere()
+                                .map(PoolSource.About::credentials)
+                                .isPresent())
+                && rig.getAs(local.adminKey, "/api/v1/leaderboard").body().contains(CUSTOMER);
+    }
+
+    private static GatewayRig gateway(PublicAccess access) {
+        return new GatewayRig(pool, builder -> builder.access(access).metrics(METRICS::scrape));
+    }
+
+    private static String newWatcher(String name) {
+        return GatewayRig.json(local.admin("POST", "/api/v1/admin/accounts/" + name + "/watcher", null))
+                .path("token")
+                .asText();
+    }
+
+    @AfterAll
+    static void close() {
+        remote.close();
+        reported.close();
+        reporter.close();
+        local.close();
+        pool.pool.close();
+        METRICS.close();
+    }
+
+    /** Returns a request for every public route and each of its parameters that can concern the account. */
+    private static List<String> requestsAbout(String account) {
+        Map<String, String> queries =
+                Map.of("account", account, "search", account, "format", "csv", "range", "day", "limit", "1");
+        List<String> requests = new ArrayList<>();
+        for (String operation : DOCUMENT.operations()) {
+            if (operation.contains("/admin/") || operation.equals("GET " + LiveRoute.PATH)) {
+                continue;
+            }
+            String path = operation
+                    .replace("GET ", "")
+                    .replace("{hash}", pool.mature.toString())
+                    .replace("{account}", account)
+                    .replace("{address}", account)
+                    .replace("{name}", account + "." + WORKER);
+            assertThat(path)
+                    .as("a public operation that this test cannot call")
+                    .startsWith("/")
+                    .doesNotContain("{");
+            requests.add(path);
+            DOCUMENT.queryKeys(operation).stream()
+                    .filter(queries::containsKey)
+                    .forEach(key -> requests.add(path + "?" + key + "=" + queries.get(key)));
+        }
+        return requests;
+    }
+
+    private static void assertConcealed(GatewayRig rig, @Nullable String credential) {
+        for (String request : requestsAbout(CUSTOMER)) {
+            HttpResponse<String> response = rig.getAs(credential, request);
+            if (request.contains(CUSTOMER)) {
+                HttpResponse<String> unknown = rig.getAs(credential, request.replace(CUSTOMER, UNKNOWN));
+                assertThat(response.statusCode()).as(request).isEqualTo(unknown.statusCode());
+                assertThat(response.body()).as(request).isEqualTo(unknown.body().replace(UNKNOWN, CUSTOMER));
+            } else {
+                assertThat(response.body()).as(request).doesNotContain(CUSTOMER, WORKER);
+            }
+        }
+        for (String request : requestsAbout(RigPool.BOB)) {
+            assertThat(rig.getAs(credential, request).body()).as(request).doesNotContain(CUSTOMER);
+        }
+    }
+
+    @Test
+    void noPublicRouteRevealsAName() {
+        for (GatewayRig rig : List.of(local, remote)) {
+            assertConcealed(rig, null);
+            assertConcealed(rig, neighboursWatcher);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POOL", "NONE"})
+    void stricterAccessRevealsNoNameEither(PublicAccess access) {
+        try (GatewayRig rig = gateway(access)) {
+            assertConcealed(rig, null);
+            assertConcealed(rig, neighboursWatcher);
+            assertThat(rig.getAs(customersWatcher, "/api/v1/miners/" + CUSTOMER).statusCode())
+                    .isEqualTo(200);
+            assertThat(rig.getAs(customersWatcher, "/api/v1/miners/" + RigPool.ALICE)
+                            .statusCode())
+                    .isEqualTo(403);
+        }
+    }
+
+    /** Shows that the other tests look where there is something to find. */
+    @Test
+    void readScopeSeesTheNameEverywhere() {
+        for (GatewayRig rig : List.of(local, remote)) {
+            for (String path : List.of(
+                    "v1/miners",
+                    "v1/workers",
+                    "v1/blocks",
+                    "v1/events",
+                    "v1/leaderboard",
+                    "v1/blocks/" + pool.mature + "/credits",
+                    "pool",
+                    "info")) {
+                await(path)
+                        .atMost(TIMEOUT)
+                        .until(() ->
+                                rig.getAs(local.adminKey, "/api/" + path).body().contains(CUSTOMER));
+            }
+        }
+    }
+
+    @Test
+    void watcherReadsEveryRouteOfItsAccount() {
+        for (GatewayRig rig : List.of(local, remote)) {
+            requestsAbout(CUSTOMER)
+                    .forEach(request -> assertThat(
+                                    rig.getAs(customersWatcher, request).statusCode())
+                            .as(request)
+                            .isEqualTo(200));
+            JsonNode miner = GatewayRig.json(rig.getAs(customersWatcher, "/api/v1/miners/" + CUSTOMER));
+            assertThat(miner.at("/settings/feeBasisPoints").asInt()).isEqualTo(350);
+            assertThat(miner.at("/settings/payTo/0/address").asText()).isEqualTo(RigPool.BOB);
+            assertThat(miner.at("/nextPayout/by").asText()).isEqualTo("WALLET");
+            assertThat(miner.at("/balance/paid").asLong()).isPositive();
+            assertThat(rig.getAs(customersWatcher, "/api/v1/admin/accounts").statusCode())
+                    .isEqualTo(403);
+        }
+    }
+
+    @Test
+    void totalsIncludeConcealedAccounts() {
+        JsonNode credits = GatewayRig.json(local.get("/api/v1/blocks/" + pool.mature + "/credits"));
+        JsonNode block = GatewayRig.json(local.get("/api/v1/blocks/" + pool.mature));
+
+        assertThat(credits.at("/hidden/accounts").asInt()).isEqualTo(1);
+        assertThat(credits.findValues("owed").stream()
+                        .mapToLong(JsonNode::asLong)
+                        .sum())
+                .isEqualTo(block.path("value").asLong());
+        assertThat(GatewayRig.json(local.get("/api/v1/pool")).path("workers").asInt())
+                .isEqualTo(2);
+    }
+
+    @Test
+    void registeredAddressIsPublicButItsSettingsAreNot() {
+        String path = "/api/v1/miners/" + RigPool.ALICE;
+
+        assertThat(GatewayRig.json(local.get(path)).path("settings").isNull()).isTrue();
+        assertThat(GatewayRig.json(local.admin("GET", path, null))
+                        .at("/settings/feeBasisPoints")
+                        .asInt())
+                .isEqualTo(100);
+    }
+
+    @Test
+    void gatewayWithoutAReportRevealsNothingFromTheStore() {
+        try (ReportedPool silent = new ReportedPool(pool.store, new MemoryReports());
+                GatewayRig rig = new GatewayRig(pool, builder -> builder.pool(silent))) {
+            assertConcealed(rig, null);
+            assertThat(rig.getAs(customersWatcher, "/api/v1/watcher").statusCode())
+                    .isEqualTo(503);
+        }
+    }
+
+    @Test
+    void noTopicRevealsAName() throws IOException {
+        for (GatewayRig rig : List.of(local, remote)) {
+            try (RawLiveClient client = new RawLiveClient(rig.port())) {
+                // States are sent in the order of the topics, so the last one ends the response.
+                client.send("{\"subscribe\":[\"blocks\",\"miner:" + CUSTOMER + "\",\"pool\"],\"after\":0}");
+                String received = client.awaitText("\"logins\"");
+
+                assertThat(received).contains("block-found").doesNotContain(CUSTOMER, WORKER, "\"error\"");
+            }
+        }
+    }
+
+    @Test
+    void replacingALinkClosesItsSocketsOnEveryGateway() throws IOException {
+        pool.pool.accounts().put(Account.named("brief-corp")).join();
+        for (GatewayRig rig : List.of(local, remote)) {
+            String watcher = newWatcher("brief-corp");
+            await().atMost(TIMEOUT)
+                    .until(() -> reported.accountDirectory()
+                                    .findByWatcher(WatcherAction.hash(watcher.substring(Watchers.PREFIX.length())))
+                            != null);
+            try (RawLiveClient client = new RawLiveClient(rig.port())) {
+                client.send("{\"token\":\"" + watcher + "\",\"subscribe\":[\"miner:" + CUSTOMER
+                        + "\",\"miner:brief-corp\"]}");
+                assertThat(client.awaitText("\"named\":true"))
+                        .contains("brief-corp")
+                        .doesNotContain(CUSTOMER);
+
+                newWatcher("brief-corp");
+
+                assertThat(client.awaitText("the credential was revoked")).doesNotContain(CUSTOMER);
+                assertThat(rig.getAs(watcher, "/api/v1/watcher").statusCode()).isEqualTo(401);
+            }
+        }
+    }
+}
