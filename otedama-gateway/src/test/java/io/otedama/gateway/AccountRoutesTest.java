@@ -5,17 +5,27 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.PoolBuilder;
+import io.otedama.WorkerSnapshot;
 import io.otedama.account.Account;
 import io.otedama.account.AccountPolicy;
 import io.otedama.account.Logins;
 import io.otedama.account.Payout;
 import io.otedama.account.Schedule;
+import io.otedama.chain.Address;
+import io.otedama.metrics.HashrateSnapshot;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutRun;
+import io.otedama.payment.PayoutStatus;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.TxOutPoint;
+import io.otedama.testkit.FakeWallet;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -293,6 +303,61 @@ class AccountRoutesTest {
         assertThat(DOCUMENT.errors("GET " + ADMIN + "payout", response)).isEmpty();
         assertThat(plan.path("transferred").asLong()).isEqualTo(earned);
         assertThat(plan.path("transfers").findValuesAsText("account")).containsExactly("carol", RigPool.BOB);
+    }
+
+    @Test
+    void estimatesUseTheAccountsOwnFeeAndAddressDelay() {
+        start(builder -> builder.payments(new FakeWallet(), PaymentPolicy.defaults()));
+        send(200, "PUT", CAROL, "{'version':0,'feeBasisPoints':10000}");
+        JsonNode changed = send(200, "PUT", CAROL, "{'version':1,'payouts':{'BTC':{" + TO_BOB + "}}}");
+        send(200, "PUT", "accounts/dave", "{'version':0}");
+        HashrateSnapshot rate = new HashrateSnapshot(1, 1, 1, 1);
+        rig.source.extraWorkers = Stream.of("carol", "dave")
+                .map(name -> new WorkerSnapshot(name.length(), name + ".rig", name, true, null, null, 1, 0, 1, rate))
+                .toList();
+
+        await().until(() -> miner("dave").path("dayEarnings").asLong() > 0);
+
+        assertThat(miner("carol").path("dayEarnings").asLong(-1)).isZero();
+        await().untilAsserted(() -> assertThat(miner("carol").at("/nextPayout/at"))
+                .isEqualTo(changed.at("/addressChanges/BTC/effectiveAt")));
+    }
+
+    @Test
+    void bookingChargesTheAccountThatTheOperatorNames() {
+        start();
+        List.of("carol", "dave")
+                .forEach(name ->
+                        send(200, "PUT", "accounts/" + name, "{'version':0,'payouts':{'BTC':{" + TO_BOB + "}}}"));
+        long earned = earn("carol");
+        byte[] script =
+                Address.parse(RigPool.BOB, pool.pool.coins().get(0).chain()).script();
+        pool.wallet.now = System::currentTimeMillis;
+        pool.wallet.pay(List.of(new TxOutPoint(pool.mature, 0)), List.of(new PaymentOutput(script, 20_000)));
+        PayoutRun payouts = pool.pool.payouts().orElseThrow();
+        assertThat(payouts.runNow().join().state()).isEqualTo(PayoutStatus.State.HELD);
+        payouts.hold("so that the due run does not pay the rest");
+        String charge = "{'charge':[{'address':'" + RigPool.BOB + "','account':'carol'}]}";
+
+        assertThat(send(400, "POST", "payout/book", charge.replace("account", "name"))
+                        .findValuesAsText("field"))
+                .containsExactly("charge[0].name");
+        assertThat(rig.admin("POST", ADMIN + "payout/book", charge.replace('\'', '"'))
+                        .statusCode())
+                .isBetween(200, 202);
+
+        await().untilAsserted(() -> assertThat(mirroredPayable("carol")).isEqualTo(earned - 20_000));
+    }
+
+    @Test
+    void addressCheckFollowsTheLoginsSetting() {
+        start(builder -> builder.accounts(AccountPolicy.defaults().withLogins(Logins.NAMES)));
+        send(200, "PUT", CAROL, "{'version':0}");
+
+        assertThat(GatewayRig.json(rig.get("/api/v1/pool")).path("logins").asText())
+                .isEqualTo("names");
+        assertThat(rig.get("/api/v1/addresses/" + RigPool.BOB).body()).contains("with the name of their account");
+        assertThat(rig.admin("GET", "/api/v1/addresses/Carol.rig", null).body()).contains("\"account\":\"carol\"");
     }
 
     @Test

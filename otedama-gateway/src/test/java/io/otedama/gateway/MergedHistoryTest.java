@@ -252,6 +252,7 @@ class MergedHistoryTest {
         for (ApiRoute route : gateway.routes()) {
             if (!route.method().equals("GET")
                     || route.permission().isAdmin()
+                    || route.permission() == Permission.OWN_ACCOUNT
                     || route.permission() == Permission.OPEN) {
                 continue;
             }

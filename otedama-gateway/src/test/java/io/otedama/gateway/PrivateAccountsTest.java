@@ -5,10 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.Accounts;
+import io.otedama.MergedCoin;
 import io.otedama.account.Account;
 import io.otedama.account.AccountPolicy;
 import io.otedama.account.Logins;
 import io.otedama.account.Payout;
+import io.otedama.chain.Address;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.http.PublicAccess;
@@ -18,12 +22,18 @@ import io.otedama.gateway.remote.ReportedPool;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.ws.LiveRoute;
 import io.otedama.operator.WatcherAction;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.MiningJob;
+import io.otedama.testkit.FakeMergedNode;
+import io.otedama.testkit.FakeMiner;
+import io.otedama.testkit.FakeNode;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -120,9 +130,10 @@ class PrivateAccountsTest {
     }
 
     /** Returns a request for every public route and each of its parameters that can concern the account. */
-    private static List<String> requestsAbout(String account) {
+    private static List<String> requestsAbout(GatewayRig rig, String account) {
         Map<String, String> queries =
                 Map.of("account", account, "search", account, "format", "csv", "range", "day", "limit", "1");
+        boolean isMerging = !rig.pool.pool.merged().isEmpty();
         List<String> requests = new ArrayList<>();
         for (String operation : DOCUMENT.operations()) {
             if (operation.contains("/admin/") || operation.equals("GET " + LiveRoute.PATH)) {
@@ -130,7 +141,7 @@ class PrivateAccountsTest {
             }
             String path = operation
                     .replace("GET ", "")
-                    .replace("{hash}", pool.mature.toString())
+                    .replace("{hash}", rig.pool.mature.toString())
                     .replace("{account}", account)
                     .replace("{address}", account)
                     .replace("{name}", account + "." + WORKER);
@@ -138,16 +149,19 @@ class PrivateAccountsTest {
                     .as("a public operation that this test cannot call")
                     .startsWith("/")
                     .doesNotContain("{");
-            requests.add(path);
-            DOCUMENT.queryKeys(operation).stream()
+            List<String> keys = DOCUMENT.queryKeys(operation);
+            String base = keys.contains("coin") && isMerging ? path + "?coin=NMC" : path;
+            requests.add(base);
+            keys.stream()
                     .filter(queries::containsKey)
-                    .forEach(key -> requests.add(path + "?" + key + "=" + queries.get(key)));
+                    .forEach(key ->
+                            requests.add(base + (base.contains("?") ? "&" : "?") + key + "=" + queries.get(key)));
         }
         return requests;
     }
 
     private static void assertConcealed(GatewayRig rig, @Nullable String credential) {
-        for (String request : requestsAbout(CUSTOMER)) {
+        for (String request : requestsAbout(rig, CUSTOMER)) {
             HttpResponse<String> response = rig.getAs(credential, request);
             if (request.contains(CUSTOMER)) {
                 HttpResponse<String> unknown = rig.getAs(credential, request.replace(CUSTOMER, UNKNOWN));
@@ -157,7 +171,7 @@ class PrivateAccountsTest {
                 assertThat(response.body()).as(request).doesNotContain(CUSTOMER, WORKER);
             }
         }
-        for (String request : requestsAbout(RigPool.BOB)) {
+        for (String request : requestsAbout(rig, RigPool.BOB)) {
             assertThat(rig.getAs(credential, request).body()).as(request).doesNotContain(CUSTOMER);
         }
     }
@@ -184,6 +198,51 @@ class PrivateAccountsTest {
         }
     }
 
+    @Test
+    void noRouteOfAMergedCoinRevealsAName() {
+        Network namecoin = Network.named("namecoin").orElseThrow();
+        String address = Address.ofScript(Hex.decode("0014" + "11".repeat(20)), namecoin)
+                .orElseThrow()
+                .canonical();
+        FakeMergedNode daemon = new FakeMergedNode(1, FakeNode.EASY_BITS);
+        daemon.chain = block -> BlockPosition.inChain(1_000);
+        RigPool merging = RigPool.withWallet(
+                builder -> builder.accounts(AccountPolicy.defaults().withLogins(Logins.NAMES))
+                        .merge(MergedCoin.of(namecoin, daemon, address)));
+        try (GatewayRig rig = new GatewayRig(merging, builder -> builder.pool(merging.pool))) {
+            merging.pool.accounts().put(Account.named(CUSTOMER)).join();
+            mineMergedBlock(merging);
+            String merged = "/api/v1/miners/" + CUSTOMER + "/merged";
+            await().atMost(TIMEOUT)
+                    .until(() -> GatewayRig.json(rig.admin("GET", merged, null))
+                                    .at("/items/0/balance/payable")
+                                    .asLong()
+                            > 0);
+            await().atMost(TIMEOUT)
+                    .until(() -> rig.admin("GET", "/api/v1/workers?coin=NMC", null)
+                            .body()
+                            .contains(WORKER));
+            merging.mature = merging.pool.merged().get(0).blocks().get(0).hash();
+
+            assertThat(rig.admin("GET", merged, null).body()).contains("\"workersWithoutAddress\":0", "\"named\":true");
+            assertConcealed(rig, null);
+        } finally {
+            merging.pool.close();
+        }
+    }
+
+    /** Submits blocks until one is on a job that carries the merged coin's work. */
+    private static void mineMergedBlock(RigPool merging) {
+        FakeMiner miner = merging.connect(CUSTOMER + "." + WORKER);
+        AtomicInteger extranonce = new AtomicInteger();
+        await().atMost(TIMEOUT).until(() -> {
+            MiningJob job = merging.frontEnd.ingress().currentJob();
+            miner.session.assign(job);
+            miner.submit(miner.solve(job, extranonce.incrementAndGet(), job.networkTarget(), null));
+            return !merging.pool.merged().get(0).blocks().isEmpty();
+        });
+    }
+
     /** Shows that the other tests look where there is something to find. */
     @Test
     void readScopeSeesTheNameEverywhere() {
@@ -208,7 +267,7 @@ class PrivateAccountsTest {
     @Test
     void watcherReadsEveryRouteOfItsAccount() {
         for (GatewayRig rig : List.of(local, remote)) {
-            requestsAbout(CUSTOMER)
+            requestsAbout(rig, CUSTOMER)
                     .forEach(request -> assertThat(
                                     rig.getAs(customersWatcher, request).statusCode())
                             .as(request)

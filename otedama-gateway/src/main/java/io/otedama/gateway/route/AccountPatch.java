@@ -1,5 +1,10 @@
 package io.otedama.gateway.route;
 
+import static io.otedama.gateway.route.BodyFields.child;
+import static io.otedama.gateway.route.BodyFields.invalid;
+import static io.otedama.gateway.route.BodyFields.require;
+import static io.otedama.gateway.route.BodyFields.requireObject;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
@@ -26,7 +31,6 @@ final class AccountPatch {
     static final List<String> FIELDS = List.of(FEE, "payouts", "schedule", "held", "closed");
 
     private static final Pattern TICKER = Pattern.compile("[A-Za-z0-9]{1,32}");
-    private static final int MAX_QUOTED_CHARS = 40;
 
     private AccountPatch() {}
 
@@ -96,9 +100,10 @@ final class AccountPatch {
         for (JsonNode part : list) {
             String partPath = path + "[" + parts.size() + "]";
             requireObject(partPath, part, List.of("address", "basisPoints"));
-            require(part.path("address").isTextual(), partPath + ".address", "must be a string");
+
             parts.add(new Payout.Part(
-                    part.get("address").textValue(), basisPoints(partPath + ".basisPoints", part.path("basisPoints"))));
+                    BodyFields.text(partPath, part, "address"),
+                    basisPoints(partPath + ".basisPoints", part.path("basisPoints"))));
         }
         return parts;
     }
@@ -114,27 +119,5 @@ final class AccountPatch {
     private static boolean flag(String path, JsonNode node) {
         require(node.isBoolean(), path, "must be true or false");
         return node.booleanValue();
-    }
-
-    private static void requireObject(String path, JsonNode node, List<String> fields) {
-        String expected = String.join(" and ", fields);
-        require(node.isObject(), path, "must be an object with " + expected);
-        node.fieldNames()
-                .forEachRemaining(
-                        field -> require(fields.contains(field), child(path, field), "is unknown. Use " + expected));
-    }
-
-    private static String child(String path, String key) {
-        return path + "." + (key.length() > MAX_QUOTED_CHARS ? key.substring(0, MAX_QUOTED_CHARS) + "…" : key);
-    }
-
-    private static void require(boolean isValid, String path, String problem) {
-        if (!isValid) {
-            throw invalid(path, problem);
-        }
-    }
-
-    private static ProblemException invalid(String path, String problem) {
-        return ProblemException.invalid(List.of(new ProblemException.FieldError(path, problem)));
     }
 }

@@ -5,6 +5,7 @@ import io.otedama.Accounts;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
+import io.otedama.accounting.Customers;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StaleVersionException;
@@ -27,6 +28,7 @@ import io.otedama.operator.ResumeTransfersAction;
 import io.otedama.operator.SettlementAction;
 import io.otedama.operator.WatcherAction;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.PoolQuery;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -91,13 +93,21 @@ public final class AccountRoutes {
                 ? ""
                 : ApiRequest.page(() -> Cursor.parts(cursor, 1).get(0));
         String search = request.text("search").orElse("").toLowerCase(Locale.ROOT);
-        Stream<RegisteredAccount> rows = accounts.customers().all().stream()
-                .dropWhile(account -> account.name().compareTo(after) <= 0)
-                .filter(account -> matches(account, search));
+        Stream<RegisteredAccount> rows =
+                following(accounts.customers(), after).filter(account -> matches(account, search));
         Page<AccountView> page =
                 Page.first(rows, limit, last -> Cursor.of(last.name())).map(this::view);
         return new AccountPage(
                 page.items(), page.next(), accounts.count(), ledger().preview(new ResumeTransfersAction()));
+    }
+
+    /** Returns the accounts after a name, without passing over those before it. */
+    private static Stream<RegisteredAccount> following(Customers customers, String after) {
+        return Stream.iterate(
+                        customers.page(after, PoolQuery.MAX_PAGE),
+                        page -> !page.isEmpty(),
+                        page -> customers.page(page.get(page.size() - 1).name(), PoolQuery.MAX_PAGE))
+                .flatMap(List::stream);
     }
 
     private static boolean matches(RegisteredAccount account, String search) {
@@ -119,8 +129,8 @@ public final class AccountRoutes {
         String name = request.param("name");
         long version = request.bodyNumber("version")
                 .filter(number -> number >= 0)
-                .orElseThrow(() -> ProblemException.invalid(List.of(
-                        new FieldError("version", "must be the version that you read, or 0 to create the account"))));
+                .orElseThrow(() ->
+                        BodyFields.invalid("version", "must be the version that you read, or 0 to create the account"));
         Account stored = accounts().find(name).orElse(Account.named(name));
         Account changed = AccountPatch.apply(Objects.requireNonNull(request.body()), stored);
         // The omitted settings were taken from the stored version, so the change must not replace a later one.
@@ -177,8 +187,8 @@ public final class AccountRoutes {
     private Reply settle(ApiRequest request) {
         long total = request.bodyNumber("total")
                 .filter(number -> number >= 0)
-                .orElseThrow(() -> ProblemException.invalid(List.of(new FieldError(
-                        "total", "must be the total ever settled for this account and coin, in base units"))));
+                .orElseThrow(() -> BodyFields.invalid(
+                        "total", "must be the total ever settled for this account and coin, in base units"));
         OperatorLedger ledger = LedgerRoutes.coinOf(pool, request).treasury().operatorLedger();
         return Reply.ok(
                 perform(request, ledger, new SettlementAction(existing(request).name(), total)));

@@ -8,6 +8,7 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.view.AccountNotice;
+import io.otedama.gateway.view.AccountView;
 import io.otedama.gateway.view.ChartRange;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.CreditViews;
@@ -261,6 +262,7 @@ public final class MinerRoutes {
      * @param prospects the expected earnings of the workers that gave this address
      * @param workersWithoutAddress the miner's connected workers that have given no address for this coin
      * @param notices how failed outcome checks affect the address; empty if the caller may not see its balance
+     * @param settings null unless the account is registered and the caller has a credential for it
      */
     record MinerCoinView(
             String chain,
@@ -269,7 +271,8 @@ public final class MinerRoutes {
             MinerView.@Nullable Balance balance,
             @JsonUnwrapped Prospects prospects,
             int workersWithoutAddress,
-            List<AccountNotice> notices) {}
+            List<AccountNotice> notices,
+            AccountView.@Nullable Settings settings) {}
 
     /** Returns an account's addresses and balances for the merge-mined coins. */
     private List<MinerCoinView> merged(ApiRequest request) {
@@ -307,7 +310,7 @@ public final class MinerRoutes {
         if (byAddress.isEmpty()) {
             Prospects none = coinViews.prospects(MinerTotals.of("", List.of()), null);
             return Stream.of(
-                    new MinerCoinView(coin.chain(), coin.ticker(), null, null, none, withoutAddress, List.of()));
+                    new MinerCoinView(coin.chain(), coin.ticker(), null, null, none, withoutAddress, List.of(), null));
         }
         return byAddress.entrySet().stream()
                 .filter(entry -> listed(request).test(entry.getKey()))
@@ -327,7 +330,8 @@ public final class MinerRoutes {
                 balance,
                 coin.prospects(miner, balance),
                 withoutAddress,
-                isVisible ? coin.notices(account) : List.of());
+                isVisible ? coin.notices(account) : List.of(),
+                request.access().hasCredentialFor(request.caller(), account) ? coin.settings(account) : null);
     }
 
     /**

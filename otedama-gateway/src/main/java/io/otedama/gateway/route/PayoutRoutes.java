@@ -1,6 +1,9 @@
 package io.otedama.gateway.route;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
@@ -8,13 +11,16 @@ import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.view.PaymentViews;
+import io.otedama.payment.Charge;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 
 /**
  * Admin routes for payouts: status, approval, pausing, fee bumps, cancellation, and wallet transactions that the ledger does
@@ -36,7 +42,11 @@ public final class PayoutRoutes {
                 commandRoute("release", PayoutRoutes::release),
                 commandRoute("raise", (run, request) -> run.raise(paymentId(request)), "payment"),
                 commandRoute("cancel", (run, request) -> run.cancel(paymentId(request)), "payment"),
-                commandRoute("book", (run, request) -> run.bookSends(transactions(request)), "txid"),
+                commandRoute(
+                        "book",
+                        (run, request) -> run.bookSends(transactions(request), charges(request)),
+                        "txid",
+                        "charge"),
                 commandRoute("ignore", PayoutRoutes::ignore, "txid", "reason"));
     }
 
@@ -69,6 +79,33 @@ public final class PayoutRoutes {
         return request.optionalBodyText("txid", ApiRequest.MAX_TEXT_CHARS)
                 .map(text -> ApiRequest.validated(() -> List.of(Hash256.ofDisplay(text))))
                 .orElse(List.of());
+    }
+
+    /** Returns the body's statements of whose money a transaction paid. */
+    private static List<Charge> charges(ApiRequest request) {
+        JsonNode list = Objects.requireNonNull(request.body()).path("charge");
+        BodyFields.require(list.isMissingNode() || list.isArray(), "charge", "must be a list");
+        return IntStream.range(0, list.size())
+                .mapToObj(i -> charge("charge[" + i + "]", list.get(i)))
+                .toList();
+    }
+
+    private static Charge charge(String path, JsonNode node) {
+        BodyFields.requireObject(path, node, List.of("address", "account", "amount"));
+        JsonNode amount = node.get("amount");
+        BodyFields.require(
+                amount == null || (amount.isIntegralNumber() && amount.canConvertToLong()),
+                path + ".amount",
+                "must be a whole number of base units");
+        try {
+            return new Charge(
+                    BodyFields.text(path, node, "address"),
+                    BodyFields.text(path, node, "account"),
+                    amount == null ? null : amount.longValue());
+        } catch (ConfigurationException e) {
+            ConfigProblem first = e.problems().get(0);
+            throw BodyFields.invalid(path, first.problem() + ". " + first.remedy());
+        }
     }
 
     /** Returns the payout service of the coin that the query names, or of the pool's main coin. */

@@ -212,7 +212,8 @@ public final class CoinViews {
         return registered != null && !registered.isAddress();
     }
 
-    private AccountView.@Nullable Settings settings(String account) {
+    /** Returns the settings of a registered account for this coin; null for any other account. */
+    public AccountView.@Nullable Settings settings(String account) {
         RegisteredAccount registered = pool.accountDirectory().find(account);
         return registered == null ? null : AccountView.Settings.of(registered, name().ticker(), clock.epochMillis());
     }
