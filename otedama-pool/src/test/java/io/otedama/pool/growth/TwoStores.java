@@ -51,6 +51,10 @@ final class TwoStores implements AutoCloseable {
     private static final Pattern PROCESS_ROUTES = Pattern.compile(
             "/health/|/metrics|/api/v1/(components|nodes|events|openapi|admin/keys|workers/[^/]+/hashrate)");
 
+    /** Routes that read no query store, and need a socket, a watcher link or data that this pool lacks. */
+    private static final Pattern SKIPPED_ROUTES =
+            Pattern.compile("/live$|\\{subject}|/watcher$|/admin/accounts/|/ledger/feed");
+
     private static final Pattern VOLATILE_FIELDS = Pattern.compile(
             "\"((?i:hashrate)\\w*|totalHashRate|uptime|startedAt|jobId|jobAt|blockSeconds|dayEarnings|workAgeSeconds|runtime|lastupdate|SPS\\w+|difficultyExplanation|next)\":(\\{[^}]*}|\"[^\"]*\"|[^,}]*)");
 
@@ -143,9 +147,7 @@ final class TwoStores implements AutoCloseable {
             List<String> routes = new ArrayList<>();
             JSON.readTree(in).get("paths").properties().forEach(path -> {
                 JsonNode get = path.getValue().get("get");
-                if (get != null
-                        && !path.getKey().endsWith("/live")
-                        && !path.getKey().contains("{subject}")) {
+                if (get != null && !SKIPPED_ROUTES.matcher(path.getKey()).find()) {
                     routes.add(path.getKey() + queryString(path.getKey(), get.findValuesAsText("name"), limit, now));
                 }
             });
