@@ -59,7 +59,29 @@ public record EarningsReport(long unassigned, List<Account> accounts, List<Recei
      * What one transaction paid to an earnings account.
      *
      * @param shared false if it went to {@code pool:unassigned} and has not been assigned
+     * @param movedOut whether a correction has taken its money out of {@code pool:unassigned}, so that it no longer
+     *     waits for an assignment
      */
     public record Receipt(
-            String txid, String address, long amount, int height, long blockMillis, boolean coinbase, boolean shared) {}
+            String txid,
+            String address,
+            long amount,
+            int height,
+            long blockMillis,
+            boolean coinbase,
+            boolean shared,
+            boolean movedOut) {
+
+        /** Creates a receipt whose money has not been moved out. */
+        public Receipt(
+                String txid,
+                String address,
+                long amount,
+                int height,
+                long blockMillis,
+                boolean coinbase,
+                boolean shared) {
+            this(txid, address, amount, height, blockMillis, coinbase, shared, false);
+        }
+    }
 }

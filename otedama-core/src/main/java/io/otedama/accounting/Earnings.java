@@ -302,6 +302,11 @@ public final class Earnings {
                 .toList();
     }
 
+    /** Returns whether a correction has moved the money of an undistributed receipt out of {@code pool:unassigned}. */
+    public boolean isMovedOut(Receipt receipt) {
+        return receipt.sharedAt() == 0 && !waiting.isCovered(receipt.paid(), unassigned());
+    }
+
     /** Returns the balance of {@code pool:unassigned}, in base units. */
     public long unassigned() {
         int account = accounts.find(AccountTable.UNASSIGNED);

@@ -88,6 +88,11 @@ final class WaitingReceipts {
         return waiting.containsKey(receipt);
     }
 
+    /** Returns whether the balance of {@code pool:unassigned} includes a receipt, which need not be a waiting one. */
+    boolean isCovered(WalletReceipt receipt, long balance) {
+        return contains(receipt) || receipt.amount() <= balance - total(list());
+    }
+
     List<WalletReceipt> list() {
         return List.copyOf(waiting.keySet());
     }

@@ -50,7 +50,9 @@ public final class LedgerReports {
         return new EarningsReport(
                 earnings.unassigned(),
                 earnings.accounts().stream().map(LedgerReports::account).toList(),
-                earnings.receipts().stream().map(LedgerReports::receipt).toList());
+                earnings.receipts().stream()
+                        .map(receipt -> receipt(receipt, earnings.isMovedOut(receipt)))
+                        .toList());
     }
 
     private static Account account(EarningsAccount account) {
@@ -69,7 +71,7 @@ public final class LedgerReports {
                 days);
     }
 
-    private static Receipt receipt(Earnings.Receipt receipt) {
+    private static Receipt receipt(Earnings.Receipt receipt, boolean isMovedOut) {
         WalletReceipt paid = receipt.paid();
         return new Receipt(
                 paid.txid().toString(),
@@ -78,6 +80,7 @@ public final class LedgerReports {
                 paid.height(),
                 paid.blockMillis(),
                 paid.coinbase(),
-                receipt.sharedAt() != 0);
+                receipt.sharedAt() != 0,
+                isMovedOut);
     }
 }

@@ -108,6 +108,18 @@ class ReceiptMatchingTest {
     }
 
     @Test
+    void onlyThePaymentThatACorrectionMovedIsReportedAsMovedOut() {
+        start("daily");
+        rig.receive(2, 9_700, false);
+        rig.receive(26, 9_800, false);
+
+        rig.ledger.correct(9_700, AccountTable.UNASSIGNED, "pool:fee");
+
+        Earnings earnings = rig.ledger.accounting.earnings();
+        assertThat(earnings.receipts()).map(earnings::isMovedOut).containsExactly(true, false);
+    }
+
+    @Test
     void dustBeyondTheLimitDoesNotDisplaceARealPayment() {
         start("daily");
         rig.mine(1, "unlucky", 5_000);

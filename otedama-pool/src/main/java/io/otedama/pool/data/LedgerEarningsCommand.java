@@ -64,7 +64,7 @@ public final class LedgerEarningsCommand extends DataCommand implements ReadingC
                     receipt.address(),
                     Instant.ofEpochMilli(receipt.blockMillis()).toString(),
                     unit.format(receipt.amount()),
-                    receipt.shared() ? "yes" : "no");
+                    receipt.shared() ? "yes" : receipt.movedOut() ? "moved" : "no");
         }
         output().table(receipts);
     }

@@ -148,7 +148,7 @@ public final class Upstreams implements Feature {
     private void assignOldestReceipt() {
         EarningsReport report = treasury().earnings().join();
         Optional<EarningsReport.Receipt> oldest = report.receipts().stream()
-                .filter(receipt -> !receipt.shared())
+                .filter(Upstreams::isWaiting)
                 .min(Comparator.comparingInt(EarningsReport.Receipt::height));
         oldest.ifPresent(receipt -> {
             LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(receipt.blockMillis()), ZoneOffset.UTC)
@@ -175,11 +175,15 @@ public final class Upstreams implements Feature {
         world.host().pool().corrections().orElseThrow().write(correction);
     }
 
+    private static boolean isWaiting(EarningsReport.Receipt receipt) {
+        return !receipt.shared() && !receipt.movedOut();
+    }
+
     private void writeOffOverdueDays() {
         EarningsReport report = treasury().earnings().join();
         for (EarningsReport.Account account : report.accounts()) {
             boolean isWaitingForAssignment = report.receipts().stream()
-                    .anyMatch(receipt -> !receipt.shared() && receipt.address().equals(account.address()));
+                    .anyMatch(receipt -> isWaiting(receipt) && receipt.address().equals(account.address()));
             if (account.overdueMillis() != null && !isWaitingForAssignment) {
                 LocalDate day = LocalDate.parse(account.unsettledDays().get(0).date());
                 world.note("the operator writes off " + day);
