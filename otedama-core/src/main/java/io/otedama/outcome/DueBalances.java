@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>That history is the account's statement, or a replay of the journal if the pool has no query store. It does not
  * show when a hold, a delay or a threshold last changed, so the wait of a registered account, or of an address with an
  * unpaid transfer, begins at the first reading.
+ *
+ * <p>A wait also begins anew when transfers are suspended or resumed, because no run could pay it in between.
  */
 final class DueBalances {
     private final Payees payees;
@@ -42,8 +44,9 @@ final class DueBalances {
      *
      * @param remaining what is left of the balance with which the wait began
      * @param balance the account at the latest reading
+     * @param isSuspended whether it waits for the operator to resume transfers, rather than for a payout run
      */
-    record Wait(long sinceMillis, long remaining, Balance balance) {}
+    record Wait(long sinceMillis, long remaining, Balance balance, boolean isSuspended) {}
 
     DueBalances(Payees payees) {
         this.payees = payees;
@@ -57,7 +60,8 @@ final class DueBalances {
                 continue;
             }
             Wait previous = waits.get(balance.name());
-            long remaining = previous == null
+            boolean isSuspended = payees.isSuspended(balance, nowMillis);
+            long remaining = previous == null || previous.isSuspended() != isSuspended
                     ? 0
                     : Math.min(
                             balance.payable(),
@@ -69,8 +73,8 @@ final class DueBalances {
             current.put(
                     balance.name(),
                     previous != null && continues
-                            ? new Wait(previous.sinceMillis(), remaining, balance)
-                            : new Wait(nowMillis, balance.payable(), balance));
+                            ? new Wait(previous.sinceMillis(), remaining, balance, isSuspended)
+                            : new Wait(nowMillis, balance.payable(), balance, isSuspended));
             boolean isOlder = undated == null || (continues && undated.contains(balance.name()));
             if (isOlder && balance.standing().equals(Standing.NONE)) {
                 stillUndated.add(balance.name());
@@ -129,7 +133,9 @@ final class DueBalances {
             }
             olderCredits -= Math.max(0, credit.getValue());
         }
-        return sinceMillis < wait.sinceMillis() ? new Wait(sinceMillis, olderCredits, wait.balance()) : wait;
+        return sinceMillis < wait.sinceMillis()
+                ? new Wait(sinceMillis, olderCredits, wait.balance(), wait.isSuspended())
+                : wait;
     }
 
     /**

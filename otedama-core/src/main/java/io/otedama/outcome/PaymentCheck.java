@@ -2,7 +2,6 @@ package io.otedama.outcome;
 
 import io.otedama.internal.FutureResults;
 import io.otedama.outcome.CheckedCoin.Payer;
-import io.otedama.outcome.LedgerReading.Balance;
 import io.otedama.outcome.LedgerReading.OpenPayment;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.spi.StatementLine;
@@ -42,7 +41,6 @@ final class PaymentCheck {
 
     private final CheckedCoin coin;
     private final Downtime downtime;
-    private final Payees payees;
     private final DueBalances due;
     private final BoundedCall<Optional<Map<String, List<StatementLine>>>> history;
     private final Duration maxWait;
@@ -51,7 +49,6 @@ final class PaymentCheck {
     PaymentCheck(CheckedCoin coin, Payees payees, Downtime downtime, Executor readers) {
         this.coin = coin;
         this.downtime = downtime;
-        this.payees = payees;
         this.due = new DueBalances(payees);
         this.history = new BoundedCall<>(readers, FutureResults.DEFAULT_TIMEOUT_MS, true);
         Duration interval = Collections.max(List.of(coin.policy().interval(), MIN_INTERVAL));
@@ -74,7 +71,7 @@ final class PaymentCheck {
         if (hasSchedule()) {
             due.update(nowMillis, reading);
             backdateFromHistory();
-            Predicate<Balance> isSuspended = balance -> payees.isSuspended(balance, nowMillis);
+            Predicate<DueBalances.Wait> isSuspended = DueBalances.Wait::isSuspended;
             boolean needsApproval = coin.policy().approval() == PaymentPolicy.Approval.HELD;
             overdue(nowMillis, isSuspended.negate(), needsApproval ? Problem.NOT_APPROVED : Problem.OVERDUE)
                     .ifPresent(findings::add);
@@ -95,12 +92,12 @@ final class PaymentCheck {
         }
     }
 
-    private Optional<Finding> overdue(long nowMillis, Predicate<Balance> filter, Problem problem) {
+    private Optional<Finding> overdue(long nowMillis, Predicate<DueBalances.Wait> filter, Problem problem) {
         Map<String, Long> amounts = new HashMap<>();
         long oldestMillis = nowMillis;
         for (Map.Entry<String, DueBalances.Wait> account : due.waits().entrySet()) {
             DueBalances.Wait wait = account.getValue();
-            if (filter.test(wait.balance())
+            if (filter.test(wait)
                     && downtime.waited(wait.sinceMillis(), nowMillis).compareTo(maxWait) > 0) {
                 amounts.put(account.getKey(), wait.balance().payable());
                 oldestMillis = Math.min(oldestMillis, wait.sinceMillis());

@@ -168,6 +168,42 @@ class NamedAccountChecksTest {
     }
 
     @Test
+    void theWaitBeginsWhenTransfersResume() {
+        owe(ALICE);
+        assertThatTheSuspensionDoesNotCount();
+    }
+
+    @Test
+    void theWaitOfAnUnpaidTransferBeginsWhenTransfersResume() {
+        owe(ALICE);
+        apply(TransferRecord.of(nowMillis, "alice", 1, Map.of(ADDRESS, OWED)));
+        assertThatTheSuspensionDoesNotCount();
+    }
+
+    private void assertThatTheSuspensionDoesNotCount() {
+        apply(PaymentNoteRecord.restored(nowMillis));
+        assertThat(problemsWithin(5)).containsExactly(Problem.TRANSFERS_SUSPENDED);
+
+        apply(PaymentNoteRecord.transfersResumed(nowMillis));
+
+        assertThat(problemsWithin(4)).isEmpty();
+        assertThat(problemsWithin(1)).containsExactly(Problem.OVERDUE);
+    }
+
+    @Test
+    void theWaitBeginsWhenTheHoldIsReleased() {
+        owe(ALICE);
+        assertThat(problemsWithin(2)).isEmpty();
+        owe(ALICE.withVersion(2).withHeld(true));
+        assertThat(problemsWithin(5)).isEmpty();
+
+        owe(ALICE.withVersion(3));
+
+        assertThat(problemsWithin(4)).isEmpty();
+        assertThat(problemsWithin(1)).containsExactly(Problem.OVERDUE);
+    }
+
+    @Test
     void onlyANameWithPayoutAddressesNeedsAWallet() {
         payer = Payer.NO_WALLET;
         owe(Account.named("bob").withVersion(1));
