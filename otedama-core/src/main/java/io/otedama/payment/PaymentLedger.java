@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.LastJobSearch;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
@@ -85,6 +86,7 @@ final class PaymentLedger {
     private final Network network;
     private final PoolClock clock;
     private final long timeoutMs;
+    private final LastJobSearch lastJob = new LastJobSearch();
 
     PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long timeoutMs) {
         this(pipeline, Optional::empty, network, clock, timeoutMs);
@@ -376,7 +378,14 @@ final class PaymentLedger {
                         block.status() == BlockRecord.Status.IN_CHAIN || block.status() == BlockRecord.Status.MATURE)
                 .map(block -> new KnownBlock(block.hash(), block.height()))
                 .reduce(KnownBlock.NONE, KnownBlock::higher);
-        return hasJobs() ? found.higher(journal().newestTip(lastSequence())) : found;
+        return hasJobs() ? found.higher(newestTip()) : found;
+    }
+
+    /** Returns the chain tip on which the last job was built. */
+    private KnownBlock newestTip() {
+        return lastJob.upTo(pipeline.journal(), lastSequence())
+                .map(job -> new KnownBlock(job.tip(), job.tipHeight()))
+                .orElse(KnownBlock.NONE);
     }
 
     /** Returns the height of the highest block that the pool found, whatever its status; 0 if there is none. */
