@@ -39,6 +39,7 @@ final class UpstreamServer implements AutoCloseable {
     private final List<Job> jobs = new ArrayList<>();
     private final Map<Socket, String> extranonces = new HashMap<>();
     private final List<Socket> loggedIn = new ArrayList<>();
+    private final List<IgnoredShare> ignoredShares = new ArrayList<>();
     private final boolean followsSuggestions;
     private Behaviour behaviour = Behaviour.HONEST;
     private long shareWork;
@@ -58,6 +59,8 @@ final class UpstreamServer implements AutoCloseable {
 
     /** A job, whose coinbase names the upstream and the job's number. */
     record Job(int number, BlockTemplate template, long shareWork, String coinbase1, String coinbase2) {}
+
+    private record IgnoredShare(Socket client, JsonNode request) {}
 
     UpstreamServer(String name, Supplier<BlockTemplate> templates, long shareWork, boolean followsSuggestions) {
         this.name = name;
@@ -83,10 +86,20 @@ final class UpstreamServer implements AutoCloseable {
 
     synchronized void behave(Behaviour next) {
         behaviour = next;
+        rejectIgnoredShares();
         if (next == Behaviour.DOWN) {
             List.copyOf(extranonces.keySet()).forEach(this::drop);
         }
         issueJob();
+    }
+
+    /**
+     * The pool's Stratum client measures its timeouts in real time. A share that stayed unanswered would therefore time
+     * out simulated days after the fault has ended, and make the pool fail over from an upstream that works.
+     */
+    private void rejectIgnoredShares() {
+        ignoredShares.forEach(share -> respond(share.client, share.request, false));
+        ignoredShares.clear();
     }
 
     synchronized void setShareWork(long work) {
@@ -198,7 +211,9 @@ final class UpstreamServer implements AutoCloseable {
                 }
             }
             case "mining.submit" -> {
-                if (behaviour != Behaviour.IGNORES_SHARES) {
+                if (behaviour == Behaviour.IGNORES_SHARES) {
+                    ignoredShares.add(new IgnoredShare(client, request));
+                } else {
                     respond(client, request, behaviour != Behaviour.REJECTS_SHARES && credit(extranonce1, parameters));
                 }
                 submissions++;
