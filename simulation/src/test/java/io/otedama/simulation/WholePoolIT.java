@@ -94,6 +94,19 @@ class WholePoolIT {
         simulate(5, "scheme=solo,direct=true,merged=true,miners=2,smallCoinbasePercent=100,payer=nobody", "none");
     }
 
+    /** The backup has a pending payment, whose input a payment that the backup lacks has spent since. */
+    @Test
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void payoutsResumeAfterRestoringAPaymentThatWasCancelledSinceTheBackup() {
+        Result result = simulate(
+                532930927,
+                "scheme=prop,window=1,direct=false,fee=0,miners=8,smallCapacity=true,threshold=500000000,"
+                        + "backups=true,backupHours=12,lateRestores=true",
+                "42:deep-reorganisation,107:restore");
+        assertThat(result.notes()).anyMatch(note -> note.contains("an input of a payment was spent elsewhere"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("the operator runs payout book"));
+    }
+
     /** Raft's elections take real time. */
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")

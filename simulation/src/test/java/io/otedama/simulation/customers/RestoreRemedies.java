@@ -3,6 +3,7 @@ package io.otedama.simulation.customers;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.Charge;
 import io.otedama.payment.PayoutRun;
+import io.otedama.simulation.feature.PaymentRemedies;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
@@ -40,7 +41,7 @@ final class RestoreRemedies implements Feature {
                 world.excuses().allow("suspended after a restore", 1);
             }
         });
-        world.operator().on("^Run payout book to count them", issue -> bookWithCharges(world.coinOf(issue)));
+        world.operator().on(PaymentRemedies.BOOKING, issue -> bookWithCharges(world.coinOf(issue)));
         world.operator().on("^Repeat the account changes that the backup lacks", issue -> {
             if (application.catchUp()) {
                 world.note("the operator resumes the payouts to named accounts");

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 
 /** How the operator carries out the remedies for payments that have stopped, on any coin. */
 public final class PaymentRemedies implements Feature {
+    /** Matches the remedies that say to book the wallet's transactions. */
+    public static final String BOOKING = "^Run payout book to count them|run payout book if it pays the same miners";
+
     private static final Pattern HASH = Pattern.compile("\\b[0-9a-f]{64}\\b");
     private static final Pattern PAYMENT = Pattern.compile("payment (\\d+)");
     private static final int FUNDING_BLOCKS = 4;
@@ -27,7 +30,7 @@ public final class PaymentRemedies implements Feature {
         world = newWorld;
         world.excuses().allowAfter("^(payments|blocks|unpaid balances)", "^outcomes/pay(ment|ability)");
         Operator operator = world.operator();
-        operator.on("^Run payout book to count them", issue -> {
+        operator.on(BOOKING, issue -> {
             world.note("the operator runs payout book");
             payouts(issue).bookSends(List.of()).join();
         });
