@@ -381,6 +381,11 @@ final class PaymentLedger {
         return hasJobs() ? found.higher(newestTip()) : found;
     }
 
+    /** Runs a task that calls {@link #newestBlock} many times, as the payments of one run do. */
+    void followingJobs(Runnable task) {
+        lastJob.keepingCursor(task);
+    }
+
     /** Returns the chain tip on which the last job was built. */
     private KnownBlock newestTip() {
         return lastJob.upTo(pipeline.journal(), lastSequence())

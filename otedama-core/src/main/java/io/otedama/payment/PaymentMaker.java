@@ -77,9 +77,11 @@ final class PaymentMaker {
         Set<Integer> payees = search.accounts();
         isSearchPaused = context.clock().nanoTime() - nextSearchNs < 0 && allRejected.containsAll(payees);
         try {
-            while (search.hasNext()) {
-                payNext(search, search.next());
-            }
+            ledger.followingJobs(() -> {
+                while (search.hasNext()) {
+                    payNext(search, search.next());
+                }
+            });
         } finally {
             if (!search.made().isEmpty()) { // If nobody was paid, the wallet is at fault rather than these payees.
                 search.rejected().forEach((payee, reason) -> ledger.recordRejectedPayee(payee.account(), reason));

@@ -63,6 +63,25 @@ class LastJobSearchTest {
     }
 
     @Test
+    void searchesShareOneCursorOnlyWithinTheTask() {
+        appendJobOn(1);
+        search.keepingCursor(() -> {
+            assertThat(tipHeightUpTo(1)).contains(1);
+            readStarts.clear();
+            assertThat(tipHeightUpTo(2)).as("before record 2 is readable").contains(1);
+            appendJobOn(2);
+            appendOtherRecords(1);
+            appendJobOn(4);
+
+            assertThat(tipHeightUpTo(3)).contains(2);
+            assertThat(readStarts).isEmpty();
+        });
+
+        assertThat(tipHeightUpTo(4)).contains(4);
+        assertThat(readStarts).containsExactly(4L);
+    }
+
+    @Test
     void aNewerJobWinsEvenOnALowerTip() {
         appendOtherRecords(1);
         assertThat(tipHeightUpTo(1)).isEmpty();
