@@ -56,6 +56,9 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * Measures one payout run in which every named account is due and has an address of its own: planning, the transfers and
  * the payments, with a journal on disk. The wallet responds at once, so the result is the pool's own time.
+ *
+ * <p>Only the score is limited to the run. JMH's profilers also cover the set-up, so {@code cpu ns/op} and {@code B/op}
+ * include registering and crediting the accounts.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
