@@ -8,17 +8,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The transaction fees of the last day's jobs as a part of their subsidy, weighted by how long each job was the newest.
  * It is for display and affects no balance. The day is the current hour and the 23 before it. Only the ledger's thread
- * changes it, but any thread may call {@link #ratio()}.
+ * changes it, but any thread may call {@link #millionths()}.
  */
 public final class RecentFees {
+    /** The value of {@link #millionths()} when the fees equal the subsidy. */
+    public static final long WHOLE = 1_000_000;
+
     private static final int HOURS = 24;
     private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
-    /** Ratios are stored in millionths. */
-    private static final double SCALE = 1e6;
-
     /** A thousand subsidies, which keeps the sums from overflowing. */
-    private static final long MAX_RATIO = 1_000_000_000;
+    private static final long MAX_RATIO = 1_000 * WHOLE;
 
     private static final long UNKNOWN = -1;
 
@@ -51,8 +51,18 @@ public final class RecentFees {
             weightedRatios[Math.floorMod(hour, HOURS)] += duration * newestRatio;
         }
         newestMillis = epochMillis;
-        newestRatio = subsidy > 0 ? Math.min(MAX_RATIO, Math.round(SCALE * fees / subsidy)) : UNKNOWN;
+        newestRatio = subsidy > 0 ? ratio(fees, subsidy) : UNKNOWN;
         updateMean();
+    }
+
+    private static long ratio(long fees, long subsidy) {
+        if (fees / subsidy >= MAX_RATIO / WHOLE) {
+            return MAX_RATIO;
+        }
+        // The subsidy's leading 32 bits are precise enough, and keep the product from overflowing.
+        int shift = Math.max(0, Integer.SIZE - Long.numberOfLeadingZeros(subsidy));
+        long divisor = subsidy >> shift;
+        return ((fees >> shift) * WHOLE + divisor / 2) / divisor;
     }
 
     private void updateMean() {
@@ -65,10 +75,10 @@ public final class RecentFees {
         mean = duration == 0 ? newestRatio : weighted / duration;
     }
 
-    /** Returns fees divided by subsidy, or null before the first job with a subsidy. */
-    public @Nullable Double ratio() {
+    /** Returns the fees in millionths of the subsidy, or null before the first job with a subsidy. */
+    public @Nullable Long millionths() {
         long millionths = mean;
-        return millionths == UNKNOWN ? null : millionths / SCALE;
+        return millionths == UNKNOWN ? null : millionths;
     }
 
     void write(StateWriter out) {

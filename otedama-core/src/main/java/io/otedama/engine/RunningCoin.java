@@ -107,6 +107,7 @@ public final class RunningCoin {
     private BlockValue valueOf(NextBlock next) {
         PayoutTerms terms = accounting.coin().terms();
         RecentFees recent = recentFees;
+        Long recentMillionths = recent == null ? null : recent.millionths();
         long subsidy = Math.min(next.subsidy(), next.value());
         long fees = next.value() - subsidy;
         return new BlockValue(
@@ -115,7 +116,7 @@ public final class RunningCoin {
                 paidFees.applyAsLong(subsidy, fees),
                 bearsRisk,
                 terms == null ? 0 : terms.donationBasisPoints(),
-                recent == null ? null : recent.ratio());
+                recentMillionths == null ? null : (double) recentMillionths / RecentFees.WHOLE);
     }
 
     /** Returns, for each account, what all miners together would receive from a block if they paid its fee. */

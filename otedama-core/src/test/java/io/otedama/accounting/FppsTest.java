@@ -212,9 +212,9 @@ class FppsTest {
         rig.job(1, BITS, 1_000, 500);
         try (MergedBooks doge = new MergedBooks(rig.journal, "dogecoin", "DOGE")) {
             doge.replay(rig.journal);
-            assertThat(doge.books().recentFees().ratio()).isNull();
+            assertThat(doge.books().recentFees().millionths()).isNull();
         }
-        assertThat(rig.accounting.recentFees().ratio()).isEqualTo(0.5);
+        assertThat(rig.accounting.recentFees().millionths()).isEqualTo(500_000);
     }
 
     @Test
@@ -295,24 +295,25 @@ class FppsTest {
     @Test
     void lastDaysFeesAreWeightedByTimeAndSurviveRestart() {
         RecentFees recent = rig.accounting.recentFees();
-        assertThat(recent.ratio()).isNull();
+        assertThat(recent.millionths()).isNull();
         rig.job(1, BITS, 1_000, 100);
         rig.advance(Duration.ofMinutes(30));
         rig.job(1, BITS, 1_000, 500);
         rig.advance(Duration.ofMinutes(10));
         rig.job(2, BITS, 1_000, 900);
-        assertThat(recent.ratio()).isCloseTo(0.2, within(0.001));
+        assertThat(recent.millionths()).isCloseTo(200_000L, within(1_000L));
 
         rig.advance(Duration.ofHours(2));
         rig.start();
         rig.job(3, BITS, 1_000, 20);
-        assertThat(recent.ratio()).isCloseTo(0.2, within(0.001));
-        assertThat(rig.restored(rig.accounting.state()).recentFees().ratio()).isEqualTo(recent.ratio());
+        assertThat(recent.millionths()).isCloseTo(200_000L, within(1_000L));
+        assertThat(rig.restored(rig.accounting.state()).recentFees().millionths())
+                .isEqualTo(recent.millionths());
 
         for (int tip = 4; tip < 4 + 144; tip++) {
             rig.advance(Duration.ofMinutes(10));
             rig.job(tip, BITS, 1_000, 20);
         }
-        assertThat(recent.ratio()).isEqualTo(0.02);
+        assertThat(recent.millionths()).isEqualTo(20_000);
     }
 }
