@@ -76,8 +76,10 @@ final class AddressDecoder {
             throw new Rejection("is a Litecoin MWEB address, which a coinbase cannot pay");
         }
         try {
-            if (isBase58()) { // Check Base58 first, because such an address can start with what looks like a prefix.
-                return base58Script();
+            // Check Base58 first, because such an address can start with what looks like a prefix.
+            byte[] payload = base58PayloadOrEmpty();
+            if (payload.length > 0) {
+                return base58Script(payload);
             }
             if (hasPrefixOf(network)) {
                 return witnessScript(network);
@@ -94,7 +96,7 @@ final class AddressDecoder {
             if (!others.isEmpty()) {
                 throw wrongNetwork(others);
             }
-            return base58Script();
+            return base58Script(base58Payload());
         } catch (Rejection e) {
             throw e;
         } catch (IllegalArgumentException e) {
@@ -102,12 +104,17 @@ final class AddressDecoder {
         }
     }
 
-    private boolean isBase58() {
+    private byte[] base58PayloadOrEmpty() {
         try {
-            return text.length() <= Bech32.MAX_CHARS && Base58.decodeChecked(text).length > 0;
+            return base58Payload();
         } catch (IllegalArgumentException e) {
-            return false;
+            return new byte[0];
         }
+    }
+
+    private byte[] base58Payload() {
+        require(text.length() <= Bech32.MAX_CHARS, "it has more than " + Bech32.MAX_CHARS + " characters");
+        return Base58.decodeChecked(text);
     }
 
     private byte[] cashScript(Network network) {
@@ -148,9 +155,7 @@ final class AddressDecoder {
         }
     }
 
-    private byte[] base58Script() {
-        require(text.length() <= Bech32.MAX_CHARS, "it has more than " + Bech32.MAX_CHARS + " characters");
-        byte[] payload = Base58.decodeChecked(text);
+    private byte[] base58Script(byte[] payload) {
         if (payload.length != 1 + Address.HASH_BYTES) {
             throw new IllegalArgumentException("it holds " + payload.length + " bytes instead of 21");
         }

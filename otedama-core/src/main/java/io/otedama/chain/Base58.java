@@ -14,6 +14,9 @@ public final class Base58 {
     private static final BigInteger BASE = BigInteger.valueOf(ALPHABET.length());
     private static final int CHECKSUM_BYTES = 4;
 
+    /** Decoding takes this many digits at a time, because {@link BigInteger} arithmetic dominates a large payout run. */
+    private static final int DIGITS_PER_LONG = 10;
+
     private Base58() {}
 
     /**
@@ -53,13 +56,14 @@ public final class Base58 {
 
     private static byte[] decode(String text) {
         BigInteger number = BigInteger.ZERO;
-        for (int i = 0; i < text.length(); i++) {
-            int digit = ALPHABET.indexOf(text.charAt(i));
-            if (digit < 0) {
-                throw new IllegalArgumentException(
-                        "character " + (i + 1) + ", '" + text.charAt(i) + "', does not occur in base58");
+        for (int start = 0; start < text.length(); start += DIGITS_PER_LONG) {
+            long group = 0;
+            long scale = 1;
+            for (int i = start; i < Math.min(start + DIGITS_PER_LONG, text.length()); i++) {
+                group = group * ALPHABET.length() + digitAt(text, i);
+                scale *= ALPHABET.length();
             }
-            number = number.multiply(BASE).add(BigInteger.valueOf(digit));
+            number = number.multiply(BigInteger.valueOf(scale)).add(BigInteger.valueOf(group));
         }
         int zeros = 0;
         while (zeros < text.length() && text.charAt(zeros) == '1') {
@@ -67,5 +71,14 @@ public final class Base58 {
         }
         byte[] signed = number.toByteArray();
         return ByteArrays.concat(new byte[zeros], Arrays.copyOfRange(signed, signed[0] == 0 ? 1 : 0, signed.length));
+    }
+
+    private static int digitAt(String text, int index) {
+        int digit = ALPHABET.indexOf(text.charAt(index));
+        if (digit < 0) {
+            throw new IllegalArgumentException(
+                    "character " + (index + 1) + ", '" + text.charAt(index) + "', does not occur in base58");
+        }
+        return digit;
     }
 }
