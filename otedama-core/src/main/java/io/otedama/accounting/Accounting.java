@@ -225,7 +225,9 @@ public final class Accounting implements AutoCloseable {
 
     private void applyAccount(AccountRecord record) {
         RegisteredAccount account = record.account();
-        if (!customers.isNewer(account)) {
+        // A coin that is added to a pruned journal sees accounts before any BOOT record, when its state cannot store
+        // them. It receives them again after that record; see MergedBooks.introductions.
+        if (!rules.supportsAccounts() || !customers.isNewer(account)) {
             decisions.reject(record);
             return;
         }
