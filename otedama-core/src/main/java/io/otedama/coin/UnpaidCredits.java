@@ -79,8 +79,8 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
         for (Payment payment : accounting.payments().open()) {
             if (payment.outputs().stream().anyMatch(output -> credited.containsKey(output.account()))) {
                 String problem = payment.status() == PaymentStatusRecord.Status.CONFLICTED
-                        ? "conflicts with the chain. Resolve it first, usually with 'payout cancel " + payment.id()
-                                + "'"
+                        ? "conflicts with the chain. Resolve it first as health says, with 'payout cancel "
+                                + payment.id() + "' or 'payout book'"
                         : "is not final, and may have spent the lost reward. Let the pool run until the payment is"
                                 + " final; if it cannot confirm, health says how to resolve it";
                 throw new PoolException("block " + block + " cannot be reversed yet: payment " + payment.id()

@@ -158,9 +158,8 @@ final class CorrectionRules {
         }
         RegisteredAccount customer = accounting.customers().find(name);
         if (customer != null && !customer.isAddress() && !customer.settings().held()) {
-            throw new PoolException(
-                    name
-                            + " is a named account that can be paid or settled at any time. Put it on hold before you move its balance");
+            throw new PoolException(name
+                    + " is a named account that can be paid at any time. Put it on hold before you move its balance");
         }
         String address = isPoolAccount(account) || isReturn(name, target) ? null : canonical(name);
         if (address != null && !address.equals(target)) { // two encodings of one address may be merged

@@ -2,7 +2,6 @@ package io.otedama.payment;
 
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
-import io.otedama.accounting.LastJob;
 import io.otedama.chain.Hash256;
 import io.otedama.spi.AccountRecord;
 import io.otedama.spi.BlockRecord;
@@ -236,17 +235,6 @@ final class PaymentJournal {
             }
         }
         return found.accounted();
-    }
-
-    /**
-     * Returns the chain tip on which the last job was built.
-     *
-     * @param lastSequence the sequence of a record that the journal has
-     */
-    KnownBlock newestTip(long lastSequence) {
-        return LastJob.upTo(journal, lastSequence)
-                .map(last -> new KnownBlock(last.tip(), last.tipHeight()))
-                .orElse(KnownBlock.NONE);
     }
 
     /**
