@@ -17,7 +17,10 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options of {@code account create} and {@code account set} that give an account's settings. */
+/**
+ * The options of {@code account create} and {@code account set} that give an account's settings. Percentages are checked
+ * here, because the pool would report them in basis points, which these options do not accept.
+ */
 final class AccountOptions {
     private static final String POOL = "pool";
     private static final String NONE = "none";
@@ -64,6 +67,9 @@ final class AccountOptions {
     }
 
     AccountEdit edit(Network chain) {
+        if (fee != null && fee.value() != null && fee.value() > Payout.WHOLE) {
+            throw new ConfigurationException("--fee", "is more than 100%", "Use 0% to 100%, or pool");
+        }
         return new AccountEdit(
                 chain.rules().ticker(), fee, payTo == null ? null : parts(payTo), threshold, schedule, held, closed);
     }
@@ -72,7 +78,14 @@ final class AccountOptions {
         if (written.size() == 1 && written.get(0).strip().equalsIgnoreCase(NONE)) {
             return List.of();
         }
-        return written.stream().map(text -> part(text, written.size() == 1)).toList();
+        List<Payout.Part> parts =
+                written.stream().map(text -> part(text, written.size() == 1)).toList();
+        int sum = parts.stream().mapToInt(Payout.Part::basisPoints).sum();
+        if (sum != Payout.WHOLE) {
+            throw new ConfigurationException(
+                    "--pay-to", "has parts that add up to " + AccountText.percent(sum), "Make them add up to 100%");
+        }
+        return parts;
     }
 
     private static Payout.Part part(String text, boolean isOnlyPart) {

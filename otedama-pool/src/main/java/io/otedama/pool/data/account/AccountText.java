@@ -64,7 +64,7 @@ final class AccountText {
                 .collect(Collectors.joining(" "));
     }
 
-    private static String percent(int basisPoints) {
+    static String percent(int basisPoints) {
         return BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString() + "%";
     }
 }
