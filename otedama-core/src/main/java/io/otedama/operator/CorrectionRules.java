@@ -3,6 +3,7 @@ package io.otedama.operator;
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
 import io.otedama.CorrectionReport.Side;
+import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CorrectionReferences;
@@ -109,6 +110,24 @@ final class CorrectionRules {
     /** Returns whether a correction between these accounts can only be the return of a transfer. */
     boolean isReturn(String from, String to) {
         return accounting.customers().isRegisteredName(to) && canonical(from) != null;
+    }
+
+    /**
+     * Returns the most that the next transfer offsets of a credit to this account, because booked payments have overpaid
+     * its payout addresses. It is 0 unless the account is named.
+     */
+    long maxOffsetAtTransfer(String name, long credit) {
+        RegisteredAccount customer = accounting.customers().find(name);
+        if (customer == null) {
+            return 0;
+        }
+        long left = credit;
+        for (Payout.Part part :
+                customer.settings().payout(chain.rules().ticker()).payTo()) {
+            int address = accounting.accounts().find(part.address());
+            left -= address < 0 ? 0 : accounting.overpayments().alreadyPaid(address, left);
+        }
+        return credit - left;
     }
 
     private CorrectionReport checkReturn(Correction correction, int address) {
