@@ -26,7 +26,9 @@ public class StaleVersionException extends PoolException {
             return "account " + account + " does not exist, so it has no version " + given
                     + ". Create it with version 0";
         }
-        String conflict = given == 0 ? " already exists" : " is at version " + current + ", not " + given;
-        return "account " + account + conflict + ". Read it again, and apply your change to version " + current;
+        String conflict = given == 0
+                ? " already exists. Choose another name, or read that account"
+                : " is at version " + current + ", not " + given + ". Read it again,";
+        return "account " + account + conflict + " and apply your change to version " + current;
     }
 }
