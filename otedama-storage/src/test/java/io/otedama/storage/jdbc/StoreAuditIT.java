@@ -65,7 +65,8 @@ class StoreAuditIT {
                 "UPDATE account SET payable = payable + 1 WHERE name = 'miner3'; account miner3: the store has"
                         + " immature",
                 "UPDATE account SET paid = -7 WHERE name = 'pool:fee'; account pool:fee: the store has",
-                "INSERT INTO account VALUES (999, 'stranger', 1, 0, 5, 0, 0); account stranger: the store has",
+                "INSERT INTO account (id, name, miner, immature, payable, paying, paid)"
+                        + " VALUES (999, 'stranger', 1, 0, 5, 0, 0); account stranger: the store has",
                 "UPDATE block SET value = value - 1 WHERE sequence = (SELECT max(sequence) FROM block); block ",
                 "UPDATE block SET status = 'FOUND' WHERE status = 'MATURE'; block ",
                 "UPDATE credit SET owed = owed + 1; credits of block ",
