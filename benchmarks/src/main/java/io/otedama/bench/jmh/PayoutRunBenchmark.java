@@ -52,6 +52,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * Measures one payout run in which every named account is due and has an address of its own: planning, the transfers and
@@ -79,7 +80,8 @@ public class PayoutRunBenchmark {
     private PayoutRun run;
 
     @Setup(Level.Iteration)
-    public void setUp() throws IOException {
+    public void setUp(BenchmarkParams params) throws IOException {
+        boolean hasNames = !params.getBenchmark().endsWith(".baselineAddresses");
         directory = new ScratchDirectory(null);
         journal = FileJournal.open(directory.path().resolve("journal"), JournalConfig.defaults());
         PipelineConfig config = PipelineConfig.forCores(1);
@@ -97,22 +99,38 @@ public class PayoutRunBenchmark {
         pipeline.write(new BootRecord()
                 .encode(LittleEndian.bytes(256), 1, 1, CHAIN.genesis(), "benchmark")
                 .withNewestRules());
-        IntStream.range(0, customers).mapToObj(this::addAccount).toList().forEach(CompletableFuture::join);
+        IntStream.range(0, customers)
+                .mapToObj(number -> addMiner(number, hasNames))
+                .toList()
+                .forEach(CompletableFuture::join);
         run = new PayoutRun(pipeline, new InstantWallet(), POLICY, CHAIN, PoolClock.system(), errors);
         run.start();
         run.refresh().join();
     }
 
-    private CompletableFuture<Long> addAccount(int number) {
+    private CompletableFuture<Long> addMiner(int number, boolean hasName) {
         String address = Base58.encodeChecked(ByteArrays.concat(new byte[] {0x6f}, SampleWork.bytes(number, 20)));
+        if (!hasName) {
+            return credit(address);
+        }
         Account account = Account.named("customer" + number).withVersion(1).withPayout("BTC", Payout.to(address));
         var unused = pipeline.publish(AccountRecord.of(1, new RegisteredAccount(account, false, Map.of(), "")));
+        return credit(account.name());
+    }
+
+    private CompletableFuture<Long> credit(String account) {
         return pipeline.publish(new CorrectionRecord()
-                .encode(LittleEndian.bytes(256), 1, POLICY.threshold(), "chain", account.name(), "benchmark"));
+                .encode(LittleEndian.bytes(256), 1, POLICY.threshold(), "chain", account, "benchmark"));
     }
 
     @Benchmark
     public PayoutStatus payEverybody() {
+        return run.runNow().join();
+    }
+
+    /** Pays the same amounts to miners who logged in with their addresses, which needs no transfers. */
+    @Benchmark
+    public PayoutStatus baselineAddresses() {
         return run.runNow().join();
     }
 
