@@ -2,10 +2,10 @@ package io.otedama;
 
 import io.otedama.account.Account;
 import io.otedama.account.AccountPolicy;
+import io.otedama.account.AccountRegistry;
 import io.otedama.account.AddressChange;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Settlement;
-import io.otedama.accounting.Customers;
 import io.otedama.annotation.Internal;
 import io.otedama.engine.PoolAccounts;
 import io.otedama.internal.ConfigChecks;
@@ -152,7 +152,7 @@ public final class Accounts {
 
     /** Returns a live view of the accounts as the journal stores them. */
     @Internal
-    public Customers customers() {
+    public AccountRegistry customers() {
         return accounts.customers();
     }
 

@@ -1,7 +1,7 @@
 package io.otedama;
 
+import io.otedama.account.AccountRegistry;
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.Customers;
 import io.otedama.accounting.Transfers;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
@@ -233,13 +233,23 @@ public final class OfflineLedger {
 
     /** Returns the registered accounts. */
     @Internal
-    public Customers customers() {
+    public AccountRegistry customers() {
         return accounting.customers();
     }
 
-    /** Returns what has left a named account by transfers and settlements. */
+    /** Returns the base units that a named account has transferred to its payout addresses. */
     @Internal
-    public Transfers.Totals transferTotals(String account) {
+    public long transferred(String account) {
+        return transferTotals(account).transferred();
+    }
+
+    /** Returns the base units that the application has settled for a named account. */
+    @Internal
+    public long settled(String account) {
+        return transferTotals(account).settled();
+    }
+
+    private Transfers.Totals transferTotals(String account) {
         return accounting.transfers().totals(accounting.accounts().find(account));
     }
 

@@ -1,6 +1,6 @@
 package io.otedama.accounting;
 
-import io.otedama.account.AccountDirectory;
+import io.otedama.account.AccountRegistry;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.StateReader;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The registered accounts, as of the last record applied. Accounts are never removed. Only the ledger's thread changes
  * them, but any thread may read them, so that logins and HTTP requests need not wait for the ledger.
  */
-public final class Customers implements AccountDirectory {
+public final class Customers implements AccountRegistry {
     private final AccountTable accounts;
     private final Map<String, RegisteredAccount> byName = new ConcurrentHashMap<>();
 
@@ -86,18 +86,18 @@ public final class Customers implements AccountDirectory {
         return revision.get();
     }
 
-    /** Returns the account whose watcher secret has this hash; null if there is none. */
+    @Override
     public @Nullable RegisteredAccount findByWatcher(String watcherHash) {
         String name = nameByWatcherHash.get(watcherHash);
         return name == null ? null : byName.get(name);
     }
 
-    /** Returns a live view of all accounts, in name order. */
+    @Override
     public Collection<RegisteredAccount> all() {
         return Collections.unmodifiableCollection(sorted.values());
     }
 
-    /** Returns up to {@code limit} accounts whose names follow {@code after}, in name order. */
+    @Override
     public List<RegisteredAccount> page(String after, int limit) {
         return sorted.tailMap(after, false).values().stream().limit(limit).toList();
     }

@@ -7,6 +7,7 @@
  *           \-- demo                        a pool with a chain and miners         demo
  *           \-- journal, ledger, store …    reads a data directory                 data
  *           \-- payout                      plans and makes payments               data.payout
+ *           \-- account                     manages customer accounts              data.account
  *           \-- replica                     manages a high-availability cluster    replica
  *           \-- drill                       tests cluster failover                 drill
  *

@@ -3,9 +3,9 @@ package io.otedama.gateway.route;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.Accounts;
 import io.otedama.account.Account;
+import io.otedama.account.AccountRegistry;
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
-import io.otedama.accounting.Customers;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StaleVersionException;
@@ -102,7 +102,7 @@ public final class AccountRoutes {
     }
 
     /** Returns the accounts after a name, without passing over those before it. */
-    private static Stream<RegisteredAccount> following(Customers customers, String after) {
+    private static Stream<RegisteredAccount> following(AccountRegistry customers, String after) {
         return Stream.iterate(
                         customers.page(after, PoolQuery.MAX_PAGE),
                         page -> !page.isEmpty(),

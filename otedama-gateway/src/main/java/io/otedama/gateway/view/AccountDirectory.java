@@ -1,9 +1,9 @@
 package io.otedama.gateway.view;
 
 import io.otedama.Accounts;
+import io.otedama.account.AccountRegistry;
 import io.otedama.account.Logins;
 import io.otedama.account.RegisteredAccount;
-import io.otedama.accounting.Customers;
 import io.otedama.annotation.Internal;
 import java.util.Collection;
 import java.util.Set;
@@ -49,7 +49,7 @@ public interface AccountDirectory {
     }
 
     /** The directory that the ledger keeps. */
-    record Local(Customers customers, Logins logins) implements AccountDirectory {
+    record Local(AccountRegistry customers, Logins logins) implements AccountDirectory {
         @Override
         public @Nullable RegisteredAccount find(String name) {
             return customers.find(name);

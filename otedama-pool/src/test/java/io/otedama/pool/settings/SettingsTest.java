@@ -311,7 +311,7 @@ class SettingsTest {
                 .satisfiesExactlyInAnyOrder(
                         remedy -> assertThat(remedy).isEqualTo("Did you mean limits.maxConnections?"),
                         remedy -> assertThat(remedy).isEqualTo("Did you mean coinbaseTag?"),
-                        remedy -> assertThat(remedy).contains("Known here: address, "));
+                        remedy -> assertThat(remedy).contains("Known here: accounts, address, "));
     }
 
     @Test

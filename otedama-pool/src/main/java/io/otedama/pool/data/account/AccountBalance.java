@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.OfflineLedger;
 import io.otedama.OfflineLedger.Balance;
 import io.otedama.account.RegisteredAccount;
-import io.otedama.accounting.Transfers;
 
 /**
  * An account with its balances in one coin, in base units, as in {@code ledger show}.
@@ -18,13 +17,12 @@ record AccountBalance(
         @JsonUnwrapped AccountJson account, long immature, long payable, long paid, long transferred, long settled) {
     static AccountBalance of(RegisteredAccount account, OfflineLedger ledger, long nowMillis) {
         Balance balance = ledger.balance(account.name()).orElseGet(() -> new Balance(account.name(), true, 0, 0, 0, 0));
-        Transfers.Totals totals = ledger.transferTotals(account.name());
         return new AccountBalance(
                 AccountJson.of(account, nowMillis),
                 balance.immature(),
                 Math.addExact(balance.payable(), balance.paying()),
                 balance.paid(),
-                totals.transferred(),
-                totals.settled());
+                ledger.transferred(account.name()),
+                ledger.settled(account.name()));
     }
 }
