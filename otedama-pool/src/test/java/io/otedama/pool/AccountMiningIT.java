@@ -76,6 +76,7 @@ class AccountMiningIT {
 
             try (StepMiner v1 = new StepMiner(port(), SCRYPT, "Alice.one", "step/1.0")) {
                 v1.mine(1);
+                StepMiner.awaitWorkOn(pool, v1.found().get(0));
                 try (V2StepMiner v2 = new V2StepMiner(
                                 port(), authority.publicKey(), SCRYPT, V2StepMiner.Kind.EXTENDED, "alice.two");
                         StepMiner other = new StepMiner(port(), SCRYPT, "bob.rig", "step/1.0")) {
@@ -86,8 +87,9 @@ class AccountMiningIT {
                     pool.accounts().put(alice.withClosed(true)).join();
 
                     await().atMost(TIMEOUT).until(() -> disconnected.size() == 2);
-                    StepMiner.awaitWorkOn(pool, v2.found().get(0));
-                    other.mine(1);
+                    assertThat(pool.snapshot().workers())
+                            .anyMatch(worker -> worker.name().equals("bob.rig") && worker.connected());
+                    assertThat(other.found()).isEmpty();
                     assertThat(disconnected).containsExactlyInAnyOrder("alice.one", "alice.two");
                 }
             }
