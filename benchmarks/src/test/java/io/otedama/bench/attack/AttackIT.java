@@ -129,16 +129,27 @@ class AttackIT {
     @Test
     void commandWritesResultsAndSkipsAttacksWithoutPort(@TempDir Path directory) throws Exception {
         double seconds = 0.3;
-        while (runCommandAndCountDisconnects(directory, seconds) == 0) {
+        while (runCommandOnNewPool(directory, seconds) == 0) {
             assertThat(seconds).as("seconds in which no attacker was ended").isLessThan(MAX_SECONDS);
             seconds *= 4;
         }
     }
 
-    private int runCommandAndCountDisconnects(Path directory, double seconds) throws Exception {
+    /** A pool that has been attacked before may have banned the addresses that the command attacks from. */
+    private static int runCommandOnNewPool(Path directory, double seconds) throws Exception {
+        AttackPool victim = new AttackPool();
+        try {
+            return runCommandAndCountDisconnects(victim, directory, seconds);
+        } finally {
+            victim.close();
+        }
+    }
+
+    private static int runCommandAndCountDisconnects(AttackPool victim, Path directory, double seconds)
+            throws Exception {
         StringWriter out = new StringWriter();
         Path json = directory.resolve("attack.json");
-        String line = "--server 127.0.0.1:" + pool.stratum.localAddress().getPort()
+        String line = "--server 127.0.0.1:" + victim.stratum.localAddress().getPort()
                 + " --only malformed-json,http-flood --seconds " + seconds
                 + " --quiet 0.3 --warmup 0.1 --honest 3 --rate 50"
                 + " --attackers 4 --messages 2000 --json " + json;
