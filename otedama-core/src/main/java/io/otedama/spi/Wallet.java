@@ -44,6 +44,18 @@ public interface Wallet {
     }
 
     /**
+     * Returns the {@link #funds} without these UTXOs, whether or not they are locked, and locks nothing. It lets
+     * {@code ledger summary} account for a payment that a stopped pool has signed but not broadcast.
+     *
+     * @throws WalletException {@code REFUSED} if this wallet cannot tell; the funds are then reported as unknown
+     */
+    default long fundsWithout(Set<TxOutPoint> inputs) {
+        throw new WalletException(
+                WalletException.Reason.REFUSED,
+                "this wallet cannot account for a payment that awaits broadcast; start the pool to send it");
+    }
+
+    /**
      * Verifies that the wallet has the keys to sign payments, without making one. Called by {@code check}, and by a
      * running pool until it succeeds.
      *
