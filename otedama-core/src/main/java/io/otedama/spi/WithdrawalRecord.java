@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
  * 24      8       amount
  * 32      text    account
  * next    text    reason
+ * next    text    reference; absent if there is none
  * </pre>
  */
 public final class WithdrawalRecord extends RecordView {
@@ -34,6 +36,17 @@ public final class WithdrawalRecord extends RecordView {
         return record;
     }
 
+    /** Returns a copy with a {@link #reference}, in a buffer of its own. */
+    @Internal
+    public WithdrawalRecord withReference(String reference) {
+        WithdrawalRecord copy = new WithdrawalRecord();
+        ByteBuffer bytes = LittleEndian.bytes(length() + textBytes(reference));
+        copy.beginWithTexts(
+                bytes, RecordType.WITHDRAWAL, epochMillis(), ACCOUNT_OFFSET, account(), reason(), reference);
+        bytes.putLong(24, amount());
+        return copy;
+    }
+
     /** Returns the amount in base units. */
     public long amount() {
         return buffer.getLong(offset + 24);
@@ -45,5 +58,11 @@ public final class WithdrawalRecord extends RecordView {
 
     public String reason() {
         return text(ACCOUNT_OFFSET, 1);
+    }
+
+    /** Returns the key by which the ledger recognises a repeated withdrawal; empty if there is none. */
+    public String reference() {
+        int position = ACCOUNT_OFFSET + textBytes(account()) + textBytes(reason());
+        return position < length() ? text(position) : "";
     }
 }
