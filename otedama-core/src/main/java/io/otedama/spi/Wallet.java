@@ -133,6 +133,16 @@ public interface Wallet {
     }
 
     /**
+     * Returns the fee that {@link #raise} would pay now, without locking or signing anything. Empty if the wallet cannot
+     * tell.
+     *
+     * @throws WalletException if it is already clear that {@code raise} would fail
+     */
+    default OptionalLong replacementFee(TransactionPlan plan, byte[] raw, long fee) {
+        return OptionalLong.empty();
+    }
+
+    /**
      * Returns the sum of all outputs, including the change, of a prepared transaction that may never have been
      * broadcast. Empty if it does not spend this wallet's UTXOs, or if the wallet cannot tell; the pool then reports its
      * funds without that change.

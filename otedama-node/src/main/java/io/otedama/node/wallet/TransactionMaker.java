@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -171,6 +172,35 @@ final class TransactionMaker {
      * broadcasts before the transaction can be journaled.
      */
     PreparedTransaction bumpFee(TransactionPlan plan, byte[] raw, long fee) {
+        Replacement replacement = planReplacement(plan, raw, fee);
+        List<PaymentOutput> change = replacement.change.stream()
+                .mapToObj(amount -> changeOutput(replacement.previousChange, amount))
+                .toList();
+        List<TxOutPoint> inputs = new ArrayList<>(replacement.original.inputs());
+        inputs.addAll(replacement.added);
+        return lockAndSign(new FundedPlan(inputs, plan.outputs(), change, replacement.fee), replacement.added)
+                .orElseThrow(TransactionMaker::inputsLockedError);
+    }
+
+    /** Returns the fee that {@link #bumpFee} would pay. Changes nothing in the wallet. */
+    long replacementFee(TransactionPlan plan, byte[] raw, long fee) {
+        return planReplacement(plan, raw, fee).fee;
+    }
+
+    /**
+     * How a replacement is funded.
+     *
+     * @param added the inputs that it needs beyond the original's
+     * @param change base units; empty if it has no change output
+     */
+    private record Replacement(
+            PaymentTransaction original,
+            List<PaymentOutput> previousChange,
+            List<TxOutPoint> added,
+            OptionalLong change,
+            long fee) {}
+
+    private Replacement planReplacement(TransactionPlan plan, byte[] raw, long fee) {
         PaymentTransaction original = PaymentTransaction.parse(raw);
         List<PaymentOutput> change = new ArrayList<>(original.outputs());
         boolean outputsMatch = plan.outputs().stream().allMatch(change::remove);
@@ -201,13 +231,9 @@ final class TransactionMaker {
             }
             long changeAmount = value - plan.total() - newFee;
             if (changeAmount >= minChange || (changeAmount >= 0 && newFee + changeAmount <= plan.maxFee())) {
-                List<PaymentOutput> changeOutputs =
-                        changeAmount < minChange ? List.of() : List.of(changeOutput(change, changeAmount));
-                List<TxOutPoint> inputs = new ArrayList<>(original.inputs());
-                inputs.addAll(added);
-                long feePaid = changeOutputs.isEmpty() ? newFee + changeAmount : newFee;
-                return lockAndSign(new FundedPlan(inputs, plan.outputs(), changeOutputs, feePaid), added)
-                        .orElseThrow(TransactionMaker::inputsLockedError);
+                return changeAmount < minChange
+                        ? new Replacement(original, change, added, OptionalLong.empty(), newFee + changeAmount)
+                        : new Replacement(original, change, added, OptionalLong.of(changeAmount), newFee);
             }
             extraCoins = extraCoins == null ? new CoinSelection(rpc.unspent()) : extraCoins;
             extraCoins.selectNext();
