@@ -152,7 +152,7 @@ public final class Accounting implements AutoCloseable {
             case RECEIPT -> earnings.onReceipt(((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt());
             case ASSIGNMENT -> applyAssignment((AssignmentRecord) new AssignmentRecord().wrap(record));
             case WRITE_OFF -> applyWriteOff((WriteOffRecord) new WriteOffRecord().wrap(record));
-            case OVERPAYMENT -> overpayments.onRecord((OverpaymentRecord) new OverpaymentRecord().wrap(record));
+            case OVERPAYMENT -> applyOverpayment((OverpaymentRecord) new OverpaymentRecord().wrap(record));
             case PAYOUT_SCRIPT -> scripts.set(((PayoutScriptRecord) new PayoutScriptRecord().wrap(record)).owner());
             case SPLIT -> splits.add((SplitRecord) new SplitRecord().wrap(record));
             case PAYMENT_INTENT -> decisions.apply((PaymentIntentRecord) new PaymentIntentRecord().wrap(record));
@@ -210,6 +210,11 @@ public final class Accounting implements AutoCloseable {
         long unassigned = earnings.unassigned();
         decisions.apply(correction);
         earnings.onMovedOut(unassigned - earnings.unassigned());
+    }
+
+    private void applyOverpayment(OverpaymentRecord overpayment) {
+        overpayments.onRecord(overpayment);
+        transfers.onOverpayment(overpayment);
     }
 
     private void applyNote(PaymentNoteRecord note) {

@@ -6,6 +6,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.SettlementRecord;
 import io.otedama.spi.TransferRecord;
@@ -22,8 +23,29 @@ public final class Transfers {
      *
      * @param lastTransferMillis the time of the latest transfer; 0 if there was none
      */
-    public record Totals(long transferred, long settled, long lastTransferMillis) {
-        static final Totals NONE = new Totals(0, 0, 0);
+    public record Totals(long transferred, long settled, long lastTransferMillis, SplitTotals split) {
+        public static final Totals NONE = new Totals(0, 0, 0, SplitTotals.NONE);
+
+        private Totals after(TransferRecord transfer) {
+            return new Totals(
+                    Math.addExact(transferred, transfer.total()),
+                    settled,
+                    transfer.payoutMillis(),
+                    split.plus(transfer));
+        }
+
+        /** Returns the totals after the return of an unpaid transfer, which then no longer counts for the schedule. */
+        public Totals afterReturn(String address, long amount) {
+            return new Totals(transferred - amount, settled, 0, split.minus(address, amount));
+        }
+
+        private Totals withSettled(long total) {
+            return new Totals(transferred, total, lastTransferMillis, split);
+        }
+
+        private Totals withoutSplit() {
+            return new Totals(transferred, settled, lastTransferMillis, SplitTotals.NONE);
+        }
     }
 
     private final AccountTable accounts;
@@ -53,22 +75,31 @@ public final class Transfers {
             ledger.post(address, Bucket.PAYABLE, amount);
             unpaid.add(address, source, amount);
         });
-        Totals before = totals(source);
-        totals.put(source, new Totals(Math.addExact(before.transferred, sum), before.settled, transfer.payoutMillis()));
+        totals.put(source, totals(source).after(transfer));
         return true;
     }
 
     /**
-     * Notes that a correction returns an unpaid transfer, which then no longer counts for the schedule. Returns false,
-     * and changes nothing, if a payment has taken the money first.
+     * Forgets the split totals of the accounts that a booked payment has overpaid. Their balances covered the charges of
+     * only some addresses, although the others were paid too.
+     */
+    void onOverpayment(OverpaymentRecord overpayment) {
+        overpayment
+                .amounts()
+                .keySet()
+                .forEach(name -> totals.computeIfPresent(accounts.find(name), (account, sums) -> sums.withoutSplit()));
+    }
+
+    /**
+     * Notes that a correction returns an unpaid transfer. Returns false, and changes nothing, if a payment has taken
+     * the money first.
      */
     boolean onReturn(int address, int source, long amount) {
         if (amount > unpaid.amount(address, source)) {
             return false;
         }
         unpaid.remove(address, source, amount);
-        Totals before = totals(source);
-        totals.put(source, new Totals(before.transferred - amount, before.settled, 0));
+        totals.put(source, totals(source).afterReturn(accounts.name(address), amount));
         return true;
     }
 
@@ -85,7 +116,7 @@ public final class Transfers {
         }
         if (amount > 0) {
             ledger.move(account, Bucket.PAYABLE, Bucket.PAID, amount);
-            totals.put(account, new Totals(before.transferred, settlement.total(), before.lastTransferMillis));
+            totals.put(account, before.withSettled(settlement.total()));
         }
         return true;
     }
@@ -120,6 +151,10 @@ public final class Transfers {
         return totals.values().stream().anyMatch(sums -> sums.transferred > 0);
     }
 
+    Customers customers() {
+        return customers;
+    }
+
     public UnpaidTransfers unpaid() {
         return unpaid;
     }
@@ -135,18 +170,17 @@ public final class Transfers {
 
     void write(StateWriter out) {
         out.putBoolean(isSuspended);
-        out.putAll(
-                totals,
-                (account, sums) -> out.putInt(account)
-                        .putLong(sums.transferred)
-                        .putLong(sums.settled)
-                        .putLong(sums.lastTransferMillis));
+        out.putAll(totals, (account, sums) -> {
+            out.putInt(account).putLong(sums.transferred).putLong(sums.settled).putLong(sums.lastTransferMillis);
+            sums.split.write(out);
+        });
         unpaid.write(out);
     }
 
     void read(StateReader in) {
         isSuspended = in.getBoolean();
-        totals.putAll(in.getMap(in::getInt, () -> new Totals(in.getLong(), in.getLong(), in.getLong())));
+        totals.putAll(in.getMap(
+                in::getInt, () -> new Totals(in.getLong(), in.getLong(), in.getLong(), SplitTotals.read(in))));
         unpaid.read(in);
     }
 }

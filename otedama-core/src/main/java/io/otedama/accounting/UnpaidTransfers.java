@@ -15,7 +15,8 @@ import java.util.function.LongPredicate;
  * takes transferred money before the address's own earnings. Amounts are in base units. Not thread-safe.
  */
 public final class UnpaidTransfers {
-    private record Part(int address, int source, long amount) {}
+    /** An amount that a named account, the source, has transferred to an address. Both are account numbers. */
+    public record Part(int address, int source, long amount) {}
 
     /** What no payment includes yet, by address and then by source. */
     private final Map<Integer, Map<Integer, Long>> waiting = new TreeMap<>();
@@ -77,6 +78,14 @@ public final class UnpaidTransfers {
     /** Returns whether an address holds transferred money that no payment includes. */
     public boolean isWaitingAt(int address) {
         return waiting.containsKey(address);
+    }
+
+    /** Returns all that no payment includes, ordered by address and then by source. */
+    public List<Part> waiting() {
+        List<Part> parts = new ArrayList<>();
+        waiting.forEach((address, bySource) ->
+                bySource.forEach((source, amount) -> parts.add(new Part(address, source, amount))));
+        return parts;
     }
 
     /** Returns what a named account has transferred to an address and no payment includes. */

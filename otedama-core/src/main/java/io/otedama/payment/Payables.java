@@ -3,8 +3,10 @@ package io.otedama.payment;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.annotation.Internal;
+import io.otedama.ledger.Bucket;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Transfer;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,17 +21,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param accounts the miners with a positive payable balance, in account order
  * @param rejected the names of the accounts whose payments the node rejects
+ * @param waiting the transfers that no payment includes, each with its source as it is now, whatever its balance
  * @param records looks up the registered account of an address that has no balance yet
  */
 @Internal
 public record Payables(
-        List<Payable> accounts, Set<String> rejected, Function<String, @Nullable RegisteredAccount> records) {
+        List<Payable> accounts,
+        Set<String> rejected,
+        Map<WaitingTransfer, Payable> waiting,
+        Function<String, @Nullable RegisteredAccount> records) {
     /**
      * An account and its payable balance in base units.
      *
      * @param account its number in the ledger; -1 for an address that only a planned transfer gives a balance
      */
-    public record Payable(int account, String name, long amount, Standing standing) {}
+    public record Payable(int account, String name, long amount, Standing standing) {
+        private Payable plus(long change, Standing newStanding) {
+            return new Payable(account, name, Math.addExact(amount, change), newStanding);
+        }
+    }
 
     /**
      * Reads the ledger, on its thread.
@@ -38,6 +48,18 @@ public record Payables(
      */
     public static Payables read(Accounting accounting, long rejectedSinceMillis) {
         IntFunction<Standing> standings = Standing.reader(accounting);
+        Map<WaitingTransfer, Payable> waiting = new LinkedHashMap<>();
+        for (WaitingTransfer transfer : WaitingTransfer.all(accounting)) {
+            String name = transfer.source().name();
+            int source = accounting.accounts().find(name);
+            waiting.put(
+                    transfer,
+                    new Payable(
+                            source,
+                            name,
+                            accounting.ledger().balance(source, Bucket.PAYABLE),
+                            standings.apply(source)));
+        }
         return new Payables(
                 Owed.all(accounting).stream()
                         .map(owed -> new Payable(
@@ -46,6 +68,7 @@ public record Payables(
                 accounting.payments().refused().since(rejectedSinceMillis).keySet().stream()
                         .map(accounting.accounts()::name)
                         .collect(Collectors.toSet()),
+                waiting,
                 accounting.customers()::find);
     }
 
@@ -60,7 +83,35 @@ public record Payables(
                         .filter(owed -> rejected.contains(owed.account()))
                         .map(Owed::name)
                         .collect(Collectors.toSet()),
+                Map.of(),
                 name -> null);
+    }
+
+    /** Returns the balances as they will be once the stopped transfers have returned to their sources. */
+    Payables afterReturns(String ticker, long nowMillis) {
+        Map<WaitingTransfer, Payable> staying = new LinkedHashMap<>(waiting);
+        if (!staying.keySet().removeIf(transfer -> transfer.isStopped(ticker, nowMillis))) {
+            return this;
+        }
+        Set<String> stillWaitingAt =
+                staying.keySet().stream().map(WaitingTransfer::address).collect(Collectors.toSet());
+        Map<String, Payable> byName = byName();
+        waiting.forEach((transfer, source) -> {
+            if (!staying.containsKey(transfer)) {
+                Payable to = byName.getOrDefault(source.name, source);
+                byName.put(to.name, to.plus(transfer.amount(), to.standing.afterReturn(transfer)));
+                byName.computeIfPresent(
+                        transfer.address(),
+                        (address, from) -> from.plus(
+                                -transfer.amount(),
+                                from.standing.withUnpaidTransfer(stillWaitingAt.contains(address))));
+            }
+        });
+        List<Payable> owed = byName.values().stream()
+                .filter(payable -> payable.amount > 0)
+                .sorted(Comparator.comparingInt(Payable::account))
+                .toList();
+        return new Payables(owed, rejected, staying, records);
     }
 
     /** Returns the balances as they will be after these transfers. */
@@ -68,20 +119,23 @@ public record Payables(
         if (transfers.isEmpty()) {
             return this;
         }
-        Map<String, Payable> byName = new LinkedHashMap<>();
-        accounts.forEach(payable -> byName.put(payable.name, payable));
+        Map<String, Payable> byName = byName();
         for (Transfer transfer : transfers) {
             byName.remove(transfer.account());
             transfer.amounts().forEach((address, amount) -> {
                 Payable before = byName.get(address);
-                Standing standing = new Standing(records.apply(address), true, 0, false);
+                Standing standing = Standing.of(records.apply(address)).withUnpaidTransfer(true);
                 byName.put(
                         address,
-                        before == null
-                                ? new Payable(-1, address, amount, standing)
-                                : new Payable(before.account, address, Math.addExact(before.amount, amount), standing));
+                        before == null ? new Payable(-1, address, amount, standing) : before.plus(amount, standing));
             });
         }
-        return new Payables(List.copyOf(byName.values()), rejected, records);
+        return new Payables(List.copyOf(byName.values()), rejected, waiting, records);
+    }
+
+    private Map<String, Payable> byName() {
+        Map<String, Payable> byName = new LinkedHashMap<>();
+        accounts.forEach(payable -> byName.put(payable.name, payable));
+        return byName;
     }
 }

@@ -50,6 +50,7 @@ final class PaymentMaker {
     private final PaymentLedger ledger;
     private final BroadcastCheck broadcastCheck;
     private final OtherPayers otherPayers;
+    private final TransferWriter transfers;
 
     private boolean isSearchPaused;
     private long nextSearchNs;
@@ -63,6 +64,7 @@ final class PaymentMaker {
         this.ledger = context.ledger();
         this.broadcastCheck = broadcastCheck;
         this.otherPayers = new OtherPayers(wallet, context.clock());
+        this.transfers = new TransferWriter(ledger);
     }
 
     /**
@@ -204,11 +206,11 @@ final class PaymentMaker {
     private void pay(Batch batch, PreparedTransaction transaction, Reservation reservation) {
         verifyPrepared(batch, transaction, reservation);
         long id = ledger.lastPaymentId() + 1;
-        if (!ledger.stillOwes(batch)) {
-            throw new PoolException("balances changed while a payment was being prepared; it will be planned again");
-        }
         // Check after locking the UTXOs, by which time any earlier payer has broadcast its transaction.
         BroadcastCheck.Permit permit = broadcastCheck.acquirePermit();
+        if (!ledger.stillOwes(batch) || transfers.isAnyStopped(batch)) {
+            throw new PoolException("balances changed while a payment was being prepared; it will be planned again");
+        }
         WriteResult writeResult = reservation.publish(intent(id, batch, transaction));
         if (writeResult == WriteResult.UNKNOWN) {
             throw new ObstacleException(

@@ -1,11 +1,9 @@
 package io.otedama.payment;
 
-import io.otedama.account.Payout;
 import io.otedama.accounting.Accounting;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
-import io.otedama.internal.Apportionment;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -24,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -113,9 +110,13 @@ public final class PaymentPlanner {
         return payments(Payables.of(accounts, rejected), 0);
     }
 
-    /** Plans a whole run: the transfers of the named accounts that are due, and the payments that follow them. */
+    /**
+     * Plans a whole run: the transfers of the named accounts that are due, and the payments that follow them. Stopped
+     * transfers count as returned.
+     */
     @Internal
-    public PayoutPlan plan(Payables payables, long nowMillis) {
+    public PayoutPlan plan(Payables current, long nowMillis) {
+        Payables payables = current.afterReturns(ticker, nowMillis);
         List<Transfer> transfers = payables.accounts().stream()
                 .filter(payable -> payable.standing().isNamed() && skipReason(payable, nowMillis) == null)
                 .map(this::transfer)
@@ -125,16 +126,8 @@ public final class PaymentPlanner {
     }
 
     private Transfer transfer(Payable payable) {
-        List<Payout.Part> parts = payable.standing().payout(ticker).payTo();
-        long[] shares = Apportionment.divide(
-                payable.amount(),
-                parts.stream().mapToLong(Payout.Part::basisPoints).toArray());
-        Map<String, Long> amounts = new LinkedHashMap<>();
-        for (int i = 0; i < shares.length; i++) {
-            if (shares[i] > 0) {
-                amounts.put(parts.get(i).address(), shares[i]);
-            }
-        }
+        Map<String, Long> amounts = new Split(payable.standing().payout(ticker).payTo())
+                .divide(payable.amount(), payable.standing().totals().split());
         return new Transfer(
                 payable.name(),
                 Objects.requireNonNull(payable.standing().record()).version(),

@@ -224,6 +224,7 @@ final class PayoutRounds {
                 broadcastCheck.check();
                 isReconciled = true;
             }
+            transfers.returnStopped(); // Only now is it certain that the wallet has not paid them.
             if (isDue()) {
                 run();
             } else {

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param record null if the account is not registered
  * @param hasUnpaidTransfer whether this is an address at which a named account's money is waiting
- * @param lastTransferMillis when a named account was last paid; 0 if never
+ * @param totals what has left a named account so far
  * @param isSuspended whether transfers wait for the operator after a restore
  */
 @Internal
 public record Standing(
-        @Nullable RegisteredAccount record, boolean hasUnpaidTransfer, long lastTransferMillis, boolean isSuspended) {
+        @Nullable RegisteredAccount record, boolean hasUnpaidTransfer, Transfers.Totals totals, boolean isSuspended) {
     /** The standing of an account that only the pool's settings apply to. */
-    public static final Standing NONE = new Standing(null, false, 0, false);
+    public static final Standing NONE = new Standing(null, false, Transfers.Totals.NONE, false);
 
     /** Returns a function from account numbers to standings, for use during one query on the ledger's thread. */
     public static IntFunction<Standing> reader(Accounting accounting) {
@@ -35,14 +35,22 @@ public record Standing(
             boolean hasUnpaidTransfer = transfers.unpaid().isWaitingAt(account);
             return record == null && !hasUnpaidTransfer
                     ? NONE
-                    : new Standing(
-                            record, hasUnpaidTransfer, transfers.totals(account).lastTransferMillis(), isSuspended);
+                    : new Standing(record, hasUnpaidTransfer, transfers.totals(account), isSuspended);
         };
     }
 
     /** Returns the standing of an account that has no balance, and may not be in the ledger. */
     public static Standing of(@Nullable RegisteredAccount record) {
-        return record == null ? NONE : new Standing(record, false, 0, false);
+        return record == null ? NONE : new Standing(record, false, Transfers.Totals.NONE, false);
+    }
+
+    Standing withUnpaidTransfer(boolean hasOne) {
+        return new Standing(record, hasOne, totals, isSuspended);
+    }
+
+    Standing afterReturn(WaitingTransfer returned) {
+        return new Standing(
+                record, hasUnpaidTransfer, totals.afterReturn(returned.address(), returned.amount()), isSuspended);
     }
 
     /** Returns whether this is a registered name, which is paid by transfers to its addresses. */
@@ -83,7 +91,7 @@ public record Standing(
     }
 
     private long scheduledMillis() {
-        return record == null ? 0 : record.settings().schedule().nextMillis(lastTransferMillis);
+        return record == null ? 0 : record.settings().schedule().nextMillis(totals.lastTransferMillis());
     }
 
     /**

@@ -2,28 +2,46 @@ package io.otedama.payment;
 
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Customers;
+import io.otedama.chain.CoinUnit;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PaymentLedger.WriteResult;
+import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.payment.PayoutPlan.Transfer;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.RecordView;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WalletSend;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Journals the transfers of a payout run or of a booking. Methods block. */
+/** Journals the transfers of a payout run or of a booking, and the returns of stopped ones. Methods block. */
 final class TransferWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(TransferWriter.class);
+
     /** Transfers that share a flush. More would keep shares out of the pipeline for too long. */
     private static final int GROUP_SIZE = 256;
 
+    private static final String RETURN_REASON = "unpaid transfer returned: account on hold or payout addresses changed";
+
     private final PaymentLedger ledger;
+    private final String ticker;
 
     TransferWriter(PaymentLedger ledger) {
         this.ledger = ledger;
+        this.ticker = ledger.network().rules().ticker();
     }
 
     /**
@@ -32,7 +50,9 @@ final class TransferWriter {
      * @throws JournalException if one may not have been stored
      */
     void write(List<Transfer> transfers) {
-        for (Transfer unwritten : write(transfers, record -> record)) {
+        Customers customers = ledger.query(Accounting::customers);
+        long now = ledger.clock().epochMillis();
+        for (Transfer unwritten : write(transfers, transfer -> recordOf(transfer, customers, now))) {
             if (ledger.query(accounting -> isCurrent(accounting, unwritten))) {
                 throw new JournalException("the journal did not store the transfer of " + unwritten.account()
                         + "; check the journal's health");
@@ -46,24 +66,79 @@ final class TransferWriter {
      * @throws PoolException if one may not have been stored
      */
     void charge(List<Transfer> transfers, WalletSend send) {
-        List<Transfer> unwritten = write(transfers, record -> record.asCharge(send.txid(), send.epochMillis()));
+        Customers customers = ledger.query(Accounting::customers);
+        List<Transfer> unwritten = write(
+                transfers,
+                transfer ->
+                        recordOf(transfer, customers, send.epochMillis()).asCharge(send.txid(), send.epochMillis()));
         if (!unwritten.isEmpty()) {
             throw new PoolException("transaction " + send.txid() + " was not booked, because the account "
                     + unwritten.get(0).account() + " changed meanwhile or the journal failed. Repeat the same command");
         }
     }
 
-    /** Returns the transfers that are not known to be durable. */
-    private List<Transfer> write(List<Transfer> transfers, UnaryOperator<TransferRecord> kind) {
-        List<Transfer> unwritten = new ArrayList<>();
-        for (int start = 0; start < transfers.size(); start += GROUP_SIZE) {
-            List<Transfer> group = transfers.subList(start, Math.min(start + GROUP_SIZE, transfers.size()));
-            long now = ledger.clock().epochMillis();
-            List<CompletableFuture<Long>> published = group.stream()
-                    .map(transfer -> TransferRecord.of(now, transfer.account(), transfer.version(), transfer.amounts()))
-                    .map(kind)
-                    .map(ledger::append)
-                    .toList();
+    /**
+     * Journals the return of every {@linkplain WaitingTransfer#isStopped stopped} transfer. One that an operator's
+     * correction has overtaken is left to the next call.
+     *
+     * @throws JournalException if one may not have been stored
+     */
+    void returnStopped() {
+        List<WaitingTransfer> stopped = stopped();
+        Set<WaitingTransfer> rejected = new HashSet<>(write(stopped, this::returnOf));
+        stopped.stream()
+                .filter(transfer -> !rejected.contains(transfer))
+                .forEach(transfer -> LOG.info(
+                        "returned an unpaid transfer of {} {} from {} to {}, which is on hold or has changed its addresses",
+                        CoinUnit.of(ledger.network()).format(transfer.amount()),
+                        ticker,
+                        transfer.address(),
+                        transfer.source().name()));
+    }
+
+    /** Returns whether a payment of this batch would take a stopped transfer. */
+    boolean isAnyStopped(Batch batch) {
+        Set<String> addresses = stopped().stream().map(WaitingTransfer::address).collect(Collectors.toSet());
+        return batch.payees().stream().anyMatch(payee -> addresses.contains(payee.address()));
+    }
+
+    private List<WaitingTransfer> stopped() {
+        long now = ledger.clock().epochMillis();
+        return ledger.query(WaitingTransfer::all).stream()
+                .filter(transfer -> transfer.isStopped(ticker, now))
+                .toList();
+    }
+
+    private CorrectionRecord returnOf(WaitingTransfer transfer) {
+        String from = transfer.address();
+        String to = transfer.source().name();
+        ByteBuffer bytes = LittleEndian.bytes(64 + from.length() + to.length() + RETURN_REASON.length());
+        return new CorrectionRecord()
+                .encode(bytes, ledger.clock().epochMillis(), transfer.amount(), from, to, RETURN_REASON)
+                .asReturn();
+    }
+
+    /**
+     * @param payoutMillis when the money is or was paid. If the current addresses were not in effect then, the transfer
+     *     does not count towards their split
+     */
+    private TransferRecord recordOf(Transfer transfer, Customers customers, long payoutMillis) {
+        RegisteredAccount account = Objects.requireNonNull(customers.find(transfer.account()));
+        long splitId = account.pendingChange(ticker, payoutMillis).isPresent()
+                ? TransferRecord.NO_SPLIT
+                : new Split(account.settings().payout(ticker).payTo()).id();
+        return TransferRecord.of(
+                        ledger.clock().epochMillis(), transfer.account(), transfer.version(), transfer.amounts())
+                .underSplit(splitId);
+    }
+
+    /** Journals a record for each item, and returns the items whose records were rejected. */
+    private <T> List<T> write(List<T> items, Function<T, RecordView> encoder) {
+        List<T> unwritten = new ArrayList<>();
+        for (int start = 0; start < items.size(); start += GROUP_SIZE) {
+            List<T> group = items.subList(start, Math.min(start + GROUP_SIZE, items.size()));
+            List<CompletableFuture<Long>> published =
+                    group.stream().map(encoder).map(ledger::append).toList();
             for (int i = 0; i < group.size(); i++) {
                 WriteResult result = ledger.await(published.get(i));
                 if (result == WriteResult.UNKNOWN) {

@@ -17,6 +17,7 @@ import java.util.Map;
  * <pre>
  * bytes   field
  * 8       version of the account from which the amounts were computed
+ * 8       id of the split; 0 if there is none
  * text    name of the account
  * 4       number of addresses; for each: the address (text) and its amount (8 bytes)
  * </pre>
@@ -26,7 +27,11 @@ import java.util.Map;
  */
 @Internal
 public final class TransferRecord extends RecordView {
-    private static final int NAME_OFFSET = 32;
+    /** The {@link #splitId} of a transfer that does not count towards the proportions of a split. */
+    public static final long NO_SPLIT = 0;
+
+    private static final int SPLIT_OFFSET = 32;
+    private static final int NAME_OFFSET = 40;
     private static final byte CHARGE_FORMAT = 2;
     private static final int CHARGE_BYTES = Hash256.BYTES + Long.BYTES;
 
@@ -38,20 +43,27 @@ public final class TransferRecord extends RecordView {
      * @param amounts base units by canonical address
      */
     public static TransferRecord of(long epochMillis, String account, long version, Map<String, Long> amounts) {
-        return encode(epochMillis, account, version, amounts, 0);
+        return encode(epochMillis, account, version, NO_SPLIT, amounts, 0);
+    }
+
+    /** Sets the {@link #splitId}. */
+    public TransferRecord underSplit(long splitId) {
+        buffer.putLong(offset + SPLIT_OFFSET, splitId);
+        return this;
     }
 
     /** Returns this transfer as a charge for a transaction that the wallet sent at the given time. */
     public TransferRecord asCharge(Hash256 txid, long sentMillis) {
-        TransferRecord charge = encode(epochMillis(), account(), version(), amounts(), CHARGE_BYTES);
+        TransferRecord charge = encode(epochMillis(), account(), version(), splitId(), amounts(), CHARGE_BYTES);
         charge.buffer.put(FORMAT_OFFSET, CHARGE_FORMAT).putLong(charge.length() - Long.BYTES, sentMillis);
         charge.putHash(charge.length() - CHARGE_BYTES, txid);
         return charge;
     }
 
     private static TransferRecord encode(
-            long epochMillis, String account, long version, Map<String, Long> amounts, int trailerBytes) {
-        RecordBody.Writer out = new RecordBody.Writer().putLong(version).putText(account);
+            long epochMillis, String account, long version, long splitId, Map<String, Long> amounts, int trailerBytes) {
+        RecordBody.Writer out =
+                new RecordBody.Writer().putLong(version).putLong(splitId).putText(account);
         out.putInt(amounts.size());
         amounts.forEach((address, amount) -> out.putText(address).putLong(amount));
         byte[] body = out.toBytes();
@@ -64,6 +76,11 @@ public final class TransferRecord extends RecordView {
 
     public long version() {
         return buffer.getLong(offset + HEADER_BYTES);
+    }
+
+    /** Identifies the payout addresses and their parts. Consecutive transfers with the same id even each other out. */
+    public long splitId() {
+        return buffer.getLong(offset + SPLIT_OFFSET);
     }
 
     public String account() {
