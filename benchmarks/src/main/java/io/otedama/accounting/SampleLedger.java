@@ -1,8 +1,11 @@
 package io.otedama.accounting;
 
+import io.otedama.account.Account;
+import io.otedama.bench.jmh.SampleAccounts;
 import io.otedama.bench.jmh.SampleWork;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
@@ -10,6 +13,7 @@ import io.otedama.job.Job;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.JobRecord;
@@ -26,6 +30,7 @@ public final class SampleLedger implements AutoCloseable {
     private static final int RECORD_BYTES = 512;
     private static final int JOURNAL_CHUNKS = 64;
     private static final int FIRST_WORKER = 1;
+    private static final int OWN_FEE_BASIS_POINTS = 350;
 
     /**
      * The number of shares between updates of the journal's retention point, which a real pool updates with every new
@@ -47,10 +52,23 @@ public final class SampleLedger implements AutoCloseable {
      * @param terms the payout scheme and its parameters, as in the {@code payout} setting
      */
     public SampleLedger(int miners, int bits, String terms) {
+        this(miners, bits, terms, false);
+    }
+
+    /** @param isRegistered whether each miner is a customer account with its own fee and a payout address */
+    SampleLedger(int miners, int bits, String terms, boolean isRegistered) {
         this.bits = bits;
         shares = new ShareRecord[miners];
+        append(new BootRecord()
+                .encode(bytes(), 1, 1, Network.BITCOIN_REGTEST.genesis(), "benchmark")
+                .withNewestRules());
         for (int i = 0; i < miners; i++) {
-            append(new WorkerRecord().encode(bytes(), 1, FIRST_WORKER + i, "account" + i + ".rig", "account" + i));
+            String name = "account" + i;
+            if (isRegistered) {
+                Account account = SampleAccounts.account(name, SampleAccounts.address(i));
+                append(SampleAccounts.record(account.withFee(OWN_FEE_BASIS_POINTS)));
+            }
+            append(WorkerRecord.of(1, FIRST_WORKER + i, name + ".rig", name, isRegistered));
             shares[i] = share(FIRST_WORKER + i, 0, Hash256.ZERO);
         }
         PayoutTerms parsed = PayoutTerms.parse(terms);

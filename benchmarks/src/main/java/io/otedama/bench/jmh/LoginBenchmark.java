@@ -3,14 +3,10 @@ package io.otedama.bench.jmh;
 import io.otedama.account.Account;
 import io.otedama.account.AccountDirectory;
 import io.otedama.account.Logins;
-import io.otedama.account.Payout;
-import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
-import io.otedama.chain.Address;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.host.NameAuthenticator;
-import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
 import io.otedama.security.MergedAuthenticator;
 import io.otedama.session.MinerConnection;
@@ -20,7 +16,6 @@ import io.otedama.session.StaticVardiff;
 import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
 import io.otedama.share.ShareVerdict;
-import io.otedama.spi.AccountRecord;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.PoolClock;
@@ -42,7 +37,6 @@ import org.openjdk.jmh.annotations.TearDown;
  */
 public class LoginBenchmark extends ShortRuns {
     private static final Network CHAIN = Network.BITCOIN_REGTEST;
-    private static final byte[] P2WPKH_PREFIX = {0, 20};
     private static final MinerConnection CONNECTION = new NoConnection();
 
     @Param({"1000", "100000"})
@@ -68,10 +62,9 @@ public class LoginBenchmark extends ShortRuns {
     }
 
     private void register(int number) {
-        byte[] script = ByteArrays.concat(P2WPKH_PREFIX, SampleWork.bytes(number, 20));
-        String address = Address.ofScript(script, CHAIN).orElseThrow().canonical();
-        Account account = Account.named("customer" + number).withVersion(1).withPayout("BTC", Payout.to(address));
-        apply(AccountRecord.of(1, new RegisteredAccount(account, false, Map.of(), "")));
+        String address = SampleAccounts.address(number);
+        Account account = SampleAccounts.account("customer" + number, address);
+        apply(SampleAccounts.record(account));
         names.add(account.name() + ".rig");
         addresses.add(address + ".rig");
     }

@@ -1,17 +1,13 @@
 package io.otedama.bench.jmh;
 
 import io.otedama.account.Account;
-import io.otedama.account.Payout;
-import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.bench.run.ScratchDirectory;
-import io.otedama.chain.Base58;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.error.ErrorHandler;
 import io.otedama.host.LoggedErrors;
-import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payment.PaymentPolicy;
@@ -21,7 +17,6 @@ import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.share.DuplicateFilter;
-import io.otedama.spi.AccountRecord;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.CorrectionRecord;
@@ -35,7 +30,6 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -109,12 +103,12 @@ public class PayoutRunBenchmark {
     }
 
     private CompletableFuture<Long> addMiner(int number, boolean hasName) {
-        String address = Base58.encodeChecked(ByteArrays.concat(new byte[] {0x6f}, SampleWork.bytes(number, 20)));
+        String address = SampleAccounts.address(number);
         if (!hasName) {
             return credit(address);
         }
-        Account account = Account.named("customer" + number).withVersion(1).withPayout("BTC", Payout.to(address));
-        var unused = pipeline.publish(AccountRecord.of(1, new RegisteredAccount(account, false, Map.of(), "")));
+        Account account = SampleAccounts.account("customer" + number, address);
+        var unused = pipeline.publish(SampleAccounts.record(account));
         return credit(account.name());
     }
 
