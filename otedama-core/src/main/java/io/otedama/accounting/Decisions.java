@@ -106,8 +106,10 @@ final class Decisions {
         ledger.post(from, Bucket.PAYABLE, -amount);
         int to = accounts.acquire(correction.to());
         ledger.post(to, Bucket.PAYABLE, amount);
-        if (!correction.isAdditional() && !correction.isReturn()) {
-            long offset = overpayments.onCorrection(to, amount);
+        if (correction.isAdditional()) {
+            overpayments.lateOffsets().onAdditional(correction.to(), amount);
+        } else if (!correction.isReturn()) {
+            long offset = overpayments.onCorrection(correction.to(), amount, transfers.customers());
             if (transfers.isNamed(to)) {
                 repeatedTransfers.onCredit(to, amount - offset);
             }
@@ -134,11 +136,14 @@ final class Decisions {
      */
     void apply(WithdrawalRecord withdrawal) {
         int account = accounts.find(withdrawal.account());
-        if (account < 0 || account >= AccountTable.CHAIN) {
+        if (account < 0 || account >= AccountTable.CHAIN || references.find(withdrawal.reference()) != null) {
             reject(withdrawal);
             return;
         }
         ledger.move(account, Bucket.PAYABLE, Bucket.PAID, withdrawal.amount());
+        references.add(
+                withdrawal.reference(),
+                CorrectionReferences.Use.ofWithdrawal(account, withdrawal.amount(), withdrawal.sequence()));
         schemes.publishTerms();
     }
 

@@ -54,10 +54,9 @@ final class Overpayment {
         return outstanding;
     }
 
-    void onRecovered(int account, long amount, boolean isOwnExcess) {
-        if (isOwnExcess) {
-            excess.computeIfPresent(account, (payee, left) -> left == amount ? null : left - amount);
-        }
+    /** @param payee the account whose excess this reduces, if it has one */
+    void onRecovered(int account, long amount, int payee) {
+        excess.computeIfPresent(payee, (key, left) -> left == amount ? null : left - amount);
         recovered.merge(account, amount, Math::addExact);
         outstanding = Math.max(0, outstanding - amount);
     }

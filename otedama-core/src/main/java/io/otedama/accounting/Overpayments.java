@@ -1,5 +1,8 @@
 package io.otedama.accounting;
 
+import io.otedama.account.AddressChange;
+import io.otedama.account.Payout;
+import io.otedama.account.RegisteredAccount;
 import io.otedama.internal.Apportionment;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
@@ -15,9 +18,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>the reward of a block that is older than the payment.
  * </ul>
  *
+ * <p>A booking may have attributed an excess to a named account or to its payout address, whichever of them the credit
+ * was for. A correction for either is therefore offset against its own excess first, and then against the other's.
+ *
  * <p>If the backup lacks some of the work that an upstream payment was for, that payment is now divided among other
  * miners than before. The excess that the payees' own shares do not cover is then offset against everybody's shares, so
  * that the pool never pays out more than it received.
@@ -41,12 +50,20 @@ public final class Overpayments {
     /** More than a year of hourly payments; the oldest are dropped. */
     static final int MAX_PAYMENTS = 10_000;
 
-    /** An amount to take from an account's new credit. */
-    private record Offset(Overpayment overpayment, int account, long amount, boolean isOwnExcess) {}
+    private static final int NO_PAYEE = -1;
+
+    /**
+     * An amount to take from an account's new credit.
+     *
+     * @param payee the account whose excess it covers, or {@link #NO_PAYEE}
+     */
+    private record Offset(Overpayment overpayment, int account, long amount, int payee) {}
 
     private final AccountTable accounts;
     private final Ledger ledger;
     private final Map<Long, Overpayment> byPayment = RecentMap.byAge(MAX_PAYMENTS);
+
+    private final LateOffsets lateOffsets = new LateOffsets();
 
     /** An overpayment that is journaled while its payment is not yet. */
     private @Nullable Overpayment announced;
@@ -89,23 +106,59 @@ public final class Overpayments {
     }
 
     /** Returns how much of a correction in favour of this account would be offset. Changes nothing. */
-    public long alreadyPaid(int account, long amount) {
-        return ofCorrection(account, amount).stream().mapToLong(Offset::amount).sum();
+    public long alreadyPaid(String name, long amount, Customers customers) {
+        return sum(ofCorrection(name, amount, customers));
     }
 
-    /** Offsets a credit that may repeat a lost one, and returns the amount that was offset. */
-    long onCorrection(int account, long amount) {
-        List<Offset> offsets = ofCorrection(account, amount);
-        apply(offsets);
-        return offsets.stream().mapToLong(Offset::amount).sum();
+    /** Offsets a correction that may repeat a lost one, and returns the amount that was offset. */
+    long onCorrection(String name, long amount, Customers customers) {
+        return apply(ofCorrection(name, amount, customers));
+    }
+
+    /** Offsets transferred money that may repeat a lost credit, and returns the amount that was offset. */
+    long onTransfer(int address, long amount) {
+        return apply(ofCredit(address, amount).offsets);
+    }
+
+    public LateOffsets lateOffsets() {
+        return lateOffsets;
     }
 
     boolean isEmpty() {
         return byPayment.isEmpty();
     }
 
-    private List<Offset> ofCorrection(int account, long amount) {
-        return new Plan(Map.of(account, amount)).offsetOwnExcess(any -> true, false).offsets;
+    private Plan ofCredit(int account, long amount) {
+        return new Plan(Map.of(account, amount)).offsetOwnExcess(any -> true, false);
+    }
+
+    private List<Offset> ofCorrection(String name, long amount, Customers customers) {
+        int account = accounts.find(name);
+        // An address that the ledger does not know is in no payment.
+        return account < 0
+                ? List.of()
+                : ofCredit(account, amount).offsetExcessOf(linkedTo(name, customers), account).offsets;
+    }
+
+    /** Selects the payout addresses of a named account, or the named accounts that pay to an address. */
+    private static Predicate<String> linkedTo(String name, Customers customers) {
+        return customers.isRegisteredName(name)
+                ? payoutAddresses(name, customers)::contains
+                : payee -> payoutAddresses(payee, customers).contains(name);
+    }
+
+    /** Returns the current and the last replaced addresses of every coin. A ledger knows only those of its own. */
+    private static Set<String> payoutAddresses(String name, Customers customers) {
+        RegisteredAccount account = customers.find(name);
+        if (account == null) {
+            return Set.of();
+        }
+        return Stream.concat(
+                        account.settings().payouts().values().stream().map(Payout::payTo),
+                        account.addressChanges().values().stream().map(AddressChange::previous))
+                .flatMap(List::stream)
+                .map(Payout.Part::address)
+                .collect(Collectors.toSet());
     }
 
     /** Runs the postings of a block's reward, and offsets those that a recorded payment may have paid. */
@@ -155,11 +208,16 @@ public final class Overpayments {
                 .toList();
     }
 
-    private void apply(List<Offset> offsets) {
+    private long apply(List<Offset> offsets) {
         for (Offset offset : offsets) {
-            offset.overpayment.onRecovered(offset.account, offset.amount, offset.isOwnExcess);
+            offset.overpayment.onRecovered(offset.account, offset.amount, offset.payee);
             post(offset.account, offset.amount);
         }
+        return sum(offsets);
+    }
+
+    private static long sum(List<Offset> offsets) {
+        return offsets.stream().mapToLong(Offset::amount).sum();
     }
 
     private void post(int account, long amount) {
@@ -201,7 +259,20 @@ public final class Overpayments {
                 overpayment.excess().forEach((account, excess) -> {
                     long credit = credits.getOrDefault(ledger.owner(account), 0L);
                     long limit = isCapped ? Math.min(excess, uncovered(overpayment)) : excess;
-                    add(new Offset(overpayment, account, Math.min(limit, credit), true));
+                    add(new Offset(overpayment, account, Math.min(limit, credit), account));
+                });
+            }
+            return this;
+        }
+
+        /** Offsets what is left of one account's credit against the excess of other payees. */
+        Plan offsetExcessOf(Predicate<String> payees, int account) {
+            for (Overpayment overpayment : byPayment.values()) {
+                overpayment.excess().forEach((payee, excess) -> {
+                    long credit = credits.getOrDefault(ledger.owner(account), 0L);
+                    if (credit > 0 && payees.test(accounts.name(payee))) {
+                        add(new Offset(overpayment, account, Math.min(excess, credit), payee));
+                    }
                 });
             }
             return this;
@@ -216,7 +287,7 @@ public final class Overpayments {
                 if (amount > 0) {
                     long[] parts = Apportionment.divide(amount, weights);
                     for (int i = 0; i < parts.length; i++) {
-                        add(new Offset(overpayment, payees.get(i), parts[i], false));
+                        add(new Offset(overpayment, payees.get(i), parts[i], NO_PAYEE));
                     }
                 }
             }

@@ -12,7 +12,8 @@ import java.util.TreeMap;
  * Keeps a named account from being paid twice if a payment to it was booked without being charged to it, as when the
  * backup is older than the account. The {@linkplain Overpayments excess} is then the address's, so a credit that may be a
  * repeat is offset when a transfer takes it there. Such credits are corrections, and a balance that the account adopted.
- * Not thread-safe.
+ * A correction is offset at once if the account lists the address by then, so what happens here is {@linkplain LateOffsets
+ * reported separately}. Not thread-safe.
  */
 final class RepeatedTransfers {
     private final AccountTable accounts;
@@ -46,17 +47,22 @@ final class RepeatedTransfers {
         long left = credits;
         for (Map.Entry<String, Long> part : transfer.amounts().entrySet()) {
             int address = ledger.owner(accounts.find(part.getKey()));
-            long offset = overpayments.onCorrection(address, Math.min(left, part.getValue()));
+            long offset = overpayments.onTransfer(address, Math.min(left, part.getValue()));
             unpaid.remove(address, source, offset);
             left -= offset;
+        }
+        if (left < credits) {
+            overpayments.lateOffsets().add(transfer.account(), credits - left, transfer.epochMillis());
         }
     }
 
     void write(StateWriter out) {
         out.putAll(repeatable, (account, amount) -> out.putInt(account).putLong(amount));
+        overpayments.lateOffsets().write(out);
     }
 
     void read(StateReader in) {
         repeatable.putAll(in.getMap(in::getInt, in::getLong));
+        overpayments.lateOffsets().read(in);
     }
 }

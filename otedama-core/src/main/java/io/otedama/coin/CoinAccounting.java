@@ -404,6 +404,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
                 coin.labelled(Optional.ofNullable(unpaidBalances.namedHealth()).orElse(unpayable)));
         health.accept(() -> coin.labelled(endedScheme));
         health.accept(() -> coin.labelled(unpaidBalances.health()));
+        health.accept(() -> coin.labelled(unpaidBalances.offsetHealth()));
 
         health.accept(() -> coin.labelled(payouts == null ? untrackedPayments.get() : payouts.health()));
     }

@@ -17,8 +17,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Monitors the mature balances that no wallet will pay: those of a coin without a wallet, those of
- * {@linkplain NamedBalances unregistered names}, and those of {@linkplain SuspendedTransfers suspended transfers}. It polls the ledger on its own thread, because a health check must not wait
- * for the pipeline. Thread-safe.
+ * {@linkplain NamedBalances unregistered names}, those of {@linkplain SuspendedTransfers suspended
+ * transfers}, and {@linkplain OffsetCredits offset credits}. It polls the ledger on its own thread, because a health check
+ * must not wait for the pipeline. Thread-safe.
  */
 final class UnpaidBalances implements AutoCloseable {
     private static final String COMPONENT = "unpaid balances";
@@ -29,6 +30,7 @@ final class UnpaidBalances implements AutoCloseable {
     private final BooksGate gate;
     private final PoolClock clock;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-balances");
+    private final OffsetCredits offsetCredits;
     private volatile boolean canGrow;
     private volatile @Nullable ComponentHealth health;
     private volatile @Nullable ComponentHealth namedHealth;
@@ -38,6 +40,7 @@ final class UnpaidBalances implements AutoCloseable {
         this.clock = clock;
         this.coin = coin;
         this.gate = gate;
+        this.offsetCredits = new OffsetCredits(coin.chain());
     }
 
     /** Reads the initial balances, before the pipeline owns the ledger. */
@@ -68,6 +71,9 @@ final class UnpaidBalances implements AutoCloseable {
         if (coin.wallet() != null && gate.ask(SuspendedTransfers::isSuspended)) { // Only a start suspends them.
             pollSuspended();
             var unused = scheduler.scheduleWithFixedDelay(this::pollSuspended, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+        }
+        if (coin.wallet() != null) {
+            var unused = scheduler.scheduleWithFixedDelay(this::pollOffsets, 0, POLL_MS, TimeUnit.MILLISECONDS);
         }
         if (coin.terms() != null && !coin.hasAddresses()) {
             pollNamed();
@@ -116,6 +122,16 @@ final class UnpaidBalances implements AutoCloseable {
         }
     }
 
+    private void pollOffsets() {
+        try {
+            long now = clock.epochMillis();
+            offsetCredits.update(gate.ask(
+                    accounting -> accounting.overpayments().lateOffsets().at(now)));
+        } catch (RuntimeException e) {
+            LOG.debug("Cannot read the offset credits: {}", e.toString());
+        }
+    }
+
     private void update(long payable) {
         ComponentHealth latest = assess(payable);
         if (health == null && latest != null && !coin.manualPayments()) {
@@ -160,6 +176,12 @@ final class UnpaidBalances implements AutoCloseable {
         return named == null || (suspended != null && suspended.status() != ComponentHealth.Status.UP)
                 ? suspended
                 : named;
+    }
+
+    /** Returns {@link OffsetCredits#health}. */
+    @Nullable
+    ComponentHealth offsetHealth() {
+        return offsetCredits.health();
     }
 
     @Override

@@ -28,7 +28,6 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
             return plan;
         }
         CorrectionRecord record = record(plan, ledger);
-        long offsetLater = record.isAdditional() || record.isReturn() ? 0 : maxOffsetAtTransfer(plan, ledger);
         String reference = correction.reference();
         long sequence = ledger.write(reference == null ? record : record.withReference(reference));
         if (plan.alreadyPaid() > 0) {
@@ -38,21 +37,7 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
                     CoinUnit.of(ledger.chain()).format(plan.alreadyPaid()),
                     plan.to().account());
         }
-        if (offsetLater > 0) {
-            LOG.warn(
-                    "Up to {} of the correction in favour of {} will go to pool:fee with its next payout, because"
-                            + " payments booked after a restore had overpaid its payout addresses. If it is owed on"
-                            + " top of them, repeat the amount that the addresses' statements then show as additional",
-                    CoinUnit.of(ledger.chain()).format(offsetLater),
-                    plan.to().account());
-        }
         return new CorrectionReport(plan.from(), plan.to(), plan.amount(), sequence, plan.alreadyPaid());
-    }
-
-    private static long maxOffsetAtTransfer(CorrectionReport plan, CoinLedger ledger) {
-        return ledger.gate()
-                .ask(accounting -> new CorrectionRules(accounting, ledger.chain())
-                        .maxOffsetAtTransfer(plan.to().account(), plan.amount() - plan.alreadyPaid()));
     }
 
     private CorrectionRecord record(CorrectionReport plan, CoinLedger ledger) {

@@ -3,7 +3,6 @@ package io.otedama.operator;
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
 import io.otedama.CorrectionReport.Side;
-import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CorrectionReferences;
@@ -60,9 +59,9 @@ final class CorrectionRules {
         long owed = owed(from) - earned;
         long amount = correction.amount() == null ? owed : correction.amount();
         int to = accounting.accounts().find(target);
-        long alreadyPaid = to < 0 || correction.additional()
+        long alreadyPaid = correction.additional()
                 ? 0
-                : accounting.overpayments().alreadyPaid(to, amount);
+                : accounting.overpayments().alreadyPaid(target, amount, accounting.customers());
         long returned = from == AccountTable.POOL ? alreadyPaid : 0;
         if (amount - returned > Math.max(0, owed) || amount <= 0) {
             throw new PoolException(correction.from() + " has " + Math.max(0, owed) + " base units that can be moved"
@@ -89,11 +88,7 @@ final class CorrectionRules {
                 && isAccount(target, earlier.to())
                 && (correction.amount() == null || correction.amount() == earlier.amount());
         if (!isSame) {
-            throw new ConfigurationException(
-                    "reference",
-                    "was already used to move " + earlier.amount() + " base units from " + from.account() + " to "
-                            + to.account(),
-                    "Give each correction a reference of its own");
+            throw earlier.conflict(accounting.accounts());
         }
         return new CorrectionReport(from, to, earlier.amount(), earlier.sequence(), 0, true);
     }
@@ -110,24 +105,6 @@ final class CorrectionRules {
     /** Returns whether a correction between these accounts can only be the return of a transfer. */
     boolean isReturn(String from, String to) {
         return accounting.customers().isRegisteredName(to) && canonical(from) != null;
-    }
-
-    /**
-     * Returns the most that the next transfer offsets of a credit to this account, because booked payments have overpaid
-     * its payout addresses. It is 0 unless the account is named.
-     */
-    long maxOffsetAtTransfer(String name, long credit) {
-        RegisteredAccount customer = accounting.customers().find(name);
-        if (customer == null) {
-            return 0;
-        }
-        long left = credit;
-        for (Payout.Part part :
-                customer.settings().payout(chain.rules().ticker()).payTo()) {
-            int address = accounting.accounts().find(part.address());
-            left -= address < 0 ? 0 : accounting.overpayments().alreadyPaid(address, left);
-        }
-        return credit - left;
     }
 
     private CorrectionReport checkReturn(Correction correction, int address) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -85,20 +86,37 @@ final class Booking {
     }
 
     /**
+     * Returns the named accounts whose balances do not cover what an address that they list received beyond its own. Call
+     * this before {@link #debit}.
+     */
+    Set<Integer> underfundedAccounts() {
+        Set<Integer> accounts = new HashSet<>();
+        for (Excess beyond : beyondBalance(miners.paid(send.outputs())).values()) {
+            List<Integer> listing = miners.listing(beyond.output());
+            if (beyond.amount() > sum(owed, listing)) {
+                accounts.addAll(listing);
+            }
+        }
+        return accounts;
+    }
+
+    /**
      * Returns the outputs of the payment. Call this once.
      *
      * @param mayBeLost whether a restore may have removed the transaction from the journal
+     * @param hasEarned whether the account of an address has mined or been credited, apart from transfers
      * @throws PoolException if a charge is missing or wrong
      */
-    List<Output> debit(Charges charges, boolean mayBeLost) {
+    List<Output> debit(Charges charges, boolean mayBeLost, IntPredicate hasEarned) {
         Map<List<Integer>, Long> paid = miners.paid(send.outputs());
         Map<List<Integer>, Excess> beyondBalance = beyondBalance(paid);
-        charges.requireComplete(send, beyondBalance.values(), miners, mayBeLost);
+        ListedAccounts listed = new ListedAccounts(beyondBalance.values(), miners, owed, hasEarned);
+        charges.requireComplete(send, beyondBalance.values(), miners, listed, mayBeLost);
         List<Output> outputs = new ArrayList<>();
         paid.forEach((spellings, sent) -> {
             Excess beyond = beyondBalance.get(spellings);
             Map<Integer, Long> uncovered =
-                    beyond == null ? Map.of() : charge(spellings.get(0), charges.divide(beyond, miners));
+                    beyond == null ? Map.of() : charge(spellings.get(0), charges.divide(beyond, miners, listed));
             long fee = feeShares.getOrDefault(spellings, 0L);
             List<Output> debits = debit(spellings, sent, fee, owed);
             outputs.addAll(debits);

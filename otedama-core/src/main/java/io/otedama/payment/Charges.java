@@ -8,6 +8,7 @@ import io.otedama.spi.WalletSend;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,17 +16,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which named accounts a booking charges for what an address received beyond its own balance: those that the
- * operator names, or else the only one that lists the address. Immutable.
+ * operator names, or else the only one that lists the address. After a restore the address, or an account that has moved
+ * to it, may have earned the money instead, so the operator is asked unless the amount matches that account's balance.
+ * Immutable.
  */
 final class Charges {
     private static final int MAX_LISTED = 20;
 
     private final CoinUnit unit;
     private final Map<String, List<Charge>> byAddress = new HashMap<>();
-    private final boolean coversOthers;
+    private final Set<String> groups;
 
     /**
      * What one address received beyond its own balance.
@@ -35,15 +39,40 @@ final class Charges {
      */
     record Excess(PaymentOutput output, long amount, boolean isOnlyFee) {}
 
+    /** Why an excess needs the operator's decision, and the group of addresses for which one charge can give it. */
+    private enum Doubt {
+        SHARED("", ""),
+        UNLISTED(
+                Charge.OTHERS,
+                " `--charge others=pool:fee` says so for all remaining addresses that no account lists."),
+        MINING(
+                Charge.MINING,
+                " If the remaining addresses with earnings of their own received only the money of the accounts that"
+                        + " list them, add `--charge mining=payTo`."),
+        LISTED(
+                Charge.LISTED,
+                " If the remaining addresses without earnings of their own received only the money of the accounts"
+                        + " that list them, add `--charge listed=payTo`.");
+
+        private final String group;
+        private final String advice;
+
+        Doubt(String group, String advice) {
+            this.group = group;
+            this.advice = advice;
+        }
+    }
+
     /**
      * @param sends the transactions that the command books
      * @throws PoolException if a charge fits neither them nor the ledger
      */
     Charges(List<Charge> charges, List<WalletSend> sends, PaymentLedger ledger) {
         this.unit = CoinUnit.of(ledger.network());
-        this.coversOthers = charges.stream().anyMatch(charge -> charge.address().equals(Charge.OTHERS));
+        this.groups =
+                charges.stream().filter(Charge::isForGroup).map(Charge::address).collect(Collectors.toSet());
         charges.stream()
-                .filter(charge -> !charge.address().equals(Charge.OTHERS))
+                .filter(charge -> !charge.isForGroup())
                 .forEach(charge -> byAddress
                         .computeIfAbsent(
                                 WorkerNames.canonical(charge.address(), ledger.network()), address -> new ArrayList<>())
@@ -76,8 +105,12 @@ final class Charges {
 
     private static void require(boolean condition, String problem) {
         if (!condition) {
-            throw new PoolException("nothing more was booked: " + problem);
+            throw rejection(problem);
         }
+    }
+
+    private static PoolException rejection(String problem) {
+        return new PoolException("nothing more was booked: " + problem);
     }
 
     /** Returns whether a named account may be charged for this output. */
@@ -89,32 +122,63 @@ final class Charges {
     /**
      * Throws unless each excess can be attributed.
      *
-     * @param mayBeLost whether the ledger may also have lost the change that made an address a payout address
+     * @param mayBeLost whether the ledger may also have lost earnings and changes of payout addresses
      */
-    void requireComplete(WalletSend send, Collection<Excess> excesses, MinerScripts miners, boolean mayBeLost) {
-        boolean doubtsUnlisted = mayBeLost && !coversOthers && !miners.named().isEmpty();
-        List<String> open = excesses.stream()
-                .filter(excess -> !excess.isOnlyFee && !byAddress.containsKey(miners.address(excess.output)))
-                .filter(excess -> miners.listing(excess.output).size() > 1
-                        || (doubtsUnlisted && miners.listing(excess.output).isEmpty()))
-                .map(excess -> describe(excess, miners))
-                .toList();
-        require(
-                open.isEmpty(),
-                "in transaction " + send.txid() + ", "
-                        + String.join("; ", open.subList(0, Math.min(open.size(), MAX_LISTED)))
-                        + (open.size() > MAX_LISTED ? "; and so on for " + (open.size() - MAX_LISTED) + " more" : "")
-                        + ". Say whose money that was with `--charge ADDRESS=NAME[:AMOUNT]`. Use the name "
-                        + Charge.POOL
-                        + " if the address earned it itself, and `--charge " + Charge.OTHERS + "=" + Charge.POOL
-                        + "` for all addresses that no account lists");
+    void requireComplete(
+            WalletSend send,
+            Collection<Excess> excesses,
+            MinerScripts miners,
+            ListedAccounts listed,
+            boolean mayBeLost) {
+        Map<Doubt, List<Excess>> open = new EnumMap<>(Doubt.class);
+        for (Excess excess : excesses) {
+            Doubt doubt = doubt(excess, miners, listed, mayBeLost);
+            if (doubt != null && !groups.contains(doubt.group)) {
+                open.computeIfAbsent(doubt, key -> new ArrayList<>()).add(excess);
+            }
+        }
+        if (open.isEmpty()) {
+            return;
+        }
+        List<String> cases = new ArrayList<>();
+        open.forEach((doubt, all) -> {
+            all.stream().limit(MAX_LISTED).forEach(excess -> cases.add(describe(excess, miners, listed)));
+            if (all.size() > MAX_LISTED) {
+                cases.add("and so on for " + (all.size() - MAX_LISTED) + " more");
+            }
+        });
+        throw rejection("in transaction " + send.txid() + ", " + String.join("; ", cases) + ". "
+                + (mayBeLost ? "First repeat the changes of payout addresses that the backup lacks. Then say" : "Say")
+                + " whose money that was with `--charge ADDRESS=NAME[:AMOUNT]`. Use the name " + Charge.POOL
+                + " for what an address earned itself, by mining or from a correction."
+                + open.keySet().stream().map(doubt -> doubt.advice).collect(Collectors.joining()));
     }
 
-    private String describe(Excess excess, MinerScripts miners) {
+    /** Returns why only the operator can attribute an excess, or null if it needs no further charge. */
+    private @Nullable Doubt doubt(Excess excess, MinerScripts miners, ListedAccounts listed, boolean mayBeLost) {
+        if (excess.isOnlyFee || byAddress.containsKey(miners.address(excess.output))) {
+            return null;
+        }
+        int listings = miners.listing(excess.output).size();
+        if (listings == 0) {
+            return mayBeLost && !miners.named().isEmpty() ? Doubt.UNLISTED : null;
+        }
+        if (listings == 1 && (!mayBeLost || listed.matchesBalance(excess))) {
+            return null;
+        }
+        if (listed.divide(excess).isEmpty()) {
+            return Doubt.SHARED;
+        }
+        return listed.hasOwnEarnings(excess) ? Doubt.MINING : Doubt.LISTED;
+    }
+
+    private String describe(Excess excess, MinerScripts miners, ListedAccounts listed) {
         List<Integer> listing = miners.listing(excess.output);
         String names = listing.stream().limit(MAX_LISTED).map(miners::name).collect(Collectors.joining(", "));
-        return miners.address(excess.output) + " received " + unit.format(excess.amount)
-                + " more than its balance and is listed by " + (listing.isEmpty() ? "no account" : names)
+        return miners.address(excess.output) + " received " + unit.format(excess.amount) + " more than its balance"
+                + (!listing.isEmpty() && listed.hasOwnEarnings(excess) ? ", has earnings of its own" : "")
+                + " and is listed by " + (listing.isEmpty() ? "no account" : names)
+                + (listing.size() == 1 ? ", which is owed " + unit.format(listed.owed(listing.get(0))) : "")
                 + (listing.size() > MAX_LISTED ? ", …" : "");
     }
 
@@ -124,12 +188,11 @@ final class Charges {
      * @return base units by named account
      * @throws PoolException if the operator's amounts do not add up to the excess
      */
-    Map<Integer, Long> divide(Excess excess, MinerScripts miners) {
+    Map<Integer, Long> divide(Excess excess, MinerScripts miners, ListedAccounts listed) {
         String address = miners.address(excess.output);
         List<Charge> charges = byAddress.get(address);
         if (charges == null) {
-            List<Integer> listing = miners.listing(excess.output);
-            return listing.size() == 1 ? Map.of(listing.get(0), excess.amount) : Map.of();
+            return listed.divide(excess);
         }
         BigInteger stated = charges.stream()
                 .map(charge -> BigInteger.valueOf(Objects.requireNonNullElse(charge.amount(), 0L)))

@@ -21,12 +21,16 @@ import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
+import io.otedama.spi.WorkerRecord;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -58,6 +62,11 @@ final class LaterEarnings implements AutoCloseable {
     private final JobRecord job = new JobRecord();
     private final BlockRecord block = new BlockRecord();
     private final CorrectionRecord correction = new CorrectionRecord();
+
+    /** The accounts that were credited other than by a transfer or a payment, and those under which miners logged in. */
+    private final BitSet credited = new BitSet();
+
+    private final Set<String> logins = new HashSet<>();
 
     // The postings of the record being applied.
     private final Map<Integer, Long> payable = new HashMap<>();
@@ -115,6 +124,13 @@ final class LaterEarnings implements AutoCloseable {
         return byOwner;
     }
 
+    /** Returns whether an account has mined or been credited, apart from transfers, in the records read so far. */
+    boolean hasEarned(int account) {
+        return credited.get(account)
+                || (account < replay.accounts().size()
+                        && logins.contains(replay.accounts().name(account)));
+    }
+
     /** Returns the charges that an interrupted booking of this transaction has journaled. */
     List<Transfer> charges(WalletSend send) {
         return List.copyOf(tally(send).charges);
@@ -161,12 +177,26 @@ final class LaterEarnings implements AutoCloseable {
         if (record.type() == RecordType.TRANSFER && !replay.isRefused(position)) {
             noteCharge((TransferRecord) new TransferRecord().wrap(record));
         }
+        noteEarners(record);
         if (!payable.isEmpty()) {
             attributePostings(record);
         }
         payable.clear();
         immature.clear();
         paysFromReserve = false;
+    }
+
+    private void noteEarners(RecordView record) {
+        switch (record.type()) {
+            case WORKER -> logins.add(((WorkerRecord) new WorkerRecord().wrap(record)).account());
+            case TRANSFER, PAYMENT_INTENT, PAYMENT_STATUS -> {}
+            default ->
+                payable.forEach((account, units) -> {
+                    if (units > 0) {
+                        credited.set(account);
+                    }
+                });
+        }
     }
 
     private void noteCharge(TransferRecord transfer) {

@@ -32,6 +32,7 @@ final class MinerScripts {
     private final Map<ByteBuffer, List<Integer>> byScript = new HashMap<>();
 
     private final Map<String, List<Integer>> byPayoutAddress = new HashMap<>();
+    private final Map<Integer, Payout> payouts = new HashMap<>();
     private final Map<String, Integer> named = new HashMap<>();
 
     /** @param names the miners' account names by number, in order */
@@ -44,6 +45,7 @@ final class MinerScripts {
                 addAddress(account, PaymentPlanner.script(name, network));
             } else {
                 named.put(name, account);
+                payouts.put(account, customer.settings().payout(network.rules().ticker()));
                 payoutAddresses(customer, network.rules().ticker())
                         .forEach(address -> byPayoutAddress
                                 .computeIfAbsent(address, key -> new ArrayList<>())
@@ -77,6 +79,15 @@ final class MinerScripts {
     /** Returns the named accounts that have the output's address among their {@link #payoutAddresses}. */
     List<Integer> listing(PaymentOutput output) {
         return named.isEmpty() ? List.of() : byPayoutAddress.getOrDefault(address(output), List.of());
+    }
+
+    /** Returns the part of a named account's payouts that goes to the output's address now; 0 if none does. */
+    int basisPoints(int account, PaymentOutput output) {
+        String address = address(output);
+        return payouts.getOrDefault(account, Payout.NONE).payTo().stream()
+                .filter(part -> part.address().equals(address))
+                .mapToInt(Payout.Part::basisPoints)
+                .sum();
     }
 
     /** Returns the accounts whose balances an output may pay: those of its address, then those that list it. */

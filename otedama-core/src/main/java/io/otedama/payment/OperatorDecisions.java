@@ -257,10 +257,10 @@ final class OperatorDecisions {
         if (!sends.isPartlyRecorded(send)) { // Otherwise it was made manually, and the fee policy does not apply.
             booking.shareFee(transaction.fee(), context.policy().feePayer());
         }
-        List<Output> outputs = booking.debit(charges, mayBeLost);
-        if (!booking.overpaid().isEmpty()) {
-            requireOlderEarningsCredited(send, booking.overpaid(), laterEarnings);
-        }
+        // Otherwise the operator would be asked about amounts that are still changing.
+        requireOlderEarningsCredited(send, booking.underfundedAccounts(), laterEarnings);
+        List<Output> outputs = booking.debit(charges, mayBeLost, laterEarnings::hasEarned);
+        requireOlderEarningsCredited(send, booking.overpaid(), laterEarnings);
         new TransferWriter(ledger).charge(booking.transfers(ledger.query(Accounting::customers)), send);
         if (mayBeLost) {
             overpayments.record(send, laterEarnings.timing(send), booking.excess());
@@ -288,6 +288,9 @@ final class OperatorDecisions {
     }
 
     private void requireOlderEarningsCredited(WalletSend send, Set<Integer> accounts, LaterEarnings laterEarnings) {
+        if (accounts.isEmpty()) {
+            return;
+        }
         if (ledger.mayOweMore(accounts, laterEarnings.timing(send).newestPaidBlock())) {
             throw new PoolException("transaction " + send.txid()
                     + " may have paid for blocks that are not mature in this ledger yet. Run the pool until they"

@@ -4,104 +4,216 @@ import static io.otedama.payment.NamedAccounts.address;
 import static io.otedama.payment.NamedAccounts.split;
 import static io.otedama.payment.NamedAccounts.to;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.otedama.Correction;
+import io.otedama.account.Account;
 import io.otedama.operator.CorrectionAction;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
-/** The remedies for restores after which a wallet transaction does not show whose money it paid. */
+/** After a restore the pool asks whose money a wallet transaction paid, and reports every credit that it offsets. */
 @Timeout(60)
 class AmbiguousBookingsTest {
+    private static final Charge LISTED = new Charge(Charge.LISTED, Charge.PAY_TO);
+
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
     private final NamedAccounts accounts = new NamedAccounts(rig);
-    private final Logger logger = (Logger) LoggerFactory.getLogger(CorrectionAction.class);
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
     private long backup;
 
     @BeforeEach
     void start() throws Exception {
-        log.start();
-        logger.addAppender(log);
         rig.wallet.reportsHeights = true;
         rig.bootWithNewestRules();
     }
 
     @AfterEach
     void close() {
-        logger.detachAppender(log);
         try (rig) {
             accounts.assertReplays();
         }
     }
 
-    @Test
-    void aChargeKeepsWhatAPayoutAddressEarnedItselfApartFromTheName() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whatAPayoutAddressEarnedItselfIsNotChargedToTheName(boolean nameWasPaidToo) throws Exception {
         accounts.payTo("alice", to(1));
         rig.credit("alice", 50_000);
         backUp();
+        accounts.hold("alice", !nameWasPaidToo);
         rig.credit(1, 20_000);
         accounts.pay();
+        restore();
 
-        restoreAndBook(new Charge(address(1), Charge.POOL, 20_000L), new Charge(address(1), "alice"));
+        assertThatThrownBy(this::book)
+                .hasMessageContaining(address(1) + " received " + (nameWasPaidToo ? "0.00070000" : "0.00020000"))
+                .hasMessageContaining("alice, which is owed 0.00050000");
+        assertThat(accounts.payable("alice")).isEqualTo(50_000);
+        book(new Charge(address(1), Charge.POOL, 20_000L), new Charge(address(1), "alice"));
+        assertThat(accounts.payable("alice")).isEqualTo(nameWasPaidToo ? 0 : 50_000);
         rig.credit(1, 20_000);
-        accounts.resume();
-        accounts.pay();
+        resumeAndPay();
 
         assertThat(rig.received(1)).isEqualTo(70_000);
+    }
+
+    @Test
+    void aCorrectionForAnAddressIsNotPaidAgainIfItsNameWasChargedForIt() throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit("alice", 50_000);
+        fundReserve();
+        backUp();
+        CorrectionAction refund = new CorrectionAction(new Correction("pool:reserve", address(1), 20_000L, "refund"));
+        accounts.apply(refund);
+        accounts.pay();
+        restore();
+        book(LISTED);
+
+        assertThat(accounts.apply(refund).alreadyPaid()).isEqualTo(20_000);
+        resumeAndPay();
+        assertThat(rig.received(1)).isEqualTo(70_000);
+    }
+
+    @Test
+    void oneChargeCoversAllNamesThatHaveEarnedSinceTheBackupAndTheirCommonHost() throws Exception {
+        int names = 30;
+        int host = names + 1;
+        for (int i = 1; i <= names; i++) {
+            accounts.payTo("name" + i, split(i, 9_000, host));
+            rig.credit("name" + i, 50_000);
+        }
+        backUp();
+        accounts.hold("name1", true);
+        for (int i = 1; i <= names; i++) {
+            rig.credit("name" + i, 1_000L * i);
+        }
+        accounts.pay();
+        restore();
+
+        assertThatThrownBy(this::book).hasMessageContaining("--charge listed=payTo");
+        book(LISTED);
+        for (int i = 1; i <= names; i++) {
+            rig.credit("name" + i, 1_000L * i);
+            assertThat(accounts.payable("name" + i)).isEqualTo(i == 1 ? 51_000 : 0);
+        }
+    }
+
+    @Test
+    void anAddressThatHasEarnedItselfNeedsItsOwnConfirmation() throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit(1, 30_000);
+        accounts.pay();
+        rig.credit("alice", 50_000);
+        backUp();
+        rig.credit("alice", 20_000);
+        accounts.pay();
+        restore();
+
+        assertThatThrownBy(() -> book(LISTED))
+                .hasMessageContaining("has earnings of its own")
+                .hasMessageContaining("--charge mining=payTo");
+        book(new Charge(Charge.MINING, Charge.PAY_TO));
+
         assertThat(accounts.payable("alice")).isZero();
     }
 
     @Test
-    void aCorrectionCompletesASplitOfWhichOnePartWasPaid() throws Exception {
-        accounts.payTo("alice", split(1, 5_000, 2));
-        accounts.hold(address(2), true);
-        rig.credit("alice", 100_000);
+    void aNameThatMovedToAnotherNamesAddressIsPaidOnce() throws Exception {
+        accounts.payTo("alice", to(1));
+        accounts.payTo("bob", to(2));
+        rig.credit("alice", 50_000);
+        rig.credit("bob", 30_000);
         backUp();
+        accounts.payTo("bob", to(1));
+        rig.clock.advance(NamedAccounts.DELAY);
         accounts.pay();
+        restore();
 
-        restoreAndBook();
-        accounts.hold("alice", true);
-        accounts.apply(new CorrectionAction(new Correction("alice", address(2), 50_000L, "rest of the split")));
-        accounts.hold("alice", false);
-        accounts.hold(address(2), false);
-        accounts.resume();
+        assertThatThrownBy(this::book).hasMessageContaining("First repeat the changes of payout addresses");
+        accounts.payTo("bob", to(1));
+        assertThatThrownBy(() -> book(LISTED)).hasMessageContaining("listed by alice, bob");
+        book(new Charge(address(1), "alice", 50_000L), new Charge(address(1), "bob"));
+        rig.clock.advance(NamedAccounts.DELAY);
+        resumeAndPay();
+
+        assertThat(List.of(rig.received(1), rig.received(2))).containsExactly(80_000L, 0L);
+    }
+
+    @Test
+    void aGroupOfAddressesTakesOnlyItsOwnKindOfCharge() {
+        assertThatThrownBy(() -> new Charge(Charge.LISTED, "alice")).hasMessageContaining("Charge 'listed' to payTo");
+        assertThatThrownBy(() -> new Charge(Charge.MINING, Charge.PAY_TO, 1L))
+                .hasMessageContaining("without an amount");
+        assertThatThrownBy(() -> new Charge(address(1), Charge.PAY_TO)).hasMessageContaining("Name the account");
+    }
+
+    private void overpayAnAddress() throws Exception {
+        fundReserve();
+        backUp();
+        rig.credit(1, 50_000);
         accounts.pay();
+        restore();
+        book();
+    }
 
-        assertThat(List.of(rig.received(1), rig.received(2))).containsOnly(50_000L);
+    private static CorrectionAction rebate(boolean isAdditional) {
+        return new CorrectionAction(new Correction("pool:reserve", "bob", 20_000L, "rebate", isAdditional));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aCreditThatItsTransferWillOffsetIsLogged(boolean isAdditional) throws Exception {
-        rig.publish(
-                new CorrectionRecord().encode(PayoutRig.bytes(), 0, 20_000, "pool:rounding", "pool:reserve", "funds"));
-        backUp();
-        rig.credit(1, 50_000);
-        accounts.pay();
-        restoreAndBook();
-
+    void aCorrectionReportsWhatThePayoutAddressHasAlreadyReceived(boolean isAdditional) throws Exception {
+        overpayAnAddress();
         accounts.payTo("bob", to(1));
-        accounts.apply(new CorrectionAction(new Correction("pool:reserve", "bob", 20_000L, "rebate", isAdditional)));
+
+        assertThat(accounts.apply(rebate(isAdditional)).alreadyPaid()).isEqualTo(isAdditional ? 0 : 20_000);
+        assertThat(accounts.payable("bob")).isEqualTo(isAdditional ? 20_000 : 0);
         accounts.pay();
 
         assertThat(rig.received(1)).isEqualTo(isAdditional ? 70_000 : 50_000);
-        assertThat(log.list)
-                .hasSize(isAdditional ? 0 : 1)
-                .allSatisfy(line -> assertThat(line.getFormattedMessage()).contains("0.00020000", "bob", "additional"));
+        assertThat(lateOffsets()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOffsetAfterTheCorrectionIsReportedForADayOrUntilItIsMadeUp(boolean isMadeUp) throws Exception {
+        overpayAnAddress();
+        accounts.put(Account.named("bob"));
+        assertThat(accounts.apply(rebate(false)).alreadyPaid()).isZero();
+        accounts.payTo("bob", to(1));
+        rig.clock.advance(NamedAccounts.DELAY);
+        accounts.pay();
+        accounts.assertReplays();
+        assertThat(lateOffsets()).isEqualTo(Map.of("bob", 20_000L));
+
+        if (isMadeUp) {
+            accounts.apply(rebate(true));
+        } else {
+            rig.clock.advance(Duration.ofDays(1));
+        }
+        accounts.pay();
+
+        assertThat(lateOffsets()).isEmpty();
+        assertThat(rig.received(1)).isEqualTo(isMadeUp ? 70_000 : 50_000);
+    }
+
+    private Map<String, Long> lateOffsets() {
+        return rig.query(accounting -> accounting.overpayments().lateOffsets().at(rig.clock.epochMillis()));
+    }
+
+    private void fundReserve() throws Exception {
+        rig.publish(
+                new CorrectionRecord().encode(PayoutRig.bytes(), 0, 40_000, "pool:rounding", "pool:reserve", "funds"));
     }
 
     private void backUp() {
@@ -109,13 +221,21 @@ class AmbiguousBookingsTest {
         rig.clock.advance(Duration.ofMinutes(1));
     }
 
-    private void restoreAndBook(Charge... charges) throws Exception {
+    private void restore() throws Exception {
         rig.clock.advance(Duration.ofMinutes(1));
         rig.restoreBackup(backup);
         rig.bootWithNewestRules();
         rig.publish(PaymentNoteRecord.restored(rig.clock.epochMillis()));
+    }
+
+    private void book(Charge... charges) {
         assertThat(rig.runCommand(run -> run.bookSends(List.of(), List.of(charges)))
                         .state())
                 .isEqualTo(State.IDLE);
+    }
+
+    private void resumeAndPay() {
+        accounts.resume();
+        accounts.pay();
     }
 }

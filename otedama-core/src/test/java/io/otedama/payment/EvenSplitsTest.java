@@ -52,7 +52,9 @@ class EvenSplitsTest {
     }
 
     private void bookAndResume() {
-        assertThat(rig.runCommand(run -> run.bookSends(List.of())).state()).isEqualTo(State.IDLE);
+        assertThat(rig.runCommand(run -> run.bookSends(List.of(), List.of(new Charge(Charge.LISTED, Charge.PAY_TO))))
+                        .state())
+                .isEqualTo(State.IDLE);
         accounts.resume();
     }
 

@@ -276,7 +276,7 @@ class RestoredAccountsTest {
         rig.publish(new CorrectionRecord()
                 .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 15_000, "pool:fee", "alice", "new")
                 .asAdditional());
-        book();
+        book(new Charge(Charge.LISTED, Charge.PAY_TO));
         assertThat(accounts.payable("alice")).isEqualTo(15_000);
 
         rig.credit("alice", 20_000);
@@ -346,7 +346,7 @@ class RestoredAccountsTest {
         block(BlockRecord.Status.MATURE);
         accounts.pay();
         restore();
-        book();
+        book(new Charge(Charge.LISTED, Charge.PAY_TO));
         block(BlockRecord.Status.IN_CHAIN);
         block(BlockRecord.Status.MATURE);
         resumeAndPay();

@@ -193,7 +193,9 @@ class RestoredOwnFeesTest {
 
     private void bookAndPay() {
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
-        assertThat(rig.runCommand(run -> run.bookSends(List.of())).state()).isEqualTo(State.IDLE);
+        assertThat(rig.runCommand(run -> run.bookSends(List.of(), List.of(new Charge(Charge.LISTED, Charge.PAY_TO))))
+                        .state())
+                .isEqualTo(State.IDLE);
         accounts.resume();
         pay();
     }

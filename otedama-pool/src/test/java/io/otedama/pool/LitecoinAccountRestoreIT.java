@@ -1,6 +1,7 @@
 package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.otedama.Accounts;
 import io.otedama.account.Account;
@@ -80,7 +81,7 @@ class LitecoinAccountRestoreIT {
             restored.owe("alice");
             pool.start(POLICY);
             assertThat(pool.payouts().runNow().join().reason()).contains("account resume");
-            assertThat(accountsHealth(pool)).singleElement().satisfies(health -> {
+            assertThat(health(pool, "accounts")).singleElement().satisfies(health -> {
                 assertThat(health.status()).isEqualTo(ComponentHealth.Status.DEGRADED);
                 assertThat(health.remedy()).contains("POST admin/accounts/resume");
                 assertThat(health.toString()).doesNotContain("alice");
@@ -93,6 +94,54 @@ class LitecoinAccountRestoreIT {
             assertThat(Stream.of(replaced, changed, unchanged, shared).map(restored::received))
                     .containsExactly(0L, 2 * OWED, OWED, 2 * OWED);
             run(restored, "ledger", "verify");
+        }
+    }
+
+    @Test
+    void lostCreditsAreConfirmedByGroupAndALateOffsetDegradesHealth() throws Exception {
+        try (LitecoinRegtest chain = startNodes();
+                LitecoinWallet wallet = new LitecoinWallet(chain, "pool", 1);
+                RestorablePool pool = new RestorablePool(
+                        chain.node(0), "pool", chain.newAddress(0, "pool"), PayoutTerms.of("prop"), directory)) {
+            String listed = chain.newAddress(0, LitecoinWallet.BANK);
+            String unlisted = chain.newAddress(0, LitecoinWallet.BANK);
+            PayingDirectory original = new PayingDirectory(pool.data(), wallet);
+            pool.start(POLICY);
+            payTo(pool, "alice", listed);
+            pool.pool().accounts().put(Account.named("bob")).join();
+            pool.stop();
+            String backups = directory.resolve("backups").toString();
+            run(original, "backup", backups);
+            original.owe("alice", unlisted);
+            pool.start(POLICY);
+            assertThat(pool.payouts().runNow().join().openPayments()).isOne();
+            pool.stop();
+            wallet.mine(1);
+
+            PayingDirectory backup = new PayingDirectory(directory.resolve("restored"), wallet);
+            run(backup, "restore", backups);
+            pool.restore(backup.data());
+            PayingDirectory restored = new PayingDirectory(pool.data(), wallet);
+            assertThat(restored.payout("book", "all").err()).contains("listed=payTo", "others=pool:fee");
+            CommandRun booked =
+                    restored.payout("book", "all", "--charge", "listed=payTo", "--charge", "others=pool:fee");
+            assertThat(booked.exitCode()).as(booked.err()).isZero();
+
+            restored.owe("alice", "bob");
+            pool.start(POLICY);
+            payTo(pool, "bob", unlisted);
+            pool.pool().accounts().resumeTransfers().join();
+            pool.payouts().runNow().join();
+
+            await().untilAsserted(() -> assertThat(health(pool, "offset credits"))
+                    .singleElement()
+                    .satisfies(health -> {
+                        assertThat(health.status()).isEqualTo(ComponentHealth.Status.DEGRADED);
+                        assertThat(health.detail()).contains("0.02000000 LTC");
+                        assertThat(health.remedy()).contains("--additional");
+                        assertThat(health.toString()).doesNotContain("bob");
+                    }));
+            assertThat(Stream.of(listed, unlisted).map(restored::received)).containsExactly(OWED, OWED);
         }
     }
 
@@ -110,9 +159,9 @@ class LitecoinAccountRestoreIT {
                 .join();
     }
 
-    private static List<ComponentHealth> accountsHealth(RestorablePool pool) {
+    private static List<ComponentHealth> health(RestorablePool pool, String component) {
         return pool.pool().health().components().stream()
-                .filter(health -> health.component().equals("accounts"))
+                .filter(health -> health.component().equals(component))
                 .toList();
     }
 

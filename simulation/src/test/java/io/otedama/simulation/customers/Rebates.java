@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Rebates from the pool's income to named accounts. Each has a reference, so the application repeats them freely. */
+/**
+ * Rebates from the pool's income to named accounts. Each has a reference, so the application repeats them freely. A new
+ * one is additional; after a restore it is repeated without that mark, because the wallet may have paid it.
+ */
 final class Rebates implements Feature {
     private static final int REBATES_PER_SUBSIDY = 500;
 
@@ -32,6 +35,7 @@ final class Rebates implements Feature {
         world.on(World.Hook.RESTORED, () -> {
             granted.forEach(rebate -> world.oracle().gift(rebate.to(), new Bounds(-rebate.amount(), 0)));
             doubtful.addAll(granted);
+            doubtful.replaceAll(Rebates::asRepeat);
             granted.clear();
         });
         world.on(World.Hook.AFTER_MINING, () -> List.copyOf(doubtful).forEach(this::repeat));
@@ -46,13 +50,17 @@ final class Rebates implements Feature {
         String name = named.get(fault.nextInt(named.size())).miner;
         long amount = world.coin().subsidy() / REBATES_PER_SUBSIDY;
         String source = world.oracle().terms().paysPerShare() ? "pool:reserve" : "pool:fee";
-        Correction rebate = new Correction(source, name, amount, "rebate").withReference("rebate-" + ++requests);
+        Correction rebate = new Correction(source, name, amount, "rebate", true).withReference("rebate-" + ++requests);
         if (write(rebate) || !world.host().isUp()) {
             world.note(name + " gets a rebate");
             world.oracle().gift(name, new Bounds(0, amount));
             doubtful.add(rebate);
             repeat(rebate);
         }
+    }
+
+    private static Correction asRepeat(Correction rebate) {
+        return new Correction(rebate.from(), rebate.to(), rebate.amount(), rebate.reason(), false, rebate.reference());
     }
 
     private void repeat(Correction rebate) {

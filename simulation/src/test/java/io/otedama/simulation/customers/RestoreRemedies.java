@@ -20,7 +20,10 @@ import java.util.regex.Pattern;
 /** What the operator of a restored pool does about its named accounts. */
 final class RestoreRemedies implements Feature {
     private static final Pattern MISSING_CHARGE = Pattern.compile("in transaction ([0-9a-f]{64}), .*--charge");
-    private static final Pattern EXCESS = Pattern.compile("(\\w+) received ([0-9.]+)");
+    private static final Pattern EXCESS = Pattern.compile(
+            "(\\w+) received ([0-9.]+) more than its balance(, has earnings of its own)? and is listed by"
+                    + " (?:([\\w-]+), which is owed)?");
+    private static final String REPEAT_CHANGES = "First repeat the changes of payout addresses";
 
     private final Application application;
     private final Map<Coin, PaymentRecords> records = new HashMap<>();
@@ -35,13 +38,18 @@ final class RestoreRemedies implements Feature {
     public void install(World newWorld) {
         world = newWorld;
         world.coins().forEach(coin -> records.put(coin, new PaymentRecords(world, coin)));
-        world.on(World.Hook.RESTORED, () -> isSuspended = true);
+        world.on(World.Hook.RESTORED, () -> {
+            isSuspended = true;
+            world.excuses().allowAlways("overpaid before a restore");
+        });
         world.on(World.Hook.BEFORE_TIMERS, () -> {
             if (isSuspended) {
                 world.excuses().allow("suspended after a restore", 1);
             }
         });
         world.operator().on(PaymentRemedies.BOOKING, issue -> bookWithCharges(world.coinOf(issue)));
+        // Only the rebates that the application repeats can be offset
+        world.operator().waitsOn("^Check the accounts that the log names. If a credit was new");
         world.operator().on("^Repeat the account changes that the backup lacks", issue -> {
             if (application.catchUp()) {
                 world.note("the operator resumes the payouts to named accounts");
@@ -53,6 +61,7 @@ final class RestoreRemedies implements Feature {
 
     /** The pool asks about one transaction at a time. */
     private void bookWithCharges(Coin coin) {
+        boolean hasRepeatedChanges = false;
         while (world.host().isUp()) {
             PayoutRun payouts = world.poolCoin(coin).payouts().orElseThrow();
             try {
@@ -63,20 +72,32 @@ final class RestoreRemedies implements Feature {
                 if (!question.find()) {
                     throw rejected;
                 }
-                String txid = question.group(1);
-                List<Charge> charges = new ArrayList<>();
-                for (MatchResult excess :
-                        EXCESS.matcher(question.group()).results().toList()) {
-                    String address = excess.group(1);
-                    long amount = new BigDecimal(excess.group(2))
-                            .movePointRight(coin.decimals())
-                            .longValueExact();
-                    charges.addAll(charges(address, records.get(coin).attribute(txid, address, amount)));
+                if (!hasRepeatedChanges && question.group().contains(REPEAT_CHANGES)) {
+                    hasRepeatedChanges = application.catchUp();
+                    continue;
                 }
+                String txid = question.group(1);
+                List<Charge> charges = EXCESS.matcher(question.group())
+                        .results()
+                        .flatMap(excess -> answer(coin, txid, excess).stream())
+                        .distinct()
+                        .toList();
                 world.note("the operator books with --charge " + charges);
                 payouts.bookSends(List.of(Hash256.ofDisplay(txid)), charges).join();
             }
         }
+    }
+
+    /** Confirms the address's group if the records agree with the pool's suggestion, and otherwise gives the amounts. */
+    private List<Charge> answer(Coin coin, String txid, MatchResult excess) {
+        String address = excess.group(1);
+        long amount =
+                new BigDecimal(excess.group(2)).movePointRight(coin.decimals()).longValueExact();
+        Map<String, Long> byName = records.get(coin).attribute(txid, address, amount);
+        String onlyListing = excess.group(4);
+        return onlyListing != null && byName.equals(Map.of(onlyListing, amount))
+                ? List.of(new Charge(excess.group(3) == null ? Charge.LISTED : Charge.MINING, Charge.PAY_TO))
+                : charges(address, byName);
     }
 
     /** What no name is charged for, the address has earned itself. */

@@ -154,7 +154,7 @@ public final class PayoutCommands extends CommandGroup {
                 names = "--charge",
                 paramLabel = "ADDRESS=NAME[:AMOUNT]",
                 description =
-                        "The named account whose money an address received beyond its own balance, in coins. Repeat it for each address and account. Use the name pool:fee if the address earned the money itself, and others=pool:fee for all addresses that no account lists. Default: the only account that lists the address.")
+                        "The named account whose money an address received beyond its own balance, in coins. Repeat it for each address and account. Use the name pool:fee if the address earned the money itself. For all remaining addresses: others=pool:fee if no account lists them, listed=payTo to charge the accounts that do, and mining=payTo if those addresses have earnings of their own. Default: the only account that lists the address; after a restore, only if the amount matches its balance.")
         private List<String> charges = new ArrayList<>();
 
         @Override

@@ -1,0 +1,60 @@
+package io.otedama.coin;
+
+import io.otedama.accounting.LateOffsets;
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
+import io.otedama.spi.ComponentHealth;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports the {@link LateOffsets} of one coin. Only the log names the accounts. Updated by one thread, read by any. */
+final class OffsetCredits {
+    private static final String COMPONENT = "offset credits";
+    private static final String CAUSE =
+            "credits to named accounts were not paid, because their addresses were overpaid before a restore";
+    private static final String REMEDY = "Check the accounts that the log names. If a credit was new, and no repeat of"
+            + " one that the backup lacks, credit that amount again with ledger correct --additional. Otherwise this"
+            + " report ends after a day.";
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetCredits.class);
+
+    private final Network chain;
+    private volatile Map<String, Long> amounts = Map.of();
+
+    OffsetCredits(Network chain) {
+        this.chain = chain;
+    }
+
+    /** @param latest base units by named account */
+    void update(Map<String, Long> latest) {
+        latest.forEach((account, amount) -> {
+            if (amount > amounts.getOrDefault(account, 0L)) {
+                LOG.warn(
+                        "{} of the credits to {} went to pool:fee, because payments booked after a restore had already"
+                                + " paid that much to its addresses. If it is owed on top of them, credit it again as"
+                                + " additional",
+                        format(amount),
+                        account);
+            }
+        });
+        amounts = latest;
+    }
+
+    /** Returns null if there is nothing to report. */
+    @Nullable
+    ComponentHealth health() {
+        Map<String, Long> current = amounts;
+        if (current.isEmpty()) {
+            return null;
+        }
+        long sum = current.values().stream().reduce(0L, Math::addExact);
+        String detail = format(sum) + " of the credits to " + current.size()
+                + " named account(s) went to pool:fee, because their addresses were overpaid before a restore";
+        return ComponentHealth.degraded(COMPONENT, detail).because(CAUSE, REMEDY);
+    }
+
+    private String format(long amount) {
+        return CoinUnit.of(chain).format(amount) + " " + chain.rules().ticker();
+    }
+}
