@@ -3,6 +3,7 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.OfflineLedger;
+import io.otedama.OfflineStatements;
 import io.otedama.chain.Hash256;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
@@ -16,6 +17,7 @@ import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.RecordType;
+import io.otedama.spi.Statement;
 import io.otedama.spi.WalletSend;
 import io.otedama.storage.journal.JournalReader;
 import java.nio.file.Path;
@@ -37,6 +39,15 @@ final class KillChecks {
             assertThat(shares.again()).as("records that credit a header again").isEmpty();
             assertThat(shares.lost()).as("acknowledged and not credited").isEmpty();
             return OfflineLedger.replay(journal, sequence -> {});
+        }
+    }
+
+    /** Returns all that an account has ever been credited, in base units. */
+    static long credits(Path data, String account) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
+            return OfflineStatements.replay(journal, null, account, 0, Long.MAX_VALUE, sequence -> {})
+                    .map(Statement::credits)
+                    .orElse(0L);
         }
     }
 

@@ -1,6 +1,8 @@
 package io.otedama.pool;
 
 import io.otedama.Pool;
+import io.otedama.account.AccountPolicy;
+import io.otedama.account.Logins;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.ledger.BlockBook;
@@ -32,7 +34,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Runs the pool, chain and payments in one process that the test kills. The arguments are the directory, the payout
- * scheme, the wallet (0, 1 or {@code all}), the hours by which the pool's clock is ahead, and then either the kill
+ * scheme, the wallet (0, 1 or {@code all}), the hours by which the pool's clock is ahead, the {@link Logins}, and then either the kill
  * point and the hit on which to stop, or {@code settle}, which mines empty blocks until all balances are paid.
  */
 final class KillPoolProcess {
@@ -53,8 +55,9 @@ final class KillPoolProcess {
 
     public static void main(String[] args) throws Exception {
         Path data = Path.of(args[0]);
-        boolean isSettling = args[4].equals("settle");
-        KillTrap trap = new KillTrap(args[4], isSettling ? 0 : Integer.parseInt(args[5]));
+        boolean hasNames = Logins.valueOf(args[4]) == Logins.NAMES;
+        boolean isSettling = args[5].equals("settle");
+        KillTrap trap = new KillTrap(args[5], isSettling ? 0 : Integer.parseInt(args[6]), hasNames);
         RegtestChain chain = chain(data);
         RegtestServer node = RegtestServer.start(chain);
         CompletableFuture<Void> download = KillNetwork.catchUp(data, node);
@@ -64,6 +67,9 @@ final class KillPoolProcess {
                 .build());
         Pool pool = pool(data, node, stratum, trap, args);
         pool.start();
+        if (hasNames && pool.accounts().find(KillRig.NAMES.get(0).name()).isEmpty()) {
+            pool.accounts().putAll(KillRig.NAMES).join();
+        }
         System.out.println(
                 "stratum: listening on 127.0.0.1:" + stratum.localAddress().getPort());
         if (isSettling) {
@@ -75,8 +81,9 @@ final class KillPoolProcess {
             System.out.println("settled");
         } else {
             PayoutRun payouts = pool.payouts().orElseThrow();
-            new KillOperator(payouts, trap, wallet(node), rpc(node), chain, args[2].equals("all"))
-                    .workUntilKilled(download);
+            // A manual payment to a shared address cannot be booked without naming the accounts to charge.
+            boolean mayPayManually = args[2].equals("all") && !hasNames;
+            new KillOperator(payouts, trap, wallet(node), rpc(node), chain, mayPayManually).workUntilKilled(download);
         }
     }
 
@@ -103,6 +110,7 @@ final class KillPoolProcess {
                 .clock(clockAheadBy(Duration.ofHours(Integer.parseInt(args[3]))))
                 .fixedDifficulty(Difficulty.of("0.0000001"))
                 .maturity(MATURITY + 1)
+                .accounts(AccountPolicy.defaults().withLogins(Logins.valueOf(args[4])))
                 .dataDirectory(data)
                 .journal(trap.watch(journal))
                 .payout(PayoutTerms.parse(args[1]))

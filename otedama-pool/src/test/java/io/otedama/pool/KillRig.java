@@ -1,9 +1,13 @@
 package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.otedama.OfflineLedger;
 import io.otedama.OfflineLedger.Balance;
+import io.otedama.account.Account;
+import io.otedama.account.Logins;
+import io.otedama.account.Payout;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.ledger.BlockBook;
@@ -42,6 +46,12 @@ final class KillRig {
     private static final List<String> MINERS =
             List.of("bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9", "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080");
 
+    /** The accounts that mine instead of the addresses if the logins are names. */
+    static final List<Account> NAMES = List.of(
+            Account.named("alice")
+                    .withPayout("BTC", Payout.to(MINERS.get(0), 9_000).and(MINERS.get(1), 1_000)),
+            Account.named("bob").withPayout("BTC", Payout.to(MINERS.get(0))));
+
     private static final long TIMEOUT_S = 60;
 
     /** The maximum number of shares to mine while waiting for reconciliation. About every tenth is a block. */
@@ -52,6 +62,7 @@ final class KillRig {
 
     private final Path data;
     private final Path twin;
+    private final Logins logins;
     private final AckMiner miner = new AckMiner(Duration.ZERO);
     private final KillCopy copy;
 
@@ -78,7 +89,8 @@ final class KillRig {
     /** Whether the ledger has every account. A payment to an unknown account cannot be recorded. */
     private boolean hasAllAccounts;
 
-    KillRig(Path directory) {
+    KillRig(Path directory, Logins logins) {
+        this.logins = logins;
         this.data = directory.resolve("data");
         this.twin = directory.resolve("twin");
         this.copy = new KillCopy(data, directory.resolve("copy"), false);
@@ -230,13 +242,15 @@ final class KillRig {
                         && (reconciledIndex < 0 || (isBehind() && syncedIndex < 0) || reconciledIndex < syncedIndex));
     }
 
-    /** Mines concurrently over Stratum V1 and Stratum V2 for the same account. */
-    private void mine(PoolProcess pool, String account, Predicate<PoolProcess> shouldStop) throws Exception {
+    /** Mines concurrently over Stratum V1 and Stratum V2, for the same address or for one name each. */
+    private void mine(PoolProcess pool, String address, Predicate<PoolProcess> shouldStop) throws Exception {
+        String v1Account = logins == Logins.NAMES ? NAMES.get(0).name() : address;
+        String v2Account = logins == Logins.NAMES ? NAMES.get(1).name() : address;
         int port = pool.awaitPort();
         AtomicBoolean stopped = new AtomicBoolean();
         V2StepMiner.Kind kind = runs % 2 == 0 ? V2StepMiner.Kind.STANDARD : V2StepMiner.Kind.EXTENDED;
         CompletableFuture<Void> second = CompletableFuture.runAsync(() -> {
-            try (V2StepMiner v2 = new V2StepMiner(port, null, new Sha256dProofOfWork(), kind, account + ".v2")) {
+            try (V2StepMiner v2 = new V2StepMiner(port, null, new Sha256dProofOfWork(), kind, v2Account + ".v2")) {
                 v2.mineShares(miner.acknowledged(), () -> stopped.get() || shouldStop.test(pool));
             } catch (IOException e) {
                 // The pool stopped before this miner could start.
@@ -248,14 +262,15 @@ final class KillRig {
                 throw new CompletionException(e);
             }
         });
-        miner.mine(port, account, () -> shouldStop.test(pool));
+        miner.mine(port, v1Account, () -> shouldStop.test(pool));
         stopped.set(true);
         pool.kill();
         second.get(TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     private PoolProcess start(String... arguments) {
-        List<String> all = new ArrayList<>(List.of(data.toString(), terms, wallet, Integer.toString(hoursAhead)));
+        List<String> all =
+                new ArrayList<>(List.of(data.toString(), terms, wallet, Integer.toString(hoursAhead), logins.name()));
         all.addAll(Arrays.asList(arguments));
         return PoolProcess.start(KillPoolProcess.class, all.toArray(String[]::new));
     }
@@ -300,6 +315,9 @@ final class KillRig {
                 assertThat(balance.payable()).isLessThan(KillPoolProcess.THRESHOLD);
             }
             assertThat(ledger.balance(DONEE).map(Balance::paid).orElse(0L)).isEqualTo(received(ledger, chain, DONEE));
+            if (logins == Logins.NAMES) {
+                assertNamesReceivedTheirCredits(ledger, chain);
+            }
             assertThat(KillChecks.sum(ledger) + KillChecks.paymentFees(data))
                     .as("the ledger knows every block of the pool")
                     .isEqualTo(earned(chain, ledger));
@@ -308,6 +326,17 @@ final class KillRig {
         assertThat(CommandRun.of("ledger", "verify", "--data", data.toString()).exitCode())
                 .isZero();
         return ledger;
+    }
+
+    private void assertNamesReceivedTheirCredits(OfflineLedger ledger, RegtestChain chain) {
+        long alice = KillChecks.credits(data, NAMES.get(0).name());
+        long bob = KillChecks.credits(data, NAMES.get(1).name());
+        long shared = received(ledger, chain, MINERS.get(0));
+        long tenth = received(ledger, chain, MINERS.get(1));
+        assertThat(shared + tenth).isPositive().isEqualTo(alice + bob);
+        assertThat(tenth)
+                .as("a transfer rounds by less than one unit, and each needs a new block")
+                .isCloseTo(alice / 10, within((long) ledger.blocks().size()));
     }
 
     private static long received(OfflineLedger ledger, RegtestChain chain, String account) {

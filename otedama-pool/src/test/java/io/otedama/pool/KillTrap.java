@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * process can kill the pool there. Thread-safe.
  */
 final class KillTrap {
+    private static final String FIRST_TRANSFER = "before-transfer-append";
+
     /** All kill points, in the order in which a payment passes them. */
     static final List<String> POINTS = List.of(
             "before-write",
@@ -55,19 +58,31 @@ final class KillTrap {
             "before-state",
             "after-state");
 
+    /** The kill points of a payout to named accounts, in order. */
+    static final List<String> TRANSFER_POINTS = Stream.concat(
+                    Stream.of(FIRST_TRANSFER, "after-transfer-append", "after-transfer-flush"),
+                    POINTS.subList(POINTS.indexOf("before-prepare"), POINTS.indexOf("before-state")).stream())
+            .toList();
+
     private final String point;
     private final AtomicInteger remainingHits;
+    private volatile boolean isArmed;
     private volatile long newestPayment;
     private volatile PreparedTransaction prepared;
     private volatile PreparedTransaction newest;
 
-    KillTrap(String point, int hit) {
+    /** @param awaitsTransfer whether hits count only from the first transfer on, and not during recovery */
+    KillTrap(String point, int hit, boolean awaitsTransfer) {
+        this.isArmed = !awaitsTransfer;
         this.point = point;
         this.remainingHits = new AtomicInteger(hit);
     }
 
     void at(String name) {
-        if (name.equals(point) && remainingHits.decrementAndGet() == 0) {
+        if (name.equals(FIRST_TRANSFER)) {
+            isArmed = true;
+        }
+        if (isArmed && name.equals(point) && remainingHits.decrementAndGet() == 0) {
             System.out.println("at " + name);
             System.out.flush();
             while (true) {

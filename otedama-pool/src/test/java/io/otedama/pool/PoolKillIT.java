@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.account.Logins;
 import io.otedama.chain.SeededRandom;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ class PoolKillIT {
         long seed = SeededRandom.seedFor(PoolKillIT.class);
         System.out.println("PoolKillIT: kills " + KILLS);
         Random random = new Random(seed);
-        KillRig rig = new KillRig(data);
+        KillRig rig = new KillRig(data, Logins.ADDRESSES);
         rig.runUntil(FIRST_SHARES);
         List<String> points = points(random);
         for (String point : points) {
@@ -55,6 +56,18 @@ class PoolKillIT {
         }
         System.out.println("PoolKillIT " + rig.restoreCount() + " restored");
         assertThat(rig.settle().confirmedPayments()).isGreaterThan(points.size() / 5);
+    }
+
+    /** A long run tests every point, each with a payout of its own. */
+    @Test
+    void namedAccountsArePaidOnceAfterAKillBetweenTransferAndBroadcast() throws Exception {
+        KillRig rig = new KillRig(data, Logins.NAMES);
+        boolean isLong = Boolean.getBoolean("otedama.long-runs");
+        for (String point : isLong ? KillTrap.TRANSFER_POINTS : List.of("after-transfer-flush")) {
+            List<String> output = rig.runAndKill(point, 1, pool -> pool.out().contains("at " + point));
+            assertThat(output).contains("at " + point);
+        }
+        rig.settle();
     }
 
     /** Returns the kill points to test, in the order in which a payment passes them. */

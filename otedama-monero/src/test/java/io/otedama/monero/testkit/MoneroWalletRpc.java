@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 
 /** A real {@code monero-wallet-rpc} with one new wallet and RPC credentials. Its files survive a restart. */
@@ -104,6 +105,11 @@ public final class MoneroWalletRpc implements AutoCloseable {
 
     /** Returns the base units that mined transactions have paid to one of this wallet's addresses, of any kind. */
     public long received(String address) {
+        return receipts(address).values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Like {@link #received}, by transaction id. */
+    public Map<String, Long> receipts(String address) {
         String paymentId = "0".repeat(16);
         String plain = address;
         if (address.length() > address().length()) {
@@ -113,14 +119,15 @@ public final class MoneroWalletRpc implements AutoCloseable {
         }
         await().ignoreExceptionsInstanceOf(NodeException.class) // The first call after a daemon restart fails.
                 .until(() -> call("refresh", Map.of()).has("blocks_fetched"));
-        long sum = 0;
+        Map<String, Long> receipts = new HashMap<>();
         for (JsonNode transfer : call("get_transfers", Map.of("in", true)).path("in")) {
             if (transfer.path("address").asText().equals(plain)
                     && transfer.path("payment_id").asText().equals(paymentId)) {
-                sum += transfer.path("amount").asLong();
+                receipts.merge(
+                        transfer.path("txid").asText(), transfer.path("amount").asLong(), Long::sum);
             }
         }
-        return sum;
+        return receipts;
     }
 
     /** Ends the process as {@code kill -9} does. */
