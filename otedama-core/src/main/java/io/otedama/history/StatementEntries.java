@@ -6,6 +6,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
 import io.otedama.spi.PaymentStatusRecord;
@@ -99,6 +100,8 @@ public final class StatementEntries implements PostingListener {
                     case TRANSFER ->
                         Map.of(change.unpaid < 0 ? EntryKind.TRANSFER : EntryKind.TRANSFER_IN, change.unpaid);
                     case SETTLEMENT -> Map.of(EntryKind.SETTLEMENT, change.unpaid);
+                    case CORRECTION ->
+                        Map.of(isReturn(record) ? EntryKind.TRANSFER_RETURNED : EntryKind.CORRECTION, change.unpaid);
                     default -> Map.of(EntryKind.CORRECTION, change.unpaid);
                 };
         };
@@ -125,6 +128,10 @@ public final class StatementEntries implements PostingListener {
         fees.values().removeIf(amount -> amount == 0);
         byKind.values().removeIf(Map::isEmpty);
         byKind.put(EntryKind.CORRECTION, overpaid);
+    }
+
+    private static boolean isReturn(RecordView record) {
+        return ((CorrectionRecord) new CorrectionRecord().wrap(record)).isReturn();
     }
 
     private static boolean isOrphan(RecordView record) {

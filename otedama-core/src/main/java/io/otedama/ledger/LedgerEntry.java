@@ -46,7 +46,7 @@ public record LedgerEntry(
         RECEIPT,
         /** A change of the reserve that the operator configured. */
         FUNDING,
-        /** Money that the operator moved between accounts. */
+        /** Money that the operator moved between accounts, or an unpaid transfer that returned to its named account. */
         CORRECTION,
         /** A credit was offset against a payment that exceeded the balance after a restore. */
         OVERPAYMENT,

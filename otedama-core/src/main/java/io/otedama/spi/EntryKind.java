@@ -31,7 +31,9 @@ public enum EntryKind {
     /** What an address received from a named account. It does not say which, because names are private. */
     TRANSFER_IN(13, Category.CREDIT),
     /** What the application has paid to a named account in its own ledger. */
-    SETTLEMENT(14, Category.PAYMENT);
+    SETTLEMENT(14, Category.PAYMENT),
+    /** An unpaid transfer went back from its address to the named account. */
+    TRANSFER_RETURNED(15, Category.CORRECTION);
 
     /** The total of a statement that a line counts towards. */
     public enum Category {

@@ -28,9 +28,6 @@ public final class TransferLinks {
 
     private final Map<Long, Long> cancellations = new HashMap<>();
 
-    /** The output that a transfer is part of; the id is 0 while it waits for a payment. */
-    private record Target(String address, long paymentId) {}
-
     private record Link(
             long sequence,
             StatementLine.Part part,
@@ -121,24 +118,42 @@ public final class TransferLinks {
                 payment.id(), payment.decidedMillis(), payment.status(), payment.txid(), payment.fee(), outputs);
     }
 
-    /** A return undoes the newest earlier transfers that were waiting for the same payment. */
     private List<Link> links() {
-        Map<Target, Long> returns = new HashMap<>();
-        List<Link> links = new ArrayList<>();
-        for (StoredTransfer transfer : transfers.stream().sorted(NEWEST_FIRST).toList()) {
-            StoredPayment payment = paymentOf(transfer);
-            Target target = new Target(transfer.address(), payment == null ? 0 : payment.id());
-            long returnedLater = returns.getOrDefault(target, 0L);
-            long owed = transfer.amount() - transfer.prepaid();
-            returns.put(target, Math.max(0, returnedLater - owed));
-            if (transfer.amount() > 0) {
-                links.add(link(transfer, Math.min(returnedLater, owed), returnedLater < owed ? payment : null));
-            }
-        }
-        return links;
+        List<StoredTransfer> outgoing = transfers.stream()
+                .filter(transfer -> transfer.amount() > 0)
+                .sorted(NEWEST_FIRST)
+                .toList();
+        Map<StoredTransfer, Long> returned = new HashMap<>();
+        transfers.stream()
+                .filter(transfer -> transfer.amount() < 0)
+                .sorted(NEWEST_FIRST.reversed())
+                .forEach(refund -> undo(refund, outgoing, returned));
+        return outgoing.stream()
+                .map(transfer -> link(transfer, returned.getOrDefault(transfer, 0L)))
+                .toList();
     }
 
-    private static Link link(StoredTransfer transfer, long returned, @Nullable StoredPayment payment) {
+    /**
+     * A return undoes the newest earlier transfers that were waiting for the same payment. Any rest is of transfers that
+     * their payment had no funds to include in full.
+     */
+    private void undo(StoredTransfer refund, List<StoredTransfer> newestFirst, Map<StoredTransfer, Long> returned) {
+        StoredPayment awaited = paymentOf(refund);
+        List<StoredTransfer> candidates = newestFirst.stream()
+                .filter(transfer -> transfer.sequence() < refund.sequence()
+                        && transfer.address().equals(refund.address()))
+                .sorted(Comparator.comparing(transfer -> !Objects.equals(paymentOf(transfer), awaited)))
+                .toList();
+        long left = -refund.amount();
+        for (StoredTransfer transfer : candidates) {
+            long amount = Math.min(left, transfer.amount() - transfer.prepaid() - returned.getOrDefault(transfer, 0L));
+            returned.merge(transfer, amount, Math::addExact);
+            left -= amount;
+        }
+    }
+
+    private Link link(StoredTransfer transfer, long returned) {
+        StoredPayment payment = returned < transfer.amount() - transfer.prepaid() ? paymentOf(transfer) : null;
         StatementLine.Part part = new StatementLine.Part(
                 transfer.address(),
                 transfer.amount(),

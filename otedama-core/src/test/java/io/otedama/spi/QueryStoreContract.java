@@ -580,6 +580,18 @@ public abstract class QueryStoreContract {
     }
 
     @Test
+    void returnedRestOfAPartlyPaidTransferIsNotShownAsPaid() {
+        store.apply(customerBatch());
+        applyPayment(2, StoredPayment.Status.CONFIRMED, 12, new Output("first", 60, 60));
+        applyNext(List.of(), List.of(new StoredTransfer(8, "alice", "first", -30, 0, 2)), Map.of());
+
+        assertThat(transferParts()).contains(new Part("first", 90, 0, 30, 2, hash(12).toString()));
+        assertThat(query().payments("alice", PoolQuery.NEWEST, 10))
+                .flatExtracting(StoredPayment::outputs)
+                .containsExactly(new Output("first", 60, 60));
+    }
+
+    @Test
     void clearingLeavesAnEmptyStore() {
         store.apply(fullBatch(0, 6));
         store.clear();

@@ -123,6 +123,7 @@ public record StatementView(
             case WITHDRAWAL -> "Withdrawal by the operator";
             case TRANSFER -> "Transfer to the payout addresses";
             case TRANSFER_IN -> "Transfer from a customer account";
+            case TRANSFER_RETURNED -> "Unpaid transfer returned to the customer account";
             case SETTLEMENT -> "Settled outside the pool";
         };
     }
@@ -136,7 +137,7 @@ public record StatementView(
             clauses.add((part.prepaid() < part.amount() ? "partly " : "") + "covered by an earlier payment");
         }
         if (part.returned() > 0) {
-            clauses.add((part.returned() < part.amount() ? "partly " : "") + "returned by a correction");
+            clauses.add((part.returned() < part.amount() ? "partly " : "") + "returned");
         }
         return String.join(", ", clauses);
     }

@@ -40,10 +40,10 @@ class StatementViewTest {
         assertThat(view.items())
                 .extracting(item -> item.balance() + " " + item.description() + " " + item.reference())
                 .containsExactly(
-                        "40 Transfer to a, in payment 7, partly returned by a correction txid",
+                        "40 Transfer to a, in payment 7, partly returned txid",
                         "20 Transfer to b, awaiting payment ",
                         "5 Transfer to c, covered by an earlier payment ",
-                        "0 Transfer to d, returned by a correction ");
+                        "0 Transfer to d, returned ");
         assertThat(view.payments()).isEqualTo(-100);
     }
 }

@@ -76,6 +76,11 @@ class CustomerStatementsTest {
                         .isEqualTo(-line.amount()));
         List<Part> parts =
                 transfers.stream().flatMap(line -> line.parts().stream()).toList();
+        assertThat(statement(query, name).lines().stream()
+                        .filter(line -> line.event().kind() == EntryKind.TRANSFER_RETURNED)
+                        .mapToLong(StatementLine::amount)
+                        .sum())
+                .isEqualTo(parts.stream().mapToLong(Part::returned).sum());
         assertThat(query.account(name).orElseThrow().transferred()).isEqualTo(netAmount(parts));
 
         List<Part> paid = parts.stream().filter(part -> part.paymentId() != 0).toList();
