@@ -1,5 +1,6 @@
 package io.otedama.simulation.customers;
 
+import io.otedama.AccountPayout;
 import io.otedama.Accounts;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
@@ -162,9 +163,18 @@ final class Application {
             if (customer.isHeld && !isPaidInCoinbase) {
                 destinations.hold(customer.miner, now);
             }
+            if (customer.isNamed()) {
+                destinations.limitToExistingPayments(customer.miner, inPayments(customer, coin));
+            }
         }
         int periodSteps = customer.schedule == Schedule.DAILY ? World.STEPS_PER_DAY : 0;
         world.accountTerms().set(customer.miner, customer.threshold, periodSteps, deferredUntilStep(customer));
+    }
+
+    private long inPayments(Customer customer, Coin coin) {
+        AccountPayout payout = world.poolCoin(coin).treasury().account(customer.miner);
+        return payout.transferred()
+                - payout.unpaidTransfers().values().stream().mapToLong(Long::longValue).sum();
     }
 
     private int deferredUntilStep(Customer customer) {

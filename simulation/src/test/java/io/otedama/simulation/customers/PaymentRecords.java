@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -39,6 +40,7 @@ public final class PaymentRecords {
         List<Transfer> unpaid = new ArrayList<>();
         Map<Long, List<Transfer>> open = new HashMap<>();
         Map<String, List<Transfer>> found = new HashMap<>();
+        Map<Long, LedgerEntry> corrections = new HashMap<>();
         for (Optional<LedgerEntry> next = feed.poll(); next.isPresent(); next = feed.poll()) {
             LedgerEntry entry = next.get();
             switch (entry.kind()) {
@@ -47,6 +49,9 @@ public final class PaymentRecords {
                         unpaid.add(new Transfer(entry.reference(), entry.account(), entry.payable()));
                     }
                 }
+                case CORRECTION ->
+                    Optional.ofNullable(corrections.put(entry.sequence(), entry))
+                            .ifPresent(other -> removeReturned(unpaid, entry, other));
                 case PAYMENT_CREATED -> {
                     List<Transfer> carried = open.computeIfAbsent(entry.number(), payment -> new ArrayList<>());
                     carried.addAll(take(unpaid, entry.account(), -entry.payable()));
@@ -65,16 +70,30 @@ public final class PaymentRecords {
         open.values().forEach(unconfirmed::addAll);
     }
 
-    /** Removes an address's first transfers up to an amount, and splits the last of them if necessary. */
+    /** A correction from an address to the name that has transferred to it is a return. Its entries come in any order. */
+    private static void removeReturned(List<Transfer> unpaid, LedgerEntry one, LedgerEntry other) {
+        LedgerEntry credit = one.payable() > 0 ? one : other;
+        LedgerEntry debit = one.payable() > 0 ? other : one;
+        take(
+                unpaid,
+                transfer -> transfer.name.equals(credit.account()) && transfer.address.equals(debit.account()),
+                credit.payable());
+    }
+
     private static List<Transfer> take(List<Transfer> unpaid, String address, long amount) {
+        return take(unpaid, transfer -> transfer.address.equals(address), amount);
+    }
+
+    /** Removes the first matching transfers up to an amount, and splits the last of them if necessary. */
+    private static List<Transfer> take(List<Transfer> unpaid, Predicate<Transfer> matches, long amount) {
         List<Transfer> taken = new ArrayList<>();
         long left = amount;
         for (int i = 0; i < unpaid.size() && left > 0; i++) {
             Transfer transfer = unpaid.get(i);
-            if (transfer.address.equals(address)) {
+            if (matches.test(transfer)) {
                 long part = Math.min(left, transfer.amount);
-                taken.add(new Transfer(transfer.name, address, part));
-                unpaid.set(i, new Transfer(transfer.name, address, transfer.amount - part));
+                taken.add(new Transfer(transfer.name, transfer.address, part));
+                unpaid.set(i, new Transfer(transfer.name, transfer.address, transfer.amount - part));
                 left -= part;
             }
         }

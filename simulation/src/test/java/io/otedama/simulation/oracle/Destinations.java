@@ -37,12 +37,18 @@ public final class Destinations {
     /** What each named account had earned at the latest restore, which can lose one part of a transfer. */
     private final Map<String, Long> unevenlySplit = new HashMap<>();
 
+    /** What payments included of each held name's money when its hold began. No later payment may take more. */
+    private final Map<String, Long> inPaymentsAtHold = new HashMap<>();
+
     private static final class Route {
         private final Map<String, Integer> parts;
         private long effectiveMillis;
 
         /** The most that the account had earned when these addresses were replaced; 0 if they never took effect. */
         private long limit = Long.MAX_VALUE;
+
+        /** What payments included of the account's money at that time. No later payment may use these addresses. */
+        private long inPayments = Long.MAX_VALUE;
 
         Route(Map<String, Integer> parts, long effectiveMillis) {
             this.parts = Map.copyOf(parts);
@@ -101,6 +107,22 @@ public final class Destinations {
         }
     }
 
+    /**
+     * Notes how much of a name's money is in payments, after {@link #confirm} and any {@link #hold}. The rest must reach
+     * neither replaced addresses nor, during a hold, any other.
+     */
+    public void limitToExistingPayments(String name, long inPayments) {
+        if (unevenlySplit.containsKey(name)) { // A restored pool does not know all payments.
+            return;
+        }
+        routes.get(name).stream()
+                .filter(route -> route.limit != Long.MAX_VALUE && route.inPayments == Long.MAX_VALUE)
+                .forEach(route -> route.inPayments = inPayments);
+        if (holds.containsKey(name)) {
+            inPaymentsAtHold.putIfAbsent(name, inPayments);
+        }
+    }
+
     /** Notes that the pool has stored a hold, so that no later earnings are paid. */
     public void hold(String miner, long nowMillis) {
         if (!holds.containsKey(miner)) {
@@ -110,6 +132,7 @@ public final class Destinations {
 
     public void release(String miner) {
         holds.remove(miner);
+        inPaymentsAtHold.remove(miner);
     }
 
     /** Notes the total that the application has credited to a customer in its own ledger. */
@@ -124,6 +147,7 @@ public final class Destinations {
     /** The backup may lack any hold, until the application repeats it. */
     void onRestore() {
         holds.clear();
+        inPaymentsAtHold.clear();
         routes.keySet()
                 .forEach(name -> unevenlySplit.put(name, earned.apply(name).most()));
     }
@@ -175,7 +199,10 @@ public final class Destinations {
             long limit = paying.stream().mapToLong(route -> route.limit).max().orElse(0);
             long payable =
                     Math.min(Math.min(limit, holdOf(name)), earned.apply(name).most());
-            most += Math.min(payable, payable * part / WHOLE + splitError(name));
+            long inPayments = Math.min(
+                    paying.stream().mapToLong(route -> route.inPayments).max().orElse(0),
+                    inPaymentsAtHold.getOrDefault(name, Long.MAX_VALUE));
+            most += Math.min(Math.min(payable, inPayments), payable * part / WHOLE + splitError(name));
         }
         return isNamed(address) ? most : Math.min(most, holdOf(address));
     }
