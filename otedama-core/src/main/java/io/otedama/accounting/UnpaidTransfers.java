@@ -5,6 +5,7 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,8 +16,7 @@ import java.util.function.LongPredicate;
  * takes transferred money before the address's own earnings. Amounts are in base units. Not thread-safe.
  */
 public final class UnpaidTransfers {
-    /** An amount that a named account, the source, has transferred to an address. Both are account numbers. */
-    public record Part(int address, int source, long amount) {}
+    private record Part(int address, int source, long amount) {}
 
     /** What no payment includes yet, by address and then by source. */
     private final Map<Integer, Map<Integer, Long>> waiting = new TreeMap<>();
@@ -80,12 +80,14 @@ public final class UnpaidTransfers {
         return waiting.containsKey(address);
     }
 
-    /** Returns all that no payment includes, ordered by address and then by source. */
-    public List<Part> waiting() {
-        List<Part> parts = new ArrayList<>();
-        waiting.forEach((address, bySource) ->
-                bySource.forEach((source, amount) -> parts.add(new Part(address, source, amount))));
-        return parts;
+    /** Returns the addresses for which {@link #isWaitingAt} is true, in account order. */
+    public List<Integer> addresses() {
+        return List.copyOf(waiting.keySet());
+    }
+
+    /** Returns {@link #amount} for every source whose money is waiting at an address, in the order that payments take it. */
+    public Map<Integer, Long> at(int address) {
+        return Collections.unmodifiableMap(waiting.getOrDefault(address, Map.of()));
     }
 
     /** Returns what a named account has transferred to an address and no payment includes. */

@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,7 +83,7 @@ final class TransferWriter {
      * @throws JournalException if one may not have been stored
      */
     void returnStopped() {
-        List<WaitingTransfer> stopped = stopped();
+        List<WaitingTransfer> stopped = stopped(WaitingTransfer::all);
         Set<WaitingTransfer> rejected = new HashSet<>(write(stopped, this::returnOf));
         stopped.stream()
                 .filter(transfer -> !rejected.contains(transfer))
@@ -98,13 +97,14 @@ final class TransferWriter {
 
     /** Returns whether a payment of this batch would take a stopped transfer. */
     boolean isAnyStopped(Batch batch) {
-        Set<String> addresses = stopped().stream().map(WaitingTransfer::address).collect(Collectors.toSet());
-        return batch.payees().stream().anyMatch(payee -> addresses.contains(payee.address()));
+        List<Integer> addresses =
+                batch.payees().stream().map(PayoutPlan.Payee::account).toList();
+        return !stopped(accounting -> WaitingTransfer.at(accounting, addresses)).isEmpty();
     }
 
-    private List<WaitingTransfer> stopped() {
+    private List<WaitingTransfer> stopped(Function<Accounting, List<WaitingTransfer>> candidates) {
         long now = ledger.clock().epochMillis();
-        return ledger.query(WaitingTransfer::all).stream()
+        return ledger.query(candidates).stream()
                 .filter(transfer -> transfer.isStopped(ticker, now))
                 .toList();
     }

@@ -2,11 +2,10 @@ package io.otedama.payment;
 
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.UnpaidTransfers;
 import io.otedama.annotation.Internal;
+import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,22 +20,28 @@ import java.util.Objects;
  */
 @Internal
 public record WaitingTransfer(RegisteredAccount source, String address, long amount) {
-    /** Reads the ledger, on its thread. The amounts are limited to what each address's balance still has. */
+    /** Reads the ledger, on its thread. */
     static List<WaitingTransfer> all(Accounting accounting) {
-        List<WaitingTransfer> all = new ArrayList<>();
-        Map<Integer, Long> taken = new HashMap<>();
-        for (UnpaidTransfers.Part part : accounting.transfers().unpaid().waiting()) {
-            long balance = accounting.ledger().balance(part.address(), Bucket.PAYABLE);
-            long amount = Math.min(part.amount(), balance - taken.getOrDefault(part.address(), 0L));
-            if (amount > 0) {
-                taken.merge(part.address(), amount, Math::addExact);
-                RegisteredAccount source =
-                        accounting.customers().find(accounting.accounts().name(part.source()));
-                all.add(new WaitingTransfer(
-                        Objects.requireNonNull(source), accounting.accounts().name(part.address()), amount));
+        return at(accounting, accounting.transfers().unpaid().addresses());
+    }
+
+    /** Like {@link #all}, for some account numbers. The amounts are limited to what each address's balance still has. */
+    static List<WaitingTransfer> at(Accounting accounting, List<Integer> addresses) {
+        AccountTable accounts = accounting.accounts();
+        List<WaitingTransfer> found = new ArrayList<>();
+        for (int address : addresses) {
+            long left = accounting.ledger().balance(address, Bucket.PAYABLE);
+            for (Map.Entry<Integer, Long> part :
+                    accounting.transfers().unpaid().at(address).entrySet()) {
+                long amount = Math.min(part.getValue(), left);
+                if (amount > 0) {
+                    left -= amount;
+                    RegisteredAccount source = accounting.customers().find(accounts.name(part.getKey()));
+                    found.add(new WaitingTransfer(Objects.requireNonNull(source), accounts.name(address), amount));
+                }
             }
         }
-        return all;
+        return found;
     }
 
     /** Returns whether the source is on hold, is in its address delay, or no longer lists the address. */

@@ -174,7 +174,9 @@ final class Application {
     private long inPayments(Customer customer, Coin coin) {
         AccountPayout payout = world.poolCoin(coin).treasury().account(customer.miner);
         return payout.transferred()
-                - payout.unpaidTransfers().values().stream().mapToLong(Long::longValue).sum();
+                - payout.unpaidTransfers().values().stream()
+                        .mapToLong(Long::longValue)
+                        .sum();
     }
 
     private int deferredUntilStep(Customer customer) {
