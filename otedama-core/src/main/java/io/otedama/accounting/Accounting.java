@@ -8,8 +8,6 @@ import io.otedama.ledger.CreditBook;
 import io.otedama.ledger.Ledger;
 import io.otedama.ledger.PaymentBook;
 import io.otedama.ledger.PostingListener;
-import io.otedama.ledger.StateReader;
-import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.PayoutBook;
@@ -69,43 +67,13 @@ public final class Accounting implements AutoCloseable {
     /** How many of the latest coinbase splits the ledger keeps. */
     public static final int KEPT_SPLITS = CoinbaseSplits.MAX_KEPT;
 
-    private final CreditBook credits = new CreditBook();
-    private final BestShareBook bestShares = new BestShareBook();
-    private final AccountTable accounts = new AccountTable();
-    private final WorkerAccounts workers = new WorkerAccounts(accounts);
-    private final Customers customers = new Customers(accounts);
-    private final CoinbaseSplits splits = new CoinbaseSplits();
-    private final PayoutScripts scripts = new PayoutScripts();
-    private final LedgerRules rules = new LedgerRules();
-    private final BlockBook blocks = new BlockBook(rules::keepsHistory);
-
-    private final Ledger ledger;
-    private final PaymentBook payments;
-    private final OwnFees ownFees;
-    private final ActiveSchemes schemes;
-
-    private final CarriedDebts carriedDebts;
-    private final BlockWeigher weigher;
-    private final BlockLifecycle lifecycle;
-    private final Decisions decisions;
-    private final Reversals reversals;
-    private final Earnings earnings;
-    private final Overpayments overpayments;
-    private final RestoreStatus restoreStatus;
-    private final Transfers transfers;
+    private final LedgerState state;
 
     private final ShareRecord shareView = new ShareRecord();
     private final BlockRecord block = new BlockRecord();
     private final JobRecord job = new JobRecord();
 
-    private final CreditedShare credited = new CreditedShare(workers::name);
-
-    private long lastSequence;
-
-    // These three fields identify the journal, according to its latest BOOT record.
-    private long bootNumber;
-    private String poolName = "";
-    private Hash256 genesis = Hash256.ZERO;
+    private final CreditedShare credited;
 
     /** Creates an empty ledger. The journal is re-read to find the shares that leave a payout window. */
     public Accounting(JournalSource journal) {
@@ -113,20 +81,8 @@ public final class Accounting implements AutoCloseable {
     }
 
     public Accounting(JournalSource journal, PostingListener postings) {
-        ledger = new Ledger(accounts, postings);
-        payments = new PaymentBook(ledger, rules::keepsHistory);
-        ownFees = new OwnFees(accounts, ledger, customers);
-        schemes = new ActiveSchemes(rules, accounts, ledger, journal, workers, ownFees, this::hasOpenRounds);
-        carriedDebts = new CarriedDebts(ledger);
-        reversals = new Reversals(ledger, carriedDebts);
-        overpayments = new Overpayments(accounts, ledger);
-        restoreStatus = new RestoreStatus(journal);
-        earnings = new Earnings(rules, accounts, ledger, schemes, ownFees, overpayments);
-
-        transfers = new Transfers(accounts, ledger, customers);
-        decisions = new Decisions(rules, accounts, ledger, schemes, payments, carriedDebts, overpayments, transfers);
-        weigher = new BlockWeigher(rules, schemes, accounts, ledger, ownFees, journal.isPoolPaid());
-        lifecycle = new BlockLifecycle(rules, accounts, ledger, splits, carriedDebts, weigher);
+        state = new LedgerState(journal, postings);
+        credited = new CreditedShare(state.workers::name);
     }
 
     /**
@@ -136,44 +92,45 @@ public final class Accounting implements AutoCloseable {
      */
     public void apply(RecordView record) {
         long sequence = record.sequence();
-        if (sequence <= lastSequence) {
-            throw new IllegalStateException("record " + sequence + " after " + lastSequence);
+        if (sequence <= state.lastSequence) {
+            throw new IllegalStateException("record " + sequence + " after " + state.lastSequence);
         }
-        ledger.begin(sequence);
+        state.ledger.begin(sequence);
         switch (record.type()) {
             case SHARE -> applyShare(record);
             case BLOCK -> applyBlock(record);
-            case WEIGHING -> lifecycle.onWeighing((WeighingRecord) new WeighingRecord().wrap(record));
+            case WEIGHING -> state.lifecycle.onWeighing((WeighingRecord) new WeighingRecord().wrap(record));
             case BOOT -> applyBoot((BootRecord) new BootRecord().wrap(record));
-            case WORKER -> workers.add(record);
-            case BEST_SHARE -> bestShares.add(record);
+            case WORKER -> state.workers.add(record);
+            case BEST_SHARE -> state.bestShares.add(record);
             case JOB -> applyJob(record);
-            case EARNINGS -> earnings.onAccount((EarningsRecord) new EarningsRecord().wrap(record));
-            case RECEIPT -> earnings.onReceipt(((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt());
+            case EARNINGS -> state.earnings.onAccount((EarningsRecord) new EarningsRecord().wrap(record));
+            case RECEIPT -> state.earnings.onReceipt(((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt());
             case ASSIGNMENT -> applyAssignment((AssignmentRecord) new AssignmentRecord().wrap(record));
             case WRITE_OFF -> applyWriteOff((WriteOffRecord) new WriteOffRecord().wrap(record));
             case OVERPAYMENT -> applyOverpayment((OverpaymentRecord) new OverpaymentRecord().wrap(record));
-            case PAYOUT_SCRIPT -> scripts.set(((PayoutScriptRecord) new PayoutScriptRecord().wrap(record)).owner());
-            case SPLIT -> splits.add((SplitRecord) new SplitRecord().wrap(record));
-            case PAYMENT_INTENT -> decisions.apply((PaymentIntentRecord) new PaymentIntentRecord().wrap(record));
-            case PAYMENT_STATUS -> decisions.apply((PaymentStatusRecord) new PaymentStatusRecord().wrap(record));
-            case CONFIG -> decisions.apply((ConfigRecord) new ConfigRecord().wrap(record));
+            case PAYOUT_SCRIPT ->
+                state.scripts.set(((PayoutScriptRecord) new PayoutScriptRecord().wrap(record)).owner());
+            case SPLIT -> state.splits.add((SplitRecord) new SplitRecord().wrap(record));
+            case PAYMENT_INTENT -> state.decisions.apply((PaymentIntentRecord) new PaymentIntentRecord().wrap(record));
+            case PAYMENT_STATUS -> state.decisions.apply((PaymentStatusRecord) new PaymentStatusRecord().wrap(record));
+            case CONFIG -> state.decisions.apply((ConfigRecord) new ConfigRecord().wrap(record));
             case CORRECTION -> applyCorrection((CorrectionRecord) new CorrectionRecord().wrap(record));
-            case WITHDRAWAL -> decisions.apply((WithdrawalRecord) new WithdrawalRecord().wrap(record));
+            case WITHDRAWAL -> state.decisions.apply((WithdrawalRecord) new WithdrawalRecord().wrap(record));
             case REVERSAL -> applyReversal((ReversalRecord) new ReversalRecord().wrap(record));
             case SNAPSHOT -> checkSnapshot((SnapshotRecord) new SnapshotRecord().wrap(record));
-            case JOIN -> decisions.apply((JoinRecord) new JoinRecord().wrap(record));
+            case JOIN -> state.decisions.apply((JoinRecord) new JoinRecord().wrap(record));
             case PAYMENT_NOTE -> applyNote((PaymentNoteRecord) new PaymentNoteRecord().wrap(record));
             case ACCOUNT -> applyAccount((AccountRecord) new AccountRecord().wrap(record));
-            case TRANSFER -> decisions.apply((TransferRecord) new TransferRecord().wrap(record));
-            case SETTLEMENT -> decisions.apply((SettlementRecord) new SettlementRecord().wrap(record));
+            case TRANSFER -> state.decisions.apply((TransferRecord) new TransferRecord().wrap(record));
+            case SETTLEMENT -> state.decisions.apply((SettlementRecord) new SettlementRecord().wrap(record));
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
         if (record.type() != RecordType.SHARE) { // Shares cause no postings.
-            carriedDebts.settle();
+            state.carriedDebts.settle();
         }
-        ledger.commit();
-        lastSequence = sequence;
+        state.ledger.commit();
+        state.lastSequence = sequence;
     }
 
     /**
@@ -181,7 +138,7 @@ public final class Accounting implements AutoCloseable {
      * itself. The result is the same either way. The thread is created once a scheme has a window.
      */
     public void startReadingAhead(ThreadFactory threads) {
-        schemes.reader().start(threads);
+        state.schemes.reader().start(threads);
     }
 
     /**
@@ -189,42 +146,42 @@ public final class Accounting implements AutoCloseable {
      * stopped.
      */
     public void stopReadingAhead() {
-        schemes.reader().stop();
+        state.schemes.reader().stop();
     }
 
     private void applyBoot(BootRecord boot) {
-        bootNumber = boot.bootNumber();
-        poolName = boot.poolName();
-        genesis = boot.genesis();
-        boolean isUpgrade = boot.tracksRestores() && !rules.tracksRestores();
-        boolean startsAccounts = boot.supportsAccounts() && !rules.supportsAccounts();
-        rules.onBoot(boot);
-        schemes.rewards().onBoot();
+        state.bootNumber = boot.bootNumber();
+        state.poolName = boot.poolName();
+        state.genesis = boot.genesis();
+        boolean isUpgrade = boot.tracksRestores() && !state.rules.tracksRestores();
+        boolean startsAccounts = boot.supportsAccounts() && !state.rules.supportsAccounts();
+        state.rules.onBoot(boot);
+        state.schemes.rewards().onBoot();
         if (startsAccounts) {
-            schemes.onAccountsSupported();
+            state.schemes.onAccountsSupported();
         }
-        earnings.onBoot(isUpgrade);
+        state.earnings.onBoot(isUpgrade);
     }
 
     private void applyCorrection(CorrectionRecord correction) {
-        long unassigned = earnings.unassigned();
-        decisions.apply(correction);
-        earnings.onMovedOut(unassigned - earnings.unassigned());
+        long unassigned = state.earnings.unassigned();
+        state.decisions.apply(correction);
+        state.earnings.onMovedOut(unassigned - state.earnings.unassigned());
     }
 
     private void applyOverpayment(OverpaymentRecord overpayment) {
-        overpayments.onRecord(overpayment);
-        transfers.onOverpayment(overpayment);
+        state.overpayments.onRecord(overpayment);
+        state.transfers.onOverpayment(overpayment);
     }
 
     private void applyNote(PaymentNoteRecord note) {
         switch (note.kind()) {
-            case RESTORED, RECONCILED, COINBASES_CHECKED -> restoreStatus.onNote(note);
-            case PAYEE_REFUSED, SEND_IGNORED -> payments.onNote(note);
+            case RESTORED, RECONCILED, COINBASES_CHECKED -> state.restoreStatus.onNote(note);
+            case PAYEE_REFUSED, SEND_IGNORED -> state.payments.onNote(note);
             case TRANSFERS_RESUMED -> {}
         }
-        if (rules.supportsAccounts()) {
-            transfers.onNote(note);
+        if (state.rules.supportsAccounts()) {
+            state.transfers.onNote(note);
         }
     }
 
@@ -232,42 +189,42 @@ public final class Accounting implements AutoCloseable {
         RegisteredAccount account = record.account();
         // A coin that is added to a pruned journal sees accounts before any BOOT record, when its state cannot store
         // them. It receives them again after that record; see MergedBooks.introductions.
-        if (!rules.supportsAccounts() || !customers.isNewer(account)) {
-            decisions.reject(record);
+        if (!state.rules.supportsAccounts() || !state.customers.isNewer(account)) {
+            state.decisions.reject(record);
             return;
         }
-        decisions.beforeAccount(account);
-        Integer previousFee = OwnFees.of(customers.find(account.name()));
+        state.decisions.beforeAccount(account);
+        Integer previousFee = OwnFees.of(state.customers.find(account.name()));
         Integer fee = OwnFees.of(account);
         if (Objects.equals(previousFee, fee)) {
-            customers.put(account);
+            state.customers.put(account);
         } else {
-            schemes.changeOwnFee(accounts.find(account.name()), () -> {
-                customers.put(account);
-                ownFees.onChange(previousFee, fee);
+            state.schemes.changeOwnFee(state.accounts.find(account.name()), () -> {
+                state.customers.put(account);
+                state.ownFees.onChange(previousFee, fee);
             });
         }
     }
 
     private void applyWriteOff(WriteOffRecord writeOff) {
-        if (!earnings.onWriteOff(writeOff)) {
-            decisions.reject(writeOff);
+        if (!state.earnings.onWriteOff(writeOff)) {
+            state.decisions.reject(writeOff);
         }
     }
 
     private void applyJob(RecordView record) {
         job.wrap(record);
         if (job.hasTemplate()) {
-            schemes.onJob(job);
+            state.schemes.onJob(job);
             if (job.isUpstream()) {
-                earnings.onJob(job);
+                state.earnings.onJob(job);
             }
         }
     }
 
     private void applyAssignment(AssignmentRecord assignment) {
-        if (!earnings.onAssignment(assignment)) {
-            decisions.reject(assignment);
+        if (!state.earnings.onAssignment(assignment)) {
+            state.decisions.reject(assignment);
         }
     }
 
@@ -275,105 +232,105 @@ public final class Accounting implements AutoCloseable {
         ShareRecord share =
                 record instanceof ShareRecord shareRecord ? shareRecord : (ShareRecord) shareView.wrap(record);
         int worker = share.workerId();
-        int account = workers.account(worker);
-        schemes.rewards().load(credited, share, account);
-        credits.credit(worker, credited.workHi(), credited.workLo());
+        int account = state.workers.account(worker);
+        state.schemes.rewards().load(credited, share, account);
+        state.credits.credit(worker, credited.workHi(), credited.workLo());
         if (share.isUpstream()) {
-            earnings.onShare(share, account);
+            state.earnings.onShare(share, account);
             return;
         }
-        schemes.onShare(credited);
+        state.schemes.onShare(credited);
         if (share.isBlock()) {
-            lifecycle.onFound(share.headerHash(), account);
+            state.lifecycle.onFound(share.headerHash(), account);
         }
     }
 
     private void applyBlock(RecordView record) {
         block.wrap(record);
-        if (block.status() == Status.LOST || blocks.hasStatus(block.hash(), Status.LOST)) {
+        if (block.status() == Status.LOST || state.blocks.hasStatus(block.hash(), Status.LOST)) {
             applyLossOrReturn();
             return;
         }
-        blocks.apply(block);
-        int finder = workers.account(block.workerId());
+        state.blocks.apply(block);
+        int finder = state.workers.account(block.workerId());
         if (block.status() == Status.MATURE) {
-            overpayments.creditBlock(block.height(), () -> lifecycle.onRecord(block, finder));
+            state.overpayments.creditBlock(block.height(), () -> state.lifecycle.onRecord(block, finder));
         } else {
-            lifecycle.onRecord(block, finder);
+            state.lifecycle.onRecord(block, finder);
         }
-        lifecycle.evictOrphans(blocks, block.height());
+        state.lifecycle.evictOrphans(state.blocks, block.height());
         if (block.status() == Status.MATURE) {
-            schemes.onMature(lifecycle.lastMatured());
+            state.schemes.onMature(state.lifecycle.lastMatured());
         }
-        schemes.publishTerms();
+        state.schemes.publishTerms();
     }
 
     /** Moves a block between MATURE and LOST without dividing its reward again. Any other transition is ignored. */
     private void applyLossOrReturn() {
         if (block.status() == Status.MATURE) {
-            blocks.apply(block);
-            overpayments.creditBlock(block.height(), () -> reversals.onReturned(block.hash()));
-            schemes.publishTerms();
-        } else if (blocks.hasStatus(block.hash(), Status.MATURE)) {
-            blocks.apply(block);
-            reversals.onLost(block.hash());
+            state.blocks.apply(block);
+            state.overpayments.creditBlock(block.height(), () -> state.reversals.onReturned(block.hash()));
+            state.schemes.publishTerms();
+        } else if (state.blocks.hasStatus(block.hash(), Status.MATURE)) {
+            state.blocks.apply(block);
+            state.reversals.onLost(block.hash());
         }
     }
 
     private void applyReversal(ReversalRecord reversal) {
-        if (blocks.hasStatus(reversal.block(), Status.LOST) && reversals.accepts(reversal)) {
-            reversals.apply(reversal);
-            schemes.publishTerms();
+        if (state.blocks.hasStatus(reversal.block(), Status.LOST) && state.reversals.accepts(reversal)) {
+            state.reversals.apply(reversal);
+            state.schemes.publishTerms();
         } else {
             // In the meantime the block returned to the chain, or the loss was already resolved.
-            decisions.reject(reversal);
+            state.decisions.reject(reversal);
         }
     }
 
     /** Returns whether every reader of the journal supports lost blocks, reversals and withdrawals. */
     public boolean takesReversals() {
-        return rules.supportsReversals();
+        return state.rules.supportsReversals();
     }
 
     /**
      * Returns whether every reader of the journal supports overpayments, write-offs, payout scripts and restore notes.
      */
     public boolean tracksRestores() {
-        return rules.tracksRestores();
+        return state.rules.tracksRestores();
     }
 
     /** Returns the amounts by which payments recorded after a restore exceeded the balances. */
     public Overpayments overpayments() {
-        return overpayments;
+        return state.overpayments;
     }
 
     /** Returns whether every reader of the journal supports customer accounts, and schemes see transaction fees. */
     public boolean supportsAccounts() {
-        return rules.supportsAccounts();
+        return state.rules.supportsAccounts();
     }
 
     /** Returns the registered accounts. Unlike the rest of the ledger, they may be read on any thread. */
     public Customers customers() {
-        return customers;
+        return state.customers;
     }
 
     /** Returns the last day's transaction fees. Unlike the rest of the ledger, they may be read on any thread. */
     public RecentFees recentFees() {
-        return schemes.rewards().recentFees();
+        return state.schemes.rewards().recentFees();
     }
 
     /** Returns what has left named accounts. */
     public Transfers transfers() {
-        return transfers;
+        return state.transfers;
     }
 
     /** Returns the references of recent corrections. */
     public CorrectionReferences correctionReferences() {
-        return decisions.references();
+        return state.decisions.references();
     }
 
     public RestoreStatus restoreStatus() {
-        return restoreStatus;
+        return state.restoreStatus;
     }
 
     /**
@@ -381,12 +338,12 @@ public final class Accounting implements AutoCloseable {
      * yet recorded in the ledger.
      */
     public boolean awaitsCoinbaseCheck() {
-        return restoreStatus.hasUncheckedCoinbases() && splits.paysEarlierBalances();
+        return state.restoreStatus.hasUncheckedCoinbases() && state.splits.paysEarlierBalances();
     }
 
     /** Returns whether the reversal of a lost block is complete. */
     public boolean isReversed(Hash256 blockHash) {
-        return reversals.isReversed(blockHash);
+        return state.reversals.isReversed(blockHash);
     }
 
     /**
@@ -394,14 +351,14 @@ public final class Accounting implements AutoCloseable {
      * lost.
      */
     public boolean isReissued(Hash256 blockHash) {
-        return reversals.isReissued(blockHash);
+        return state.reversals.isReissued(blockHash);
     }
 
     /** Returns what the coinbase of a block pays to miners; empty unless the block is immature or was the last to mature. */
     public List<CoinbasePayment> coinbasePayments(Hash256 blockHash) {
         AccountAmounts direct =
                 Objects.requireNonNullElse(shares(blockHash), BlockShares.NONE).direct();
-        AccountAmounts carried = carriedDebts.amounts(blockHash);
+        AccountAmounts carried = state.carriedDebts.amounts(blockHash);
         return IntStream.concat(direct.accounts(), carried.accounts())
                 .distinct()
                 .mapToObj(payee -> new CoinbasePayment(payee, direct.get(payee), carried.get(payee)))
@@ -410,7 +367,7 @@ public final class Accounting implements AutoCloseable {
 
     /** Returns whether an account's credit for a lost block has been reversed. */
     public boolean isReversed(Hash256 blockHash, int account) {
-        return reversals.isReversed(blockHash, account);
+        return state.reversals.isReversed(blockHash, account);
     }
 
     /**
@@ -418,18 +375,18 @@ public final class Accounting implements AutoCloseable {
      * reversed.
      */
     public List<BlockBook.Entry> creditedBlocks() {
-        return blocks.list().stream()
+        return state.blocks.list().stream()
                 .filter(entry -> entry.status() == Status.MATURE
-                        || (entry.status() == Status.LOST && !reversals.isReversed(entry.hash())))
+                        || (entry.status() == Status.LOST && !state.reversals.isReversed(entry.hash())))
                 .toList();
     }
 
     /** Returns the lost blocks that the operator has resolved, by reversing their credits or by accepting the loss. */
     public Set<Hash256> decidedLosses() {
-        Set<Hash256> accepted = payments.explained();
-        return blocks.list().stream()
+        Set<Hash256> accepted = state.payments.explained();
+        return state.blocks.list().stream()
                 .map(BlockBook.Entry::hash)
-                .filter(hash -> reversals.isReversed(hash) || accepted.contains(hash))
+                .filter(hash -> state.reversals.isReversed(hash) || accepted.contains(hash))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
@@ -438,7 +395,7 @@ public final class Accounting implements AutoCloseable {
      * shutdown. {@link SnapshotMarks} handles the other snapshots.
      */
     private void checkSnapshot(SnapshotRecord snapshot) {
-        if (snapshot.stateSequence() == lastSequence) {
+        if (snapshot.stateSequence() == state.lastSequence) {
             requireDigest(snapshot.digest(), snapshot.sequence());
         }
     }
@@ -451,42 +408,42 @@ public final class Accounting implements AutoCloseable {
     void requireDigest(Hash256 digest, long recordSequence) {
         if (!digest.equals(LedgerSnapshot.digest(state()))) {
             throw new IllegalStateException("record " + recordSequence
-                    + " stores a ledger digest that differs from the replayed ledger at record " + lastSequence);
+                    + " stores a ledger digest that differs from the replayed ledger at record " + state.lastSequence);
         }
     }
 
     public CreditBook credits() {
-        return credits;
+        return state.credits;
     }
 
     public BestShareBook bestShares() {
-        return bestShares;
+        return state.bestShares;
     }
 
     public BlockBook blocks() {
-        return blocks;
+        return state.blocks;
     }
 
     public Ledger ledger() {
-        return ledger;
+        return state.ledger;
     }
 
     public AccountTable accounts() {
-        return accounts;
+        return state.accounts;
     }
 
     /** Returns the work done for upstream pools and the amounts that they have paid. */
     public Earnings earnings() {
-        return earnings;
+        return state.earnings;
     }
 
     public PaymentBook payments() {
-        return payments;
+        return state.payments;
     }
 
     /** Returns a description of each payment that this instance has rejected, oldest first. */
     public List<String> refusals() {
-        return decisions.rejections();
+        return state.decisions.rejections();
     }
 
     /**
@@ -494,46 +451,46 @@ public final class Accounting implements AutoCloseable {
      * that exceeded a balance. A rejected record changes nothing.
      */
     public boolean isRefused(long sequence) {
-        return decisions.isRejected(sequence);
+        return state.decisions.isRejected(sequence);
     }
 
     /** Returns the earlier debts that the coinbases of found blocks pay. */
     public CarriedDebts carries() {
-        return carriedDebts;
+        return state.carriedDebts;
     }
 
     public PayoutScripts payoutScripts() {
-        return scripts;
+        return state.scripts;
     }
 
     /** Returns the mapping from workers to their accounts. */
     public WorkerAccounts workers() {
-        return workers;
+        return state.workers;
     }
 
     /** Returns the current payout scheme and its parameters; empty if the pool keeps all rewards. */
     public Optional<PayoutTerms> terms() {
-        return Optional.ofNullable(schemes.terms());
+        return Optional.ofNullable(state.schemes.terms());
     }
 
     /** Returns the state of the current payout scheme, or null if the pool keeps all rewards. */
     public @Nullable PayoutBook book() {
-        return schemes.book();
+        return state.schemes.book();
     }
 
     /** Returns the current payout scheme and the replaced schemes that still have unpaid shares. */
     public ActiveSchemes schemes() {
-        return schemes;
+        return state.schemes;
     }
 
     /** Returns the weights by which a block found now would be divided. */
     BlockWeights forecast() {
-        return weigher.forecast();
+        return state.weigher.forecast();
     }
 
     /** Returns the payees of a coinbase split; empty if the split is no longer retained. */
     public Optional<CoinbaseClaims.RecordedSplit> split(long splitId) {
-        return splits.recorded(splitId, accounts);
+        return state.splits.recorded(splitId, state.accounts);
     }
 
     /**
@@ -541,17 +498,18 @@ public final class Accounting implements AutoCloseable {
      * afterwards.
      */
     public LateWeighing weighLate(Hash256 blockHash, int finder) {
-        return weigher.weighLate(blockHash, finder, lastSequence, blocks.list().size());
+        return state.weigher.weighLate(
+                blockHash, finder, state.lastSequence, state.blocks.list().size());
     }
 
     /** Returns whether every reader of the journal supports the records of a {@link LateWeighing}. */
     public boolean takesLateWeighings() {
-        return rules.keepsHistory();
+        return state.rules.keepsHistory();
     }
 
     /** Returns the highest recorded coinbase split id. */
     public long lastSplitId() {
-        return splits.lastId();
+        return state.splits.lastId();
     }
 
     /**
@@ -559,53 +517,53 @@ public final class Accounting implements AutoCloseable {
      * Returns the same instance until the division changes.
      */
     public @Nullable BlockShares shares(Hash256 blockHash) {
-        return lifecycle.shares(blockHash);
+        return state.lifecycle.shares(blockHash);
     }
 
     /** Explains the reward division of a block that is not yet mature. */
     public Optional<BlockExplanation> explain(Hash256 blockHash) {
-        return lifecycle.explain(blockHash);
+        return state.lifecycle.explain(blockHash);
     }
 
     /** Returns whether a scheme that pays from the reserve cannot afford another share. */
     public boolean isReserveSpent() {
-        PayoutBook book = schemes.book();
+        PayoutBook book = state.schemes.book();
         return book != null && book.isReserveSpent();
     }
 
     /** Returns the first journal sequence that the ledger may re-read, or {@link Long#MAX_VALUE} if it needs none. */
     public long retainFrom() {
-        return schemes.retainFrom();
+        return state.schemes.retainFrom();
     }
 
     /** Returns the number of the latest pool start in the journal, or 0 if there is none. */
     public long bootNumber() {
-        return bootNumber;
+        return state.bootNumber;
     }
 
     /** Returns the name of the pool that owns the journal; empty before the first start. */
     public String poolName() {
-        return poolName;
+        return state.poolName;
     }
 
     /** Returns the genesis block hash of the journal's chain. */
     public Hash256 genesis() {
-        return genesis;
+        return state.genesis;
     }
 
     /** Returns the sequence of the last record applied, or 0 if there is none. */
     public long lastSequence() {
-        return lastSequence;
+        return state.lastSequence;
     }
 
     /** Returns the format version that {@link #state()} writes. */
     public int stateFormat() {
-        return rules.version();
+        return state.rules.version();
     }
 
     /** Returns whether {@link #restore} can read the given state format. */
     public static boolean isKnownFormat(int format) {
-        return format >= LedgerRules.OLDEST && format <= LedgerRules.NEWEST;
+        return LedgerState.isKnownFormat(format);
     }
 
     /**
@@ -613,42 +571,7 @@ public final class Accounting implements AutoCloseable {
      * {@link LedgerRules} is still written in its old format.
      */
     public byte[] state() {
-        int format = rules.version();
-        StateWriter out = new StateWriter().putInt(format).putLong(lastSequence);
-        out.putLong(bootNumber).putText(poolName).putHash(genesis);
-        accounts.write(out);
-        workers.write(out);
-        credits.write(out);
-        if (format >= LedgerRules.KEEP_HISTORY) {
-            bestShares.write(out);
-        }
-        blocks.write(out);
-        ledger.write(out);
-        if (format >= LedgerRules.KEEP_WORK) {
-            ledger.writeJoined(out);
-        }
-        splits.write(out);
-        carriedDebts.write(out);
-        payments.write(out);
-        schemes.write(out, format >= LedgerRules.KEEP_WORK);
-        lifecycle.write(out, format);
-        if (format >= LedgerRules.REVERSALS) {
-            reversals.write(out, format);
-        }
-        if (format >= LedgerRules.RESTORES) {
-            restoreStatus.write(out);
-            overpayments.write(out);
-            scripts.write(out);
-        }
-        if (format >= LedgerRules.ACCOUNTS) {
-            customers.write(out);
-            transfers.write(out);
-            decisions.write(out);
-        }
-        if (!earnings.isEmpty()) {
-            earnings.write(out);
-        }
-        return out.toBytes();
+        return state.write();
     }
 
     /**
@@ -657,40 +580,7 @@ public final class Accounting implements AutoCloseable {
      * @throws IllegalStateException when the bytes are not such a state
      */
     public void restore(byte[] bytes) {
-        StateReader in = readWorkers(bytes);
-        int format = rules.version();
-        credits.read(in);
-        if (format >= LedgerRules.KEEP_HISTORY) {
-            bestShares.read(in);
-        }
-        blocks.read(in);
-        ledger.read(in);
-        if (format >= LedgerRules.KEEP_WORK) {
-            ledger.readJoined(in);
-        }
-        splits.read(in);
-        carriedDebts.read(in);
-        payments.read(in);
-        schemes.read(in, format >= LedgerRules.KEEP_WORK);
-        lifecycle.read(in, format);
-        if (format >= LedgerRules.REVERSALS) {
-            reversals.read(in, format);
-        }
-        if (format >= LedgerRules.RESTORES) {
-            restoreStatus.read(in);
-            overpayments.read(in);
-            scripts.read(in);
-        }
-        if (format >= LedgerRules.ACCOUNTS) {
-            customers.read(in);
-            ownFees.onRestored();
-            transfers.read(in);
-            decisions.read(in);
-        }
-        if (format >= LedgerRules.REVERSALS && in.hasMore()) {
-            earnings.read(in);
-        }
-        in.end();
+        state.read(bytes);
     }
 
     /**
@@ -698,32 +588,12 @@ public final class Accounting implements AutoCloseable {
      * applied afterwards.
      */
     public void restoreWorkers(byte[] bytes) {
-        var unused = readWorkers(bytes);
-    }
-
-    private StateReader readWorkers(byte[] bytes) {
-        StateReader in = new StateReader(bytes);
-        int format = in.getInt();
-        if (!isKnownFormat(format) || lastSequence != 0) {
-            throw new IllegalStateException("ledger state format " + format + " cannot be read by this version");
-        }
-        rules.upgradeTo(format);
-        lastSequence = in.getLong();
-        bootNumber = in.getLong();
-        poolName = in.getText();
-        genesis = in.getHash();
-        accounts.read(in);
-        workers.read(in);
-        return in;
-    }
-
-    private boolean hasOpenRounds() {
-        return lifecycle.hasOpenRounds();
+        var unused = state.readWorkers(bytes);
     }
 
     /** Closes the journal cursors. No record may be applied afterwards, but the ledger can still be queried. */
     @Override
     public void close() {
-        schemes.close();
+        state.schemes.close();
     }
 }

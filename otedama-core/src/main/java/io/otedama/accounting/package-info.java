@@ -15,6 +15,7 @@
  *                                        -> CarriedDebts    older balances that those coinbases pay as well
  *                                        -> Decisions       scheme changes, corrections, withdrawals, payments, account merges
  *
+ *   LedgerState     holds those parts, and writes and reads snapshots of them
  *   MergedBooks     a second Accounting for a merge-mined coin, fed through MergedJournal
  *   CoinbaseClaims  the accounts that the next coinbase should pay
  * </pre>
