@@ -6,7 +6,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
 import io.otedama.history.StatementEntries;
 import io.otedama.history.StoreProjection;
-import io.otedama.snapshot.CoinSnapshots;
 import io.otedama.snapshot.StoredSnapshots;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
@@ -111,7 +110,7 @@ public final class OfflineReplay {
 
     /** Returns whether the journal still holds every record of this ledger. */
     private boolean isComplete() {
-        return journal.firstSequence() == 1 || (store instanceof CoinSnapshots coin && coin.areYounger());
+        return StoredSnapshots.hasWholeHistory(journal, store);
     }
 
     /** Like {@link #run}, but replays from the first record into the ledger of a new projection. */

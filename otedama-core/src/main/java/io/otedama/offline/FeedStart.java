@@ -3,7 +3,6 @@ package io.otedama.offline;
 import io.otedama.error.FeedPositionException;
 import io.otedama.error.JournalException;
 import io.otedama.ledger.LedgerPosition;
-import io.otedama.snapshot.CoinSnapshots;
 import io.otedama.snapshot.StoredSnapshots;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
@@ -23,7 +22,7 @@ final class FeedStart {
      */
     static @Nullable LedgerSnapshot snapshot(JournalSource journal, @Nullable LedgerStore store, LedgerPosition after) {
         StoredSnapshots stored = new StoredSnapshots(store, journal, unusable -> {});
-        boolean isComplete = journal.firstSequence() == 1 || (store instanceof CoinSnapshots coin && coin.areYounger());
+        boolean isComplete = StoredSnapshots.hasWholeHistory(journal, store);
         LedgerPosition.Mark mark = after.mark();
         if (mark != null) {
             return snapshotBefore(mark, journal, stored, isComplete);

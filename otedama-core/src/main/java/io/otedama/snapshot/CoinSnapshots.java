@@ -22,13 +22,16 @@ public final class CoinSnapshots implements LedgerStore {
         this.chain = chain;
     }
 
-    /**
-     * Returns whether the pool has a valid snapshot from before this coin was added, in which case the journal holds
-     * the coin's whole history.
-     */
+    /** Returns whether the pool has a valid snapshot from before this coin was added. */
     public boolean areYounger() {
+        return lastWithoutCoin() > 0;
+    }
+
+    /** Returns the sequence of the newest valid snapshot from before this coin was added; 0 if there is none. */
+    long lastWithoutCoin() {
         List<Long> all = poolStore.sequences();
-        return countWithCoin(all) < all.size();
+        int withCoin = countWithCoin(all);
+        return withCoin < all.size() ? all.get(withCoin) : 0;
     }
 
     /**

@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
  * retrying: it is reported once, the component stays DOWN, and nothing is saved or deleted until a restart rebuilds
  * the ledger from the journal.
  *
- * <p>Of the older snapshots, one per 20 million records is kept. If the journal deletes old records, the only older
- * ones kept are those written last before a crash.
+ * <p>Of the older snapshots, one per 20 million records is kept. If the journal deletes old records, they are
+ * spread over the records that it still has, and those written last before a crash are kept too.
  */
 @Internal
 public final class SnapshotKeeper implements AutoCloseable {

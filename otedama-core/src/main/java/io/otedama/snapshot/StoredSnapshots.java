@@ -13,9 +13,11 @@ import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,12 @@ public final class StoredSnapshots {
      */
     static final int KEEP_ONE_IN = 20;
 
+    /**
+     * The snapshots of a pruned journal divide it into at least this many parts, and at most twice as many unless it is
+     * very long. A ledger feed can resume anywhere but in the oldest part.
+     */
+    private static final int PARTS = 16;
+
     private final @Nullable LedgerStore store;
     private final JournalSource journal;
     private final Consumer<String> warnings;
@@ -45,6 +53,12 @@ public final class StoredSnapshots {
         this.store = store;
         this.journal = journal;
         this.warnings = warnings;
+    }
+
+    /** Returns whether the journal still has every record of the ledger that the store's snapshots belong to. */
+    public static boolean hasWholeHistory(JournalSource journal, @Nullable LedgerStore store) {
+        long first = journal.firstSequence();
+        return first == 1 || (store instanceof CoinSnapshots coin && coin.lastWithoutCoin() + 1 >= first);
     }
 
     /** Returns the newest usable snapshot; empty if there is none or the store fails. */
@@ -75,9 +89,12 @@ public final class StoredSnapshots {
     public Optional<LedgerSnapshot> load(long sequence) {
         try {
             LedgerSnapshot snapshot = Objects.requireNonNull(store).load(sequence);
-            if (snapshot.retainFrom() < journal.firstSequence()) {
-                warnings.accept("the snapshot of record " + sequence + " needs the journal from record "
-                        + snapshot.retainFrom() + ", but the journal begins at " + journal.firstSequence());
+            if (hasExpired(snapshot)) {
+                // Pruning routinely overtakes the older snapshots, but spares the records of the newest ones.
+                if (sequences().indexOf(sequence) < SnapshotKeeper.KEPT) {
+                    warnings.accept("the snapshot of record " + sequence + " needs the journal from record "
+                            + snapshot.retainFrom() + ", but the journal begins at " + journal.firstSequence());
+                }
                 return Optional.empty();
             }
             checkRestores(snapshot, journal);
@@ -88,26 +105,71 @@ public final class StoredSnapshots {
         }
     }
 
+    private boolean hasExpired(LedgerSnapshot snapshot) {
+        return snapshot.retainFrom() < journal.firstSequence();
+    }
+
     /**
-     * Deletes the snapshots that no start-up needs any more.
+     * Deletes the snapshots that are needed neither by a start-up nor as starting points in the journal's history.
      *
      * @param newest the newest snapshot, which is kept along with the previous one
      * @param records the number of records between two snapshots
-     * @param dropsOldRecords whether the journal deletes old records; if so, an older snapshot is kept only if a block
-     *     that is recorded late may need it
+     * @param dropsOldRecords whether the journal deletes old records; if so, a snapshot is also kept if a block that is
+     *     recorded late may need it
      */
     void dropOlder(LedgerSnapshot newest, LedgerSnapshot previous, long records, boolean dropsOldRecords) {
-        boolean keepsFullHistory = journal.firstSequence() == 1 && !dropsOldRecords;
         List<Long> ascending = sequences().stream().sorted().toList();
-        long lastKept = 0;
+        Set<Long> startingPoints = journal.firstSequence() == 1 && !dropsOldRecords
+                ? firstOfEachPeriod(ascending, records)
+                : spreadOverJournal(ascending, newest.sequence(), records);
         for (long sequence : ascending) {
-            if (keepsFullHistory && period(sequence, records) > period(lastKept, records)) {
-                lastKept = sequence;
-            } else if (sequence != newest.sequence()
+            if (!startingPoints.contains(sequence)
+                    && sequence != newest.sequence()
                     && sequence != previous.sequence()
                     && !(dropsOldRecords && precedesUncleanShutdown(sequence, ascending))) {
                 Objects.requireNonNull(store).delete(sequence);
             }
+        }
+    }
+
+    private static Set<Long> firstOfEachPeriod(List<Long> ascending, long records) {
+        Set<Long> kept = new HashSet<>();
+        long lastKept = 0;
+        for (long sequence : ascending) {
+            if (period(sequence, records) > period(lastKept, records)) {
+                lastKept = sequence;
+                kept.add(sequence);
+            }
+        }
+        return kept;
+    }
+
+    /**
+     * Chooses the oldest snapshot that the journal can still be replayed from, and as few later ones as keep the gaps
+     * within one of its {@link #PARTS} and within one period.
+     */
+    private Set<Long> spreadOverJournal(List<Long> ascending, long end, long records) {
+        List<Long> usable =
+                ascending.stream().dropWhile(sequence -> !hasRecords(sequence)).toList();
+        long part = (end - journal.firstSequence()) / PARTS;
+        Set<Long> kept = new HashSet<>();
+        long lastKept = 0;
+        for (int i = 0; i + 1 < usable.size(); i++) {
+            long gapWithoutIt = usable.get(i + 1) - lastKept;
+            if (i == 0 || gapWithoutIt > part || period(gapWithoutIt, records) > 0) {
+                lastKept = usable.get(i);
+                kept.add(lastKept);
+            }
+        }
+        return kept;
+    }
+
+    private boolean hasRecords(long sequence) {
+        try {
+            return !hasExpired(Objects.requireNonNull(store).load(sequence));
+        } catch (LedgerStoreException e) {
+            // The failure may be transient, so the snapshot stays until its own record is pruned.
+            return sequence >= journal.firstSequence();
         }
     }
 

@@ -98,6 +98,10 @@ final class RandomJournalWriter {
         }
     }
 
+    void newTip() {
+        job(hash(random));
+    }
+
     void step() {
         millis += random.nextInt(20_000);
         int roll = random.nextInt(1_000);

@@ -19,6 +19,9 @@ final class ShortenedJournal implements ShareJournal {
     /** The lowest sequence at which any cursor started. */
     volatile long lowestRead = Long.MAX_VALUE;
 
+    /** Whether the journal claims a retention period, such as {@code journal.days}. */
+    volatile boolean dropsOldRecords;
+
     ShortenedJournal(ShareJournal delegate, long first) {
         this.delegate = delegate;
         this.first = first;
@@ -46,6 +49,11 @@ final class ShortenedJournal implements ShareJournal {
     @Override
     public void force() {
         forced = delegate.durableSequence();
+    }
+
+    @Override
+    public boolean dropsOldRecords() {
+        return dropsOldRecords;
     }
 
     @Override

@@ -3,6 +3,9 @@ package io.otedama.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.LedgerFeed;
+import io.otedama.ledger.LedgerPosition;
+import io.otedama.offline.AuditReplay;
 import io.otedama.BlockStatement;
 import io.otedama.OfflineLedger;
 import io.otedama.accounting.Accounting;
@@ -200,8 +203,10 @@ class SnapshotKeeperTest {
         for (int i = 0; i < 4; i++) {
             run(RECORDS);
             keeper.snapshotIfDue();
-            assertThat(store.snapshots).hasSize(SnapshotKeeper.KEPT);
-            long needed = store.snapshots.values().stream()
+            assertThat(store.snapshots).hasSizeBetween(SnapshotKeeper.KEPT, SnapshotKeeper.KEPT + 1);
+            long needed = store.sequences().stream()
+                    .limit(SnapshotKeeper.KEPT)
+                    .map(store::load)
                     .mapToLong(LedgerSnapshot::retainFrom)
                     .min()
                     .orElseThrow();
@@ -211,6 +216,84 @@ class SnapshotKeeperTest {
             journal.shorten(needed);
         }
         assertThat(journal.retained).isGreaterThan(RECORDS);
+    }
+
+    /** Writes no restarts, because the snapshots before a crash are kept for a reason of their own. */
+    private void takeSnapshots(int count) {
+        for (int i = 0; i < count; i++) {
+            writer.newTip();
+            writer.shares(100);
+            Objects.requireNonNull(lastPublished).join();
+            clock.advance(POLICY.interval());
+            keeper.snapshotIfDue();
+        }
+    }
+
+    private LedgerPosition endOfFeed(LedgerPosition from) {
+        try (LedgerFeed feed = LedgerFeed.open(journal, store, from)) {
+            while (feed.poll().isPresent()) {
+                assertThat(feed.position()).isNotEqualTo(from);
+            }
+            return feed.position();
+        }
+    }
+
+    @Test
+    void feedResumesAtOldPositionWhileJournalHasItsRecords() {
+        journal.dropsOldRecords = true;
+        takeSnapshots(20);
+        journal.shorten(journal.retained);
+        takeSnapshots(1);
+        LedgerPosition saved = endOfFeed(LedgerPosition.LATEST);
+
+        takeSnapshots(60);
+
+        assertThat(journal.firstSequence()).isGreaterThan(1);
+        assertThat(endOfFeed(saved)).isEqualTo(endOfFeed(LedgerPosition.LATEST));
+    }
+
+    @Test
+    void snapshotsOfPrunedJournalAreFewAndEvenlySpread() {
+        journal.dropsOldRecords = true;
+        takeSnapshots(100);
+
+        List<Long> kept = store.sequences();
+        assertThat(kept).hasSizeBetween(16, 35);
+        for (int i = 1; i < kept.size(); i++) {
+            assertThat(kept.get(i - 1) - kept.get(i)).isLessThanOrEqualTo(kept.get(0) / 16);
+        }
+    }
+
+    @Test
+    void snapshotWhoseRecordsWerePrunedIsNoAuditFindingAndIsDeleted() {
+        journal.dropsOldRecords = true;
+        for (int i = 0; i < 4; i++) {
+            run(RECORDS);
+            keeper.snapshotIfDue();
+        }
+        long oldest = Collections.min(store.sequences());
+        journal.shorten(journal.retained);
+        assertThat(oldest).isLessThan(journal.firstSequence());
+
+        AuditReplay.Result audit = AuditReplay.run(journal, store, null, sequence -> {}, note -> {});
+        audit.accounting().close();
+        assertThat(audit.unreadable()).isEmpty();
+
+        takeSnapshots(1);
+        assertThat(store.sequences()).doesNotContain(oldest);
+    }
+
+    @Test
+    void expiredSnapshotFromBeforeACoinDoesNotVouchForItsHistory() {
+        journal.dropsOldRecords = true;
+        takeSnapshots(2);
+        CoinSnapshots coin = new CoinSnapshots(store, "dogecoin-regtest");
+        long lastWithoutCoin = store.sequences().get(0);
+
+        journal.shorten(lastWithoutCoin + 1);
+        assertThat(StoredSnapshots.hasWholeHistory(journal, coin)).isTrue();
+        journal.shorten(lastWithoutCoin + 2);
+        assertThat(StoredSnapshots.hasWholeHistory(journal, coin)).isFalse();
     }
 
     @Test
