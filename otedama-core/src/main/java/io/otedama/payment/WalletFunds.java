@@ -26,23 +26,25 @@ public final class WalletFunds {
             // A daemon that has restarted since the last round has lost its locks, and would count these inputs.
             wallet.lock(List.copyOf(PaymentTransactions.inputs(waiting)));
         }
-        return wallet.funds()
-                + waiting.stream()
-                        .mapToLong(payment ->
-                                recordedChange(wallet, payment).orElseGet(() -> preparedChange(wallet, payment)))
-                        .sum();
+        return wallet.funds() + change(wallet, waiting);
     }
 
     /**
-     * Returns the funds of a stopped pool. It locks nothing, so it adds the change only of payments whose inputs the
-     * wallet itself treats as spent.
+     * Returns the same funds as {@link #of} for a stopped pool, which must lock nothing.
+     *
+     * @throws io.otedama.error.WalletException if a payment awaits broadcast and the wallet cannot leave out its inputs
      */
     public static long ofStoppedPool(Wallet wallet, List<Payment> open) {
-        return wallet.funds()
-                + awaitingBroadcast(wallet, open).stream()
-                        .filter(payment -> !isAbandoned(wallet, payment))
-                        .mapToLong(payment -> recordedChange(wallet, payment).orElse(0L))
-                        .sum();
+        List<Payment> waiting = awaitingBroadcast(wallet, open);
+        return waiting.isEmpty()
+                ? wallet.funds()
+                : wallet.fundsWithout(PaymentTransactions.inputs(waiting)) + change(wallet, waiting);
+    }
+
+    private static long change(Wallet wallet, List<Payment> waiting) {
+        return waiting.stream()
+                .mapToLong(payment -> recordedChange(wallet, payment).orElseGet(() -> preparedChange(wallet, payment)))
+                .sum();
     }
 
     private static List<Payment> awaitingBroadcast(Wallet wallet, List<Payment> open) {
@@ -51,25 +53,22 @@ public final class WalletFunds {
                 .toList();
     }
 
-    private static boolean isAbandoned(Wallet wallet, Payment payment) {
-        return payment.transactions().stream().allMatch(version -> wallet.isAbandoned(version.txid()));
-    }
-
     private static boolean awaitsBroadcast(Wallet wallet, Payment payment) {
         return payment.transactions().stream()
                 .map(version -> wallet.state(version.txid(), PaymentTransactions.inputs(version)))
                 .allMatch(state -> state.status() == TransactionState.Status.UNKNOWN);
     }
 
-    /** The change of the newest version that the wallet knows, if any; 0 if the chain does not show change. */
+    /** The change of the newest version that the wallet knows; empty if there is none or the chain hides change. */
     private static Optional<Long> recordedChange(Wallet wallet, Payment payment) {
         return payment.transactions().stream()
                 .flatMap(version -> wallet.find(version.txid()).stream())
                 .reduce((older, newer) -> newer)
-                .map(known -> total(known.outputs()) - total(wallet.sentBy(known.txid())));
+                .map(known -> total(known.outputs()) - total(wallet.sentBy(known.txid())))
+                .filter(change -> change > 0);
     }
 
-    /** The change of a payment that only the journal knows; 0 if the wallet cannot tell. */
+    /** The change of the newest version in the journal; 0 if the wallet cannot tell. */
     private static long preparedChange(Wallet wallet, Payment payment) {
         long sent = payment.outputs().stream().mapToLong(Output::sent).sum();
         return wallet.totalOutput(payment.newest().raw()).orElse(sent) - sent;

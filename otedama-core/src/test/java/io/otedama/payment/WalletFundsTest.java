@@ -44,9 +44,14 @@ class WalletFundsTest {
     }
 
     @Test
-    void stoppedPoolNeitherLocksItsInputsNorAddsItsChange() {
+    void stoppedPoolCountsItsChangeWhileItsInputsAreLocked() {
+        assertThat(WalletFunds.ofStoppedPool(rig.wallet, open)).isEqualTo(fundsAfterPayment);
+    }
+
+    @Test
+    void stoppedPoolLeavesOutItsInputsWithoutLockingThem() {
         rig.wallet.restart();
-        assertThat(WalletFunds.ofStoppedPool(rig.wallet, open)).isEqualTo(rig.wallet.funds());
+        assertThat(WalletFunds.ofStoppedPool(rig.wallet, open)).isEqualTo(fundsAfterPayment);
         assertThat(rig.wallet.hasLocks()).isFalse();
     }
 }

@@ -252,6 +252,15 @@ public final class FakeWallet implements Wallet {
     }
 
     @Override
+    public synchronized long fundsWithout(Set<TxOutPoint> inputs) {
+        return funds()
+                - availableUtxos().stream()
+                        .filter(inputs::contains)
+                        .mapToLong(utxos::get)
+                        .sum();
+    }
+
+    @Override
     public synchronized void checkCanSign() {
         if (isViewOnly) {
             throw new ConfigurationException("wallet", "is view-only", "Use the wallet that has the spend key");
@@ -455,6 +464,11 @@ public final class FakeWallet implements Wallet {
         List<PaymentOutput> outputs = new ArrayList<>(old.outputs());
         outputs.add(new PaymentOutput(CHANGE, utxos.get(utxo)));
         return FakeTransaction.of(inputs, outputs);
+    }
+
+    @Override
+    public synchronized OptionalLong replacementFee(TransactionPlan plan, byte[] raw, long fee) {
+        return OptionalLong.of(fee(FakeTransaction.parse(raw).withHigherFee(CHANGE, Math.max(fee, minFee))));
     }
 
     @Override

@@ -81,7 +81,11 @@ class CoreWalletIT extends WalletContract {
                             FeePayer.WALLET,
                             1_000_000));
             assertThat(fixture.wallet().totalOutput(payment.raw())).hasValue(100_000 + payment.change());
-            assertThat(fixture.wallet().funds()).isEqualTo(before - 100_000 - payment.fee() - payment.change());
+            long withoutInputs = before - 100_000 - payment.fee() - payment.change();
+            assertThat(fixture.wallet().funds()).isEqualTo(withoutInputs);
+            fixture.wallet().unlock(payment.inputs());
+            assertThat(fixture.wallet().fundsWithout(Set.copyOf(payment.inputs())))
+                    .isEqualTo(withoutInputs);
             assertThat(fixture.wallet().broadcast(payment.raw(), payment.txid()).isSuccess())
                     .isTrue();
             chain.node(0)

@@ -31,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -111,6 +112,16 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
                     balance.required("unlocked_balance").asLong(),
                     balance.required("balance").asLong() - immature);
         });
+    }
+
+    @Override
+    public long fundsWithout(Set<TxOutPoint> inputs) {
+        long funds = funds();
+        return execute(() -> funds
+                - unspent(keyImages(inputs)).stream()
+                        .filter(output -> !output.frozen())
+                        .mapToLong(Output::amount)
+                        .sum());
     }
 
     @Override
@@ -203,6 +214,21 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
         });
     }
 
+    /**
+     * Amounts are hidden, so this subtracts the recorded fee from the inputs. Empty while the wallet treats the inputs
+     * as spent, because its balance then includes the change.
+     */
+    @Override
+    public OptionalLong totalOutput(byte[] raw) {
+        return execute(() -> {
+            List<Hash256> inputs = TransactionBlob.keyImages(raw);
+            Optional<SignedPayment> signed = SignedPayment.read(wallet, TransactionBlob.id(raw));
+            return signed.isPresent() && unspent(inputs).size() == inputs.size()
+                    ? OptionalLong.of(amountOf(inputs) - signed.get().fee())
+                    : OptionalLong.empty();
+        });
+    }
+
     private List<Output> spendable(List<Hash256> keyImages) {
         if (keyImages.isEmpty()) {
             return List.of();
@@ -248,10 +274,13 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     }
 
     private long amountOf(List<Hash256> keyImages) {
+        return unspent(keyImages).stream().mapToLong(Output::amount).sum();
+    }
+
+    private List<Output> unspent(List<Hash256> keyImages) {
         return wallet.unspent().stream()
                 .filter(output -> keyImages.contains(output.keyImage()))
-                .mapToLong(Output::amount)
-                .sum();
+                .toList();
     }
 
     private static long sum(List<PaymentOutput> outputs) {

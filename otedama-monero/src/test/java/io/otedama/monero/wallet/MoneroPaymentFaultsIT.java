@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.AddressFormat;
+import io.otedama.spi.PoolClock;
+import io.otedama.payment.WalletFunds;
+import io.otedama.monero.MoneroFamily;
 import io.otedama.Correction;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.Bucket;
@@ -220,6 +224,35 @@ class MoneroPaymentFaultsIT {
             restart(killPoolAt(step));
             sendAll();
             daemon.generate(1, OUTSIDE_ADDRESS);
+        }
+        assertPaidOnce();
+    }
+
+    @Test
+    void fundsIncludeTheChangeOfAPaymentThatAwaitsBroadcast() {
+        AddressFormat addresses = MoneroFamily.REGTEST.addressFormat().orElseThrow();
+        try (MoneroWallet adapter =
+                new MoneroWallet(wallet.url(), List.of(daemon.url()), "fakechain", addresses, PoolClock.system())) {
+            long before = adapter.funds();
+            creditNewPayee();
+            InMemoryJournal journal = killPoolAt(Step.JOURNALED);
+            List<Payment> open = List.of(openPayment());
+            long after = before - AMOUNT - open.get(0).newest().fee();
+
+            assertThat(WalletFunds.ofStoppedPool(adapter, open)).as("frozen").isEqualTo(after);
+            frozenKeyImages().forEach(image -> wallet.call("thaw", Map.of("key_image", image)));
+            assertThat(WalletFunds.ofStoppedPool(adapter, open)).as("thawed").isEqualTo(after);
+            restart(journal);
+            assertPaidOnce();
+
+            before = adapter.funds();
+            creditNewPayee();
+            sendAll();
+            open = List.of(openPayment());
+            daemon.call("flush_txpool", Map.of());
+            assertThat(WalletFunds.ofStoppedPool(adapter, open))
+                    .as("dropped from the mempool")
+                    .isEqualTo(before - AMOUNT - open.get(0).newest().fee());
         }
         assertPaidOnce();
     }
