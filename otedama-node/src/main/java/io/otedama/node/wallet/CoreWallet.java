@@ -31,6 +31,7 @@ import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -85,7 +86,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         this.circuit = new CallCircuit(endpoint.name(), CircuitLimits.DEFAULT, clock::nanoTime);
         this.clock = clock;
         this.network = network;
-        this.rpc = new WalletRpc(client, network.rules());
+        this.rpc = new WalletRpc(client, network.rules(), clock);
         this.locks = new CoinLocks(rpc, lockNotes);
         this.changeAddress = new ChangeAddress(rpc, network, changeAddressFile);
         this.transactionBuilder = new TransactionMaker(rpc, locks, changeAddress, passphrase);
@@ -108,8 +109,15 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Override
     public long funds() {
-        return execute(() ->
-                rpc.unspentWithChange().stream().mapToLong(UnspentCoin::amount).sum());
+        return fundsWithout(Set.of());
+    }
+
+    @Override
+    public long fundsWithout(Set<TxOutPoint> inputs) {
+        return execute(() -> rpc.unspentWithChange().stream()
+                .filter(coin -> !inputs.contains(coin.outPoint()))
+                .mapToLong(UnspentCoin::amount)
+                .sum());
     }
 
     @Override
@@ -153,6 +161,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     @Override
     public PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
         return execute(() -> transactionBuilder.bumpFee(plan, raw, fee));
+    }
+
+    @Override
+    public OptionalLong replacementFee(TransactionPlan plan, byte[] raw, long fee) {
+        return execute(() -> OptionalLong.of(transactionBuilder.replacementFee(plan, raw, fee)));
     }
 
     @Override
@@ -307,7 +320,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         }
     }
 
-    /** Reports the state of the circuit breaker, and whether the daemon's version is outdated. Makes no RPC call. */
+    /** Reports an open circuit breaker, a history call that hangs, or an outdated daemon. Makes no RPC call. */
     @Override
     public ComponentHealth health() {
         CircuitState state = circuit.state();
@@ -322,8 +335,17 @@ public final class CoreWallet implements Wallet, AutoCloseable {
                     .explain(ComponentHealth.degraded(
                             NAME, "its daemon " + rpc.name() + " " + versionProblem.problem()));
         }
-        return state.addTo(health, clock.nanoTime())
+        return state.addTo(rpc.overdueHistory().map(this::slowHistory).orElse(health), clock.nanoTime())
                 .with("retriesLeft", client.retries().left());
+    }
+
+    private ComponentHealth slowHistory(Duration waited) {
+        return ComponentHealth.degraded(
+                        NAME, rpc.name() + " has not responded to listtransactions for " + waited.toSeconds() + " s")
+                .because(
+                        "the wallet is slow to list its history",
+                        "If a large payment is unconfirmed, restart the daemon with spendzeroconfchange=0. Otherwise"
+                                + " check that the daemon responds.");
     }
 
     /** Aborts any call in progress and closes all connections. Idempotent. */

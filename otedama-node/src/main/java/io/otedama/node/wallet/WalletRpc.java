@@ -2,6 +2,8 @@ package io.otedama.node.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import org.jspecify.annotations.Nullable;
+import io.otedama.spi.PoolClock;
 import io.otedama.chain.ChainRules;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
@@ -43,9 +45,14 @@ final class WalletRpc {
     private final JsonRpcClient client;
     private final boolean segwit;
     private final int decimals;
+    private final PoolClock clock;
     private WalletCapabilities capabilities = WalletCapabilities.CURRENT;
 
-    WalletRpc(JsonRpcClient client, ChainRules chain) {
+    /** When the history call in progress began, if there is one. */
+    private volatile @Nullable Long historySinceNs;
+
+    WalletRpc(JsonRpcClient client, ChainRules chain, PoolClock clock) {
+        this.clock = clock;
         this.client = client;
         this.segwit = chain.segwit();
         this.decimals = chain.decimals();
@@ -78,7 +85,19 @@ final class WalletRpc {
     /** Returns entries of the wallet's history, oldest first, after skipping the given number of newest ones. */
     JsonNode history(int count, int skip) {
         Duration timeout = client.responseTimeout().multipliedBy(HISTORY_TIMEOUT_FACTOR);
-        return translateErrors(() -> client.call(timeout, "listtransactions", List.of("*", count, skip)));
+        historySinceNs = clock.nanoTime();
+        try {
+            return translateErrors(() -> client.call(timeout, "listtransactions", List.of("*", count, skip)));
+        } finally {
+            historySinceNs = null;
+        }
+    }
+
+    /** Returns how long the history call in progress has taken, if any other call would have timed out. Thread-safe. */
+    Optional<Duration> overdueHistory() {
+        return Optional.ofNullable(historySinceNs)
+                .map(since -> Duration.ofNanos(clock.nanoTime() - since))
+                .filter(waited -> waited.compareTo(client.responseTimeout()) > 0);
     }
 
     private static JsonNode translateErrors(Supplier<JsonNode> call) {

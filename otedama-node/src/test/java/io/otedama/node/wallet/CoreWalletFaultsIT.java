@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.CompletableFuture;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
@@ -123,6 +125,21 @@ class CoreWalletFaultsIT {
         daemon.server().delayCalls("listtransactions", 1, Duration.ofSeconds(3));
         try (CoreWallet shortTimeout = shortTimeoutWallet()) {
             assertThat(shortTimeout.sentSince(0)).hasSize(1);
+        }
+    }
+
+    @Test
+    void healthReportsHistoryCallThatHangs() {
+        daemon.server().delayCalls("listtransactions", 1, Duration.ofSeconds(8));
+        try (CoreWallet shortTimeout = shortTimeoutWallet()) {
+            CompletableFuture<?> call = CompletableFuture.runAsync(() -> shortTimeout.sentSince(0));
+            ComponentHealth waiting = await().until(
+                            shortTimeout::health, health -> health.status() != ComponentHealth.Status.UP || call.isDone());
+
+            assertThat(waiting.detail()).contains("listtransactions");
+            assertThat(waiting.remedy()).contains("spendzeroconfchange=0");
+            call.join();
+            assertThat(shortTimeout.health().status()).isEqualTo(ComponentHealth.Status.UP);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.spi.PoolClock;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.WalletException;
@@ -36,7 +37,7 @@ class SendHistoryTest {
     @BeforeEach
     void open() {
         client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT);
-        history = new SendHistory(new WalletRpc(client, Network.LITECOIN_REGTEST.rules()), NETWORK);
+        history = new SendHistory(new WalletRpc(client, Network.LITECOIN_REGTEST.rules(), PoolClock.system()), NETWORK);
     }
 
     @AfterEach
@@ -205,7 +206,7 @@ class SendHistoryTest {
                 Map.of("txid", "cd".repeat(32), "vout", 0, "amount", "0.5"));
         node.fault("listunspent", request -> FakeNode.reply(request, 200, utxos, null));
 
-        assertThat(new WalletRpc(client, NETWORK.rules()).unspent())
+        assertThat(new WalletRpc(client, NETWORK.rules(), PoolClock.system()).unspent())
                 .extracting(WalletRpc.UnspentCoin::amount)
                 .containsExactly(50_000_000L);
     }

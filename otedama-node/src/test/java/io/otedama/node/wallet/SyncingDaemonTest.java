@@ -3,6 +3,7 @@ package io.otedama.node.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.spi.PoolClock;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.WalletException;
@@ -50,7 +51,7 @@ class SyncingDaemonTest {
         node.fault("gettxout", request -> FakeNode.reply(request, 200, null, null));
         node.fault("listtransactions", request -> FakeNode.reply(request, 200, List.of(), null));
         try (JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
-            WalletRpc rpc = new WalletRpc(client, Network.LITECOIN_REGTEST.rules());
+            WalletRpc rpc = new WalletRpc(client, Network.LITECOIN_REGTEST.rules(), PoolClock.system());
             TransactionTracker tracker = new TransactionTracker(rpc, new WalletLag(rpc));
             setFundingConfirmations(0);
             assertThat(tracker.find(PAYMENT, List.of(COIN)))
@@ -73,7 +74,7 @@ class SyncingDaemonTest {
         stubResult("getnetworkinfo", Map.of("connections", 1));
         stubResult("getwalletinfo", Map.of("scanning", false));
         try (JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
-            WalletLag lag = new WalletLag(new WalletRpc(client, Network.LITECOIN_REGTEST.rules()));
+            WalletLag lag = new WalletLag(new WalletRpc(client, Network.LITECOIN_REGTEST.rules(), PoolClock.system()));
             assertThat(lag.explain(null, 0)).isEmpty();
             assertThat(lag.explain(PAYMENT, 9_000_000)).get().asString().contains("block 9000000");
             stubResult("getblockheader", Map.of("confirmations", -1));
