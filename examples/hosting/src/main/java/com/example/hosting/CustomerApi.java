@@ -1,13 +1,16 @@
 package com.example.hosting;
 
 import com.example.hosting.Customers.Customer;
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StaleVersionException;
 import java.security.Principal;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
+import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -18,6 +21,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
+import tools.jackson.databind.exc.MismatchedInputException;
 
 /** The company's REST API. A customer's routes take the name from the login, so nobody can reach another's account. */
 @RestController
@@ -82,7 +86,19 @@ class CustomerApi {
 
     @ExceptionHandler
     ProblemDetail invalid(ConfigurationException e) {
-        return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, e.getMessage());
+        String detail = e.problems().stream().map(ConfigProblem::toString).collect(Collectors.joining(". "));
+        return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, detail);
+    }
+
+    /** Spring's own response does not name the field. */
+    @ExceptionHandler
+    ProblemDetail unreadable(HttpMessageNotReadableException e) {
+        String detail = e.getCause() instanceof MismatchedInputException mismatch
+                        && !mismatch.getPath().isEmpty()
+                ? mismatch.getPath().get(0).getPropertyName()
+                        + ": is an unknown field, or has the wrong type. A commission is a whole number, and 100 is 1%"
+                : "The body is not valid JSON, or has a duplicate key";
+        return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, detail);
     }
 
     @ExceptionHandler

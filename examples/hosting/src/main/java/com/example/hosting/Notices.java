@@ -31,7 +31,7 @@ class Notices {
     void onAddressChanged(PoolEvent.PayoutAddressChanged event) {
         add(
                 event,
-                "Your payout address is now " + event.addresses() + ". Payouts resume at "
+                "Your payout address is now " + String.join(", ", event.addresses()) + ". Payouts resume at "
                         + time(event.effectiveMillis()) + ". If you did not change it, contact us before then.");
     }
 

@@ -129,10 +129,11 @@ class HostingApplicationTest {
         assertThatThrownBy(() -> new TestMiner(chain, pool.stratumAddress(), "alice.rig1", "x"))
                 .isInstanceOf(IllegalStateException.class);
         assertThat(status("POST", "/customers", "staff:wrong", valid)).isEqualTo(401);
-        assertThat(status("POST", "/customers", STAFF, customer.formatted("nonsense")))
-                .isEqualTo(400);
-        assertThat(status("POST", "/customers", STAFF, valid.replace(": 500", ": 3.5")))
-                .isEqualTo(400);
+        assertRejected(customer.formatted("nonsense"), "payouts.BTC.payTo[0].address: address nonsense is not valid");
+        assertRejected(valid.replace(": 500", ": 3.5"), "commissionBasisPoints: ");
+        assertRejected(valid.replace(": 500", ": \"\""), "commissionBasisPoints: ");
+        assertRejected(valid.replace("commissionBasisPoints", "commission"), "commission: ");
+        assertRejected(valid.replace(": 500", ": 500, \"commissionBasisPoints\": 0"), "The body is not valid JSON");
 
         String login = "alice:"
                 + JsonPath.read(call("POST", "/customers", STAFF, valid).body(), "$.password");
@@ -140,6 +141,12 @@ class HostingApplicationTest {
         assertThat(status("POST", "/customers", STAFF, valid)).isEqualTo(409);
         assertThat(status("POST", "/customers", login, valid)).isEqualTo(403);
         return login;
+    }
+
+    private void assertRejected(String customer, String detail) throws Exception {
+        HttpResponse<String> response = call("POST", "/customers", STAFF, customer);
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(JsonPath.<String>read(response.body(), "$.detail")).startsWith(detail);
     }
 
     private Hash256 mineBlockFor(String source) {
@@ -176,7 +183,7 @@ class HostingApplicationTest {
 
         assertThat(pool.accounts().addressChanges("alice")).containsKey("BTC");
         awaitMail(address);
-        assertThat(call("GET", "/me/notices", login, "").body()).contains(address);
+        assertThat(call("GET", "/me/notices", login, "").body()).contains("is now " + address + ".");
     }
 
     private void awaitMail(String text) {

@@ -2,8 +2,6 @@ package io.otedama.node.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import org.jspecify.annotations.Nullable;
-import io.otedama.spi.PoolClock;
 import io.otedama.chain.ChainRules;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
@@ -14,6 +12,7 @@ import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.UnauthorizedException;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.TxOutPoint;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Typed wrappers for the RPC calls that payments need. An error response becomes an {@link RpcException}; no response,

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
-import java.util.concurrent.CompletableFuture;
-import io.otedama.spi.ComponentHealth;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
@@ -15,6 +13,7 @@ import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.spi.BroadcastResult;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FeeRate;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PreparedTransaction;
@@ -28,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,7 +134,8 @@ class CoreWalletFaultsIT {
         try (CoreWallet shortTimeout = shortTimeoutWallet()) {
             CompletableFuture<?> call = CompletableFuture.runAsync(() -> shortTimeout.sentSince(0));
             ComponentHealth waiting = await().until(
-                            shortTimeout::health, health -> health.status() != ComponentHealth.Status.UP || call.isDone());
+                            shortTimeout::health,
+                            health -> health.status() != ComponentHealth.Status.UP || call.isDone());
 
             assertThat(waiting.detail()).contains("listtransactions");
             assertThat(waiting.remedy()).contains("spendzeroconfchange=0");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.otedama.spi.PoolClock;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.WalletException;
@@ -12,6 +11,7 @@ import io.otedama.node.FakeNode;
 import io.otedama.node.FakeNode.Reply;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcLimits;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;

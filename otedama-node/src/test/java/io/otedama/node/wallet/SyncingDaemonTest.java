@@ -3,7 +3,6 @@ package io.otedama.node.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.otedama.spi.PoolClock;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.WalletException;
@@ -12,6 +11,7 @@ import io.otedama.node.FakeNode;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
 import java.util.List;
