@@ -164,6 +164,27 @@ class FppsIT {
         }
     }
 
+    /** The first share is worth less than the reserve without its job's fees, and more with them. */
+    @Test
+    void sharesAreRejectedOnceTheirFeesHaveSpentTheReserve() throws Exception {
+        try (RegtestChain chain = RegtestChain.builder()
+                        .transactionsPerBlock(1)
+                        .transactionInterval(Duration.ofHours(1))
+                        .build();
+                RegtestServer daemon = RegtestServer.start(chain)) {
+            CoinNode node = CoreNode.builder().endpoint(daemon.url()).build();
+            long reserve = (SUBSIDY + chain.template().coinbaseValue()) / 4; // A share has half a block's work.
+            try (Pool pool = start(node, POOL, "fpps:reserve=" + reserve);
+                    Miner miner = new Miner(MINER, Network.BITCOIN_REGTEST)) {
+                StratumJob job = miner.awaitJob(node, 1);
+                assertThat(miner.trySubmit(job)).isTrue();
+
+                await().atMost(TIMEOUT).until(() -> pool.health().toString().contains("reserve is exhausted"));
+                assertThat(miner.trySubmit(job)).isFalse();
+            }
+        }
+    }
+
     @Test
     void declaredJobsAreRejected() throws Exception {
         try (RegtestChain chain = RegtestChain.builder().build();
@@ -258,6 +279,11 @@ class FppsIT {
         }
 
         void submit(StratumJob job, long coinbaseValue) throws Exception {
+            assertThat(trySubmit(job)).isTrue();
+            value += coinbaseValue * hashes(job.target()) / hashes(job.networkTarget());
+        }
+
+        boolean trySubmit(StratumJob job) throws Exception {
             byte[] extranonce = new byte[job.extranonceSize()];
             byte[] hash = new byte[Hash256.BYTES];
             assertThat(job.target().toBigInteger())
@@ -265,11 +291,9 @@ class FppsIT {
             do {
                 hasher.hash(job.header(extranonce, job.time(), ++nonce, 0).toBytes(), 0, hash, 0);
             } while (!job.target().isMetBy(hash, 0) || job.networkTarget().isMetBy(hash, 0));
-            assertThat(client.submit(job, extranonce, job.time(), nonce, 0)
+            return client.submit(job, extranonce, job.time(), nonce, 0)
                             .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                            .accepted())
-                    .isTrue();
-            value += coinbaseValue * hashes(job.target()) / hashes(job.networkTarget());
+                            .accepted();
         }
 
         private static double hashes(Target target) {
