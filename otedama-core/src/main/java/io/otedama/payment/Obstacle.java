@@ -72,7 +72,8 @@ enum Obstacle {
     WALLET_CANNOT_SIGN("the wallet cannot sign payments", "Give the pool a wallet that has its whole spend key."),
     WALLET_EMPTY(
             "the wallet has insufficient funds to pay all miners",
-            "Fund the wallet, or wait until its block rewards mature."),
+            "Fund the wallet, or wait until its block rewards mature. If it has the funds, a failed cluster leader may"
+                    + " have left them locked: release them with lockunspent true, or with thaw on Monero."),
     WALLET_UNREACHABLE(
             "the wallet is unreachable", "Check that its daemon is running and that the wallet URL is correct."),
     WALLET_REJECTS("the wallet rejects the payment", "See the daemon's error in the detail."),

@@ -292,8 +292,8 @@ class FppsIT {
                 hasher.hash(job.header(extranonce, job.time(), ++nonce, 0).toBytes(), 0, hash, 0);
             } while (!job.target().isMetBy(hash, 0) || job.networkTarget().isMetBy(hash, 0));
             return client.submit(job, extranonce, job.time(), nonce, 0)
-                            .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                            .accepted();
+                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .accepted();
         }
 
         private static double hashes(Target target) {

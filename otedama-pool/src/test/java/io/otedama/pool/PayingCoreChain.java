@@ -52,10 +52,14 @@ final class PayingCoreChain implements PayingChain {
         return daemon.node().rpcUrl();
     }
 
-    /** Gives the pool's wallet a number of spendable UTXOs. */
-    void fund(int utxos) {
-        generate(utxos, poolAddress);
+    /** Gives the pool's wallet one spendable UTXO. */
+    void fund() {
+        generate(1, poolAddress);
         matureRewards();
+    }
+
+    void unlockUtxos() {
+        daemon.node().callWallet(POOL, "lockunspent", true);
     }
 
     @Override

@@ -67,7 +67,7 @@ class ReplicaAccountsIT {
                 CuttingProxy wallet = new CuttingProxy(chain.rpcUrl());
                 Node a = new Node("a");
                 Node b = new Node("b")) {
-            chain.fund(2);
+            chain.fund();
             String shared = chain.newAddress();
             String hosts = chain.newAddress();
             String key =
@@ -99,6 +99,11 @@ class ReplicaAccountsIT {
 
                     follower.awaitLeadership();
                     leader.start();
+                    if (step == Step.SIGNED) { // Only the killed leader knows that the lock on the UTXO is the pool's.
+                        assertThat(follower.awaitHealthIssue("insufficient funds"))
+                                .contains("lockunspent true");
+                        chain.unlockUtxos();
+                    }
                     long payouts = step.ordinal() + 1L;
                     follower.payUntil(chain, hosts, payouts * OWED / 10);
 
@@ -215,6 +220,14 @@ class ReplicaAccountsIT {
             send("POST", "admin/ledger/correct", correction.formatted(account, OWED, step));
         }
 
+        /** Runs a payout, and returns the health report once it mentions the issue. */
+        String awaitHealthIssue(String issue) throws Exception {
+            send("POST", "admin/payout/run", "{}");
+            return await().atMost(TIMEOUT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> request("GET", "/health/live", "", key).body(), health -> health.contains(issue));
+        }
+
         /** Runs payouts and mines blocks until the ledger has paid this total to the address. */
         void payUntil(PayingChain chain, String address, long total) {
             await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
@@ -242,7 +255,8 @@ class ReplicaAccountsIT {
         private HttpResponse<String> request(String method, String route, String body, String credential)
                 throws IOException, InterruptedException {
             return http.send(
-                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPort + "/api/v1/" + route))
+                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPort + "/api/v1/")
+                                    .resolve(route))
                             .header("Authorization", "Bearer " + credential)
                             .header("Content-Type", "application/json")
                             .method(method, HttpRequest.BodyPublishers.ofString(body))
