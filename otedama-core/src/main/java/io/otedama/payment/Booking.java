@@ -19,12 +19,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Computes what one wallet transaction that the journal lacks takes from each account. What an address received is
  * debited from its own balance first, then from the named accounts that are {@linkplain Charges charged} for it. The rest
  * is an excess of those accounts, or of the address if none is charged. Amounts are in base units. Not thread-safe.
+ *
+ * <p>A transfer that the ledger shows as unpaid may have returned after a change of addresses, and gone into this
+ * transaction. It therefore covers what its account's balance does not, or it would be paid a second time.
  */
 final class Booking {
     private final WalletSend send;
@@ -35,6 +39,10 @@ final class Booking {
     /** The transfers that remain to be journaled, by named account and then by address. */
     private final Map<Integer, Map<String, Long>> transfers = new TreeMap<>();
 
+    /** The transfers that no payment includes, by the name of their account. */
+    private final Map<String, List<WaitingTransfer>> waiting;
+
+    private final Map<WaitingTransfer, Long> returns = new LinkedHashMap<>();
     private final Map<Integer, Long> excess = new TreeMap<>();
     private final Set<Integer> overpaid = new HashSet<>();
 
@@ -43,7 +51,14 @@ final class Booking {
      * @param journaled the charges of an interrupted booking. They are taken back, so that the same command gives the
      *     same result, and are not journaled again
      */
-    Booking(WalletSend send, MinerScripts miners, Map<Integer, Long> owed, List<Transfer> journaled) {
+    Booking(
+            WalletSend send,
+            MinerScripts miners,
+            Map<Integer, Long> owed,
+            List<WaitingTransfer> waiting,
+            List<Transfer> journaled) {
+        this.waiting = waiting.stream()
+                .collect(Collectors.groupingBy(transfer -> transfer.source().name()));
         this.send = send;
         this.miners = miners;
         this.owed = new HashMap<>(owed);
@@ -115,8 +130,9 @@ final class Booking {
         List<Output> outputs = new ArrayList<>();
         paid.forEach((spellings, sent) -> {
             Excess beyond = beyondBalance.get(spellings);
-            Map<Integer, Long> uncovered =
-                    beyond == null ? Map.of() : charge(spellings.get(0), charges.divide(beyond, miners, listed));
+            Map<Integer, Long> charged = beyond == null ? Map.of() : charges.divide(beyond, miners, listed);
+            charged.forEach((source, amount) -> returnToCover(source, amount, miners.name(spellings.get(0)), paid));
+            Map<Integer, Long> uncovered = charge(spellings.get(0), charged);
             long fee = feeShares.getOrDefault(spellings, 0L);
             List<Output> debits = debit(spellings, sent, fee, owed);
             outputs.addAll(debits);
@@ -143,6 +159,24 @@ final class Booking {
         return beyond;
     }
 
+    /**
+     * Returns an account's transfers until its balance covers a charge. Each address keeps what this transaction pays it.
+     */
+    private void returnToCover(int source, long charge, String payee, Map<List<Integer>, Long> paid) {
+        for (WaitingTransfer transfer : waiting.getOrDefault(miners.name(source), List.of())) {
+            List<Integer> spellings = miners.accounts(transfer.address());
+            long unspent =
+                    sum(owed, spellings) - paid.getOrDefault(spellings, 0L) - feeShares.getOrDefault(spellings, 0L);
+            long left = transfer.amount() - returns.getOrDefault(transfer, 0L);
+            long amount = Math.min(charge - owed.getOrDefault(source, 0L), Math.min(left, unspent));
+            if (amount > 0 && transfer.mayHaveGoneTo(payee, miners.ticker(), send.epochMillis())) {
+                owed.merge(spellings.get(0), -amount, Math::addExact);
+                owed.merge(source, amount, Math::addExact);
+                returns.merge(transfer, amount, Math::addExact);
+            }
+        }
+    }
+
     /** Moves the charged amounts to an address, and returns the parts that the named accounts' balances do not cover. */
     private Map<Integer, Long> charge(int address, Map<Integer, Long> amounts) {
         Map<Integer, Long> uncovered = new TreeMap<>();
@@ -165,6 +199,14 @@ final class Booking {
         if (own > 0) {
             excess.put(spellings.get(0), own);
         }
+    }
+
+    /** Returns the parts of unpaid transfers that must return to their accounts before the {@link #transfers}. */
+    List<WaitingTransfer> returns() {
+        return returns.entrySet().stream()
+                .map(part -> new WaitingTransfer(
+                        part.getKey().source(), part.getKey().address(), part.getValue()))
+                .toList();
     }
 
     /** Returns the transfers that must precede the payment. */

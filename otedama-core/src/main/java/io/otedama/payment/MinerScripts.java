@@ -76,6 +76,15 @@ final class MinerScripts {
         return byScript.getOrDefault(ByteBuffer.wrap(output.script()), List.of());
     }
 
+    /** Returns the accounts of all spellings of an address. */
+    List<Integer> accounts(String address) {
+        return byScript.getOrDefault(ByteBuffer.wrap(PaymentPlanner.script(address, network)), List.of());
+    }
+
+    String ticker() {
+        return network.rules().ticker();
+    }
+
     /** Returns the named accounts that have the output's address among their {@link #payoutAddresses}. */
     List<Integer> listing(PaymentOutput output) {
         return named.isEmpty() ? List.of() : byPayoutAddress.getOrDefault(address(output), List.of());

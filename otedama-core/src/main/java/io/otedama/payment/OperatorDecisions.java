@@ -1,6 +1,5 @@
 package io.otedama.payment;
 
-import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
@@ -253,7 +252,12 @@ final class OperatorDecisions {
                 send, laterEarnings.timing(send), (miners, output) -> opensAll || charges.concerns(miners, output));
         MinerScripts miners = ledger.minerScripts();
         cancelConflicting(transaction, miners.paid(send.outputs()));
-        Booking booking = new Booking(send, miners, owedAtSendTime(send, laterEarnings), laterEarnings.charges(send));
+        Booking booking = new Booking(
+                send,
+                miners,
+                owedAtSendTime(send, laterEarnings),
+                ledger.query(WaitingTransfer::all),
+                laterEarnings.charges(send));
         if (!sends.isPartlyRecorded(send)) { // Otherwise it was made manually, and the fee policy does not apply.
             booking.shareFee(transaction.fee(), context.policy().feePayer());
         }
@@ -261,7 +265,7 @@ final class OperatorDecisions {
         requireOlderEarningsCredited(send, booking.underfundedAccounts(), laterEarnings);
         List<Output> outputs = booking.debit(charges, mayBeLost, laterEarnings::hasEarned);
         requireOlderEarningsCredited(send, booking.overpaid(), laterEarnings);
-        new TransferWriter(ledger).charge(booking.transfers(ledger.query(Accounting::customers)), send);
+        new TransferWriter(ledger).charge(booking, send);
         if (mayBeLost) {
             overpayments.record(send, laterEarnings.timing(send), booking.excess());
         }

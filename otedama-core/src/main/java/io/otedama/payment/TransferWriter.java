@@ -60,20 +60,28 @@ final class TransferWriter {
     }
 
     /**
-     * Journals the transfers that a wallet transaction has already paid.
+     * Journals the transfers that a wallet transaction has already paid, after the returns that fund them.
      *
      * @throws PoolException if one may not have been stored
      */
-    void charge(List<Transfer> transfers, WalletSend send) {
+    void charge(Booking booking, WalletSend send) {
+        List<WaitingTransfer> unreturned = write(booking.returns(), this::returnOf);
+        if (!unreturned.isEmpty()) {
+            throw notBooked(send, unreturned.get(0).source().name());
+        }
         Customers customers = ledger.query(Accounting::customers);
         List<Transfer> unwritten = write(
-                transfers,
+                booking.transfers(customers),
                 transfer ->
                         recordOf(transfer, customers, send.epochMillis()).asCharge(send.txid(), send.epochMillis()));
         if (!unwritten.isEmpty()) {
-            throw new PoolException("transaction " + send.txid() + " was not booked, because the account "
-                    + unwritten.get(0).account() + " changed meanwhile or the journal failed. Repeat the same command");
+            throw notBooked(send, unwritten.get(0).account());
         }
+    }
+
+    private static PoolException notBooked(WalletSend send, String account) {
+        return new PoolException("transaction " + send.txid() + " was not booked, because the account " + account
+                + " changed meanwhile or the journal failed. Repeat the same command");
     }
 
     /**

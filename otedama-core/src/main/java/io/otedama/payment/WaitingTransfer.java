@@ -48,7 +48,22 @@ public record WaitingTransfer(RegisteredAccount source, String address, long amo
     boolean isStopped(String ticker, long nowMillis) {
         return source.settings().held()
                 || source.pendingChange(ticker, nowMillis).isPresent()
-                || source.settings().payout(ticker).payTo().stream()
-                        .noneMatch(part -> part.address().equals(address));
+                || !isListed(address, ticker);
+    }
+
+    /**
+     * Returns whether a payment to another address may have taken this money after a return that the ledger lacks. That
+     * needs a change of addresses: one that took effect after the payment, as a repeated one does, or one that the two
+     * addresses show. After a hold, the money goes back to the same address.
+     */
+    boolean mayHaveGoneTo(String payee, String ticker, long paymentMillis) {
+        return source.pendingChange(ticker, paymentMillis).isPresent()
+                || !isListed(address, ticker)
+                || !isListed(payee, ticker);
+    }
+
+    private boolean isListed(String candidate, String ticker) {
+        return source.settings().payout(ticker).payTo().stream()
+                .anyMatch(part -> part.address().equals(candidate));
     }
 }
