@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class LostPayments {
     private final PaymentContext context;
     private final PaymentLedger ledger;
-    private final long startMillis;
     private final Map<Hash256, Boolean> isLostByTxid = new HashMap<>();
+
+    private long startMillis;
 
     /** The suspect transactions that the wallet listed at startup; null before that. */
     private @Nullable Set<Hash256> fromBeforeStartup;
@@ -32,6 +33,13 @@ final class LostPayments {
         this.context = context;
         this.ledger = context.ledger();
         this.startMillis = context.clock().epochMillis();
+    }
+
+    /** Takes over what another instance has known since its startup. */
+    void continueFrom(LostPayments other) {
+        startMillis = other.startMillis;
+        fromBeforeStartup = other.fromBeforeStartup;
+        isLostByTxid.putAll(other.isLostByTxid);
     }
 
     /** Receives each listing of the wallet's history. Only the first one counts. */

@@ -56,6 +56,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOPLogger;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
@@ -86,6 +87,7 @@ final class PaymentLedger {
     private final Network network;
     private final PoolClock clock;
     private final long timeoutMs;
+    private final Logger logger;
     private final LastJobSearch lastJob = new LastJobSearch();
 
     PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long timeoutMs) {
@@ -104,6 +106,17 @@ final class PaymentLedger {
         this.network = network;
         this.clock = clock;
         this.timeoutMs = timeoutMs;
+        this.logger = pipeline instanceof LedgerCopy ? NOPLogger.NOP_LOGGER : LOG; // Nothing really happens to a copy.
+    }
+
+    /** Copies the ledger as it is now. The caller must close the copy. */
+    LedgerCopy copy() {
+        return new LedgerCopy(pipeline.journal(), query(Accounting::state));
+    }
+
+    /** Returns the same access to a copy of this ledger. */
+    PaymentLedger on(LedgerCopy copy) {
+        return new PaymentLedger(copy, oldestState, network, clock, timeoutMs);
     }
 
     Network network() {
@@ -193,7 +206,7 @@ final class PaymentLedger {
 
     /** Starts a log line about a payment. It names the chain because each coin numbers its payments from 1. */
     LoggingEventBuilder log(Hash256 txid) {
-        return LOG.atInfo().addKeyValue("chain", network.name()).addKeyValue("txid", txid);
+        return logger.atInfo().addKeyValue("chain", network.name()).addKeyValue("txid", txid);
     }
 
     /**
@@ -220,7 +233,7 @@ final class PaymentLedger {
      */
     void reopen(long paymentId, Hash256 txid) {
         recordStatus(paymentId, Status.UNDONE, 0, txid);
-        LOG.warn(
+        logger.warn(
                 "A reorganisation removed {} payment {} (transaction {}) from the chain after it was final;"
                         + " it is pending again and will be rebroadcast",
                 network.name(),

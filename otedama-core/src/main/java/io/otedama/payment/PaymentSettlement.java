@@ -304,13 +304,22 @@ final class PaymentSettlement {
      * @throws PoolException if it is already in a block or cannot be bumped
      */
     void bumpFee(long paymentId) {
+        versions.bumpFee(unconfirmed(paymentId), ledger.open());
+    }
+
+    /** Returns what {@link #bumpFee} would cost. */
+    FeeBumpPreview previewFeeBump(long paymentId) {
+        return versions.previewFeeBump(unconfirmed(paymentId));
+    }
+
+    private Payment unconfirmed(long paymentId) {
         Payment payment = ledger.open(paymentId);
         for (TransactionState state : context.states(payment)) {
             if (state.status() == TransactionState.Status.CONFIRMED) {
                 throw new PoolException("payment " + paymentId + " is in a block already, so its fee cannot be bumped");
             }
         }
-        versions.bumpFee(payment, ledger.open());
+        return payment;
     }
 
     /**

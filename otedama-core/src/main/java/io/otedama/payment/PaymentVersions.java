@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -168,6 +169,16 @@ final class PaymentVersions {
                     + ", whose earlier versions remain valid: " + result.reason());
         }
         ledger.recordStatus(payment.id(), Status.BROADCAST, 0, replacement.txid());
+    }
+
+    /** Makes the checks of {@link #bumpFee} that need no signed replacement, and returns what that would cost. */
+    FeeBumpPreview previewFeeBump(Payment payment) {
+        Transaction last = payment.newest();
+        TransactionPlan plan = plan(payment);
+        checkOutputs(last.txid(), plan.outputs());
+        OptionalLong fee = context.wallet().replacementFee(plan, last.raw().clone(), last.fee());
+        var unused = broadcastCheck.openForPending();
+        return new FeeBumpPreview(payment.id(), last.txid(), last.fee(), fee.isPresent() ? fee.getAsLong() : null, plan.maxFee());
     }
 
     /**

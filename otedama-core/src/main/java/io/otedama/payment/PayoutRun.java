@@ -22,8 +22,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -56,11 +56,12 @@ public final class PayoutRun implements PoolComponent {
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(10);
 
     private final PaymentContext context;
+    private final UnbookedTransactions sends;
     private final PaymentSettlement settlement;
     private final OperatorDecisions decisions;
     private final PayoutRounds rounds;
     private final ErrorHandler errors;
-    private final BlockingQueue<Request> requests = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final BlockingQueue<Request<?>> requests = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Thread thread;
     private volatile boolean closed;
     private final SharedQuery spendable;
@@ -148,6 +149,7 @@ public final class PayoutRun implements PoolComponent {
         this.context = context;
         this.errors = errors;
         BroadcastCheck broadcastCheck = new BroadcastCheck(context);
+        this.sends = broadcastCheck.sends();
         this.settlement = new PaymentSettlement(context, broadcastCheck);
         this.decisions = new OperatorDecisions(context, broadcastCheck, settlement);
         this.rounds = new PayoutRounds(context, broadcastCheck, settlement, errors);
@@ -188,7 +190,7 @@ public final class PayoutRun implements PoolComponent {
             try {
                 long remainingNs = TimeUnit.NANOSECONDS.convert(context.policy().checkInterval())
                         - (PoolClock.system().nanoTime() - roundEndedNs);
-                Request request = remainingNs > 0 ? awaitRequest(remainingNs) : null;
+                Request<?> request = remainingNs > 0 ? awaitRequest(remainingNs) : null;
                 perform(request == null ? this::round : request::run);
             } catch (InterruptedException e) {
                 // Only close() ends the loop; a wallet may have left the interrupt flag set.
@@ -196,8 +198,8 @@ public final class PayoutRun implements PoolComponent {
         }
     }
 
-    private @Nullable Request awaitRequest(long pauseNs) throws InterruptedException {
-        AtomicReference<@Nullable Request> next = new AtomicReference<>();
+    private @Nullable Request<?> awaitRequest(long pauseNs) throws InterruptedException {
+        AtomicReference<@Nullable Request<?>> next = new AtomicReference<>();
         Timeline.current().pause(pauseNs, timeoutNs -> {
             next.set(requests.poll(timeoutNs, TimeUnit.NANOSECONDS));
             return next.get() != null;
@@ -316,6 +318,14 @@ public final class PayoutRun implements PoolComponent {
     }
 
     /**
+     * Returns what {@link #raise} would cost. It writes nothing, locks no UTXO and signs nothing, so the node may still
+     * reject the replacement.
+     */
+    public CompletableFuture<FeeBumpPreview> previewRaise(long paymentId) {
+        return preview(dryRun -> dryRun.bumpFee(paymentId));
+    }
+
+    /**
      * Cancels a payment that can no longer confirm, because its inputs are spent or gone, or all of its versions were
      * abandoned in the wallet. The amounts return to the payees' balances.
      *
@@ -327,6 +337,11 @@ public final class PayoutRun implements PoolComponent {
             settlement.rejectCancelOfLivePayment(paymentId);
             decisions.cancel(paymentId);
         });
+    }
+
+    /** Returns what {@link #cancel} would return to the balances, or fails as that would. Changes nothing. */
+    public CompletableFuture<BalancePreview> previewCancel(long paymentId) {
+        return preview(dryRun -> dryRun.cancel(paymentId));
     }
 
     /**
@@ -351,6 +366,14 @@ public final class PayoutRun implements PoolComponent {
      */
     public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions, List<Charge> charges) {
         return submitDecision(() -> decisions.book(List.copyOf(transactions), List.copyOf(charges)));
+    }
+
+    /**
+     * Returns what {@link #bookSends(List, List)} would take from each account, or fails as that would. Changes nothing.
+     * Like the booking, it replays the journal.
+     */
+    public CompletableFuture<BalancePreview> previewBooking(List<Hash256> transactions, List<Charge> charges) {
+        return preview(dryRun -> dryRun.book(List.copyOf(transactions), List.copyOf(charges)));
     }
 
     /**
@@ -383,6 +406,14 @@ public final class PayoutRun implements PoolComponent {
         });
     }
 
+    private <T> CompletableFuture<T> preview(Function<DryRun, T> command) {
+        return request(() -> {
+            try (DryRun dryRun = new DryRun(context, sends)) {
+                return command.apply(dryRun);
+            }
+        });
+    }
+
     private CompletableFuture<PayoutStatus> submitDecision(IntSupplier decision) {
         return request(() -> {
             int count = decision.getAsInt();
@@ -400,8 +431,8 @@ public final class PayoutRun implements PoolComponent {
     }
 
     /** Queues a task for the payment thread. The future fails if the queue is full or the service is closed. */
-    private CompletableFuture<PayoutStatus> request(Supplier<PayoutStatus> task) {
-        Request request = new Request(task, new CompletableFuture<>());
+    private <T> CompletableFuture<T> request(Supplier<T> task) {
+        Request<T> request = new Request<>(task, new CompletableFuture<>());
         if (closed || !requests.offer(request) || (closed && requests.remove(request))) {
             request.reject();
         }
@@ -439,7 +470,7 @@ public final class PayoutRun implements PoolComponent {
         thread.interrupt();
         closeWallet(); // Closing the wallet aborts a call in progress.
         Threads.join(thread, CLOSE_WAIT_MS);
-        for (Request pending = requests.poll(); pending != null; pending = requests.poll()) {
+        for (Request<?> pending = requests.poll(); pending != null; pending = requests.poll()) {
             pending.reject();
         }
     }
@@ -465,19 +496,14 @@ public final class PayoutRun implements PoolComponent {
 
         synchronized CompletableFuture<Long> get() {
             if (result.isDone()) {
-                AtomicLong units = new AtomicLong();
-                result = request(() -> {
-                            units.set(query.getAsLong());
-                            return status();
-                        })
-                        .thenApply(status -> units.get());
+                result = request(query::getAsLong);
             }
             return result.copy();
         }
     }
 
     /** A task for the payment thread, and the future for its result. */
-    private record Request(Supplier<PayoutStatus> task, CompletableFuture<PayoutStatus> result) {
+    private record Request<T>(Supplier<T> task, CompletableFuture<T> result) {
         void run() {
             try {
                 result.complete(task.get());

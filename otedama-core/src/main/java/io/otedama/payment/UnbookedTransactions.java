@@ -68,6 +68,18 @@ final class UnbookedTransactions {
         this.lostPayments = new LostPayments(context);
     }
 
+    /** Takes over what another instance has seen, so that a {@link DryRun} judges each transaction as that one would. */
+    void continueFrom(UnbookedTransactions other) {
+        lostPayments.continueFrom(other.lostPayments);
+        journaled.addAll(other.journaled);
+        missing.addAll(other.missing);
+        partlyRecorded.putAll(other.partlyRecorded);
+        checkpoints.addAll(other.checkpoints);
+        firstSeen.putAll(other.firstSeen);
+        isJournalRead = other.isJournalRead;
+        isOlderThanDebts = other.isOlderThanDebts;
+    }
+
     /**
      * Returns the unrecorded sends to miners, oldest first. A partly recorded send is reduced to its unrecorded
      * remainder.

@@ -1,0 +1,33 @@
+package io.otedama.payment;
+
+import io.otedama.chain.Hash256;
+import java.util.List;
+
+/**
+ * What booking wallet transactions, or cancelling a payment, would do to the balances. Amounts are in base units.
+ * Immutable.
+ *
+ * @param transactions the wallet transactions that would be booked; empty for a cancellation
+ * @param cancelledPayments the ids of the payments whose amounts would return to the balances
+ * @param accounts every account that would be paid, debited or credited, in the order of their names
+ * @param charges what named accounts would be charged for the addresses that were paid
+ */
+public record BalancePreview(
+        List<Hash256> transactions, List<Long> cancelledPayments, List<Change> accounts, List<Charge> charges) {
+    public BalancePreview {
+        transactions = List.copyOf(transactions);
+        cancelledPayments = List.copyOf(cancelledPayments);
+        accounts = List.copyOf(accounts);
+        charges = List.copyOf(charges);
+    }
+
+    /**
+     * The effect on one account.
+     *
+     * @param before its payable balance now
+     * @param after its payable balance afterwards
+     * @param received what the booked transactions sent to it; 0 for a named account, which is charged instead
+     * @param excess what was paid for it beyond its balance. {@code pool:fee} bears that
+     */
+    public record Change(String account, long before, long after, long received, long excess) {}
+}
