@@ -1,5 +1,6 @@
 package io.otedama.gateway;
 
+import io.netty.channel.Channel;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.GatewayBuilder.GatewayParts;
@@ -7,6 +8,7 @@ import io.otedama.gateway.http.Addresses;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.ApiRouter;
+import io.otedama.gateway.http.ConnectionChannels;
 import io.otedama.gateway.http.ConnectionWatch;
 import io.otedama.gateway.http.HostRule;
 import io.otedama.gateway.http.HttpLimits;
@@ -107,20 +109,24 @@ public final class Gateway implements PoolComponent {
         TlsKeeper keeper = config.tls() == null ? null : TlsKeeper.open(config.tls(), parts.clock(), TLS_KEY);
         certificate = keeper;
         try {
-            Vertx ownVertx = Vertx.vertx(vertxOptions());
+            AcceptedChannels channels = new AcceptedChannels();
+            Vertx ownVertx = Vertx.builder().with(vertxOptions()).withTransport(channels).build();
             vertx = ownVertx;
             GuardedRequests guard = new GuardedRequests(parts.pool());
             Addresses addresses = config.addresses();
             ConnectionWatch connections =
                     new ConnectionWatch(config.limits(), parts.clock(), guard::admits, addresses::isProxy);
             watch = connections;
-            GatewayAssembly newAssembly = new GatewayAssembly(config, parts, ownVertx, connections);
+            GatewayAssembly newAssembly = new GatewayAssembly(config, parts, ownVertx, channels, connections);
             assembly = newAssembly;
             Router router = createRouter(ownVertx, newAssembly);
             ownVertx.setPeriodic(ConnectionWatch.SWEEP_MILLIS, id -> connections.sweep());
             HttpServer server = ownVertx.createHttpServer(options(keeper))
                     .connectionHandler(connection -> {
-                        RequestSequencer.install(connection, () -> reportAbuse(connection, guard, addresses));
+                        Channel channel = channels.of(connection);
+                        if (channel != null) { // Otherwise the client has already disconnected.
+                            RequestSequencer.install(channel, () -> reportAbuse(connection, guard, addresses));
+                        }
                         connections.onConnection(connection);
                     })
                     .invalidRequestHandler(request -> {
@@ -291,7 +297,7 @@ public final class Gateway implements PoolComponent {
      */
     public synchronized void mountOn(Router router, Vertx hostVertx) {
         requireNew();
-        GatewayAssembly newAssembly = new GatewayAssembly(config, parts, hostVertx, null);
+        GatewayAssembly newAssembly = new GatewayAssembly(config, parts, hostVertx, ConnectionChannels.ofApplicationServer(), null);
         assembly = newAssembly;
         List<Route> existingRoutes = router.getRoutes();
         newAssembly.mountOn(router);

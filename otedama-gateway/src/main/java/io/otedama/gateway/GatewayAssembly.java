@@ -11,6 +11,7 @@ import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.ApiRouter;
+import io.otedama.gateway.http.ConnectionChannels;
 import io.otedama.gateway.http.ConnectionWatch;
 import io.otedama.gateway.http.Logo;
 import io.otedama.gateway.http.OriginRule;
@@ -96,7 +97,7 @@ final class GatewayAssembly implements AutoCloseable {
     /**
      * @param watch enforces the connection limits; null if the application's server does that
      */
-    GatewayAssembly(GatewayConfig config, GatewayParts parts, Vertx vertx, @Nullable ConnectionWatch watch) {
+    GatewayAssembly(GatewayConfig config, GatewayParts parts, Vertx vertx, ConnectionChannels channels, @Nullable ConnectionWatch watch) {
         this.vertx = vertx;
         this.pool = parts.pool();
         PoolClock clock = parts.clock();
@@ -120,7 +121,7 @@ final class GatewayAssembly implements AutoCloseable {
         this.ledgerFeed = new LedgerFeedRoute(pool);
         this.api = new ApiRouter(routes(config, parts, views), context);
         this.hub = new LiveHub(context, views, events, clock, config.limits().maxLiveClients());
-        this.live = new LiveRoute(hub, context, clock, watch);
+        this.live = new LiveRoute(hub, context, clock, channels, watch);
         // The event ring comes last, so that the other listeners are up to date when it publishes.
         listeners = List.of(snapshots, eventTimes, events);
         listeners.forEach(pool::addListener);
@@ -150,7 +151,7 @@ final class GatewayAssembly implements AutoCloseable {
                         new PublicPoolRoutes(views).routes(),
                         new OtherPoolsRoutes(views, parts.clock()).routes(),
                         new ControlRoutes(pool).routes(),
-                        new PayoutRoutes().routes(),
+                        new PayoutRoutes(parts.clock()).routes(),
                         new LedgerRoutes(pool, parts.clock()).routes(),
                         ledgerFeed.routes(),
                         new AccountRoutes(pool, parts.clock()).routes(),

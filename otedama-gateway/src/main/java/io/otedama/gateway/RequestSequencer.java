@@ -1,5 +1,6 @@
 package io.otedama.gateway;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
@@ -10,8 +11,6 @@ import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
-import io.vertx.core.http.HttpConnection;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.util.ArrayDeque;
 
 /**
@@ -40,8 +39,8 @@ final class RequestSequencer extends ChannelDuplexHandler {
      *
      * @param onOverflow called when the connection is closed for queueing too many requests
      */
-    static void install(HttpConnection connection, Runnable onOverflow) {
-        ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
+    static void install(Channel channel, Runnable onOverflow) {
+        ChannelPipeline pipeline = channel.pipeline();
         ChannelHandlerContext encoder = pipeline.context(HttpResponseEncoder.class);
         if (encoder != null) { // Without an encoder, the connection is already closed.
             pipeline.addAfter(encoder.name(), null, new RequestSequencer(onOverflow));

@@ -30,11 +30,16 @@ import io.otedama.testkit.FakeFrontEnd;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Exercises parts of Otedama with whatever is on its class path. Prints {@code USE: ok} or {@code USE: what was thrown}
@@ -158,12 +163,30 @@ public final class Application {
                 .sv2("127.0.0.1:0")
                 .dashboard(0)
                 .start()) {
-            pool.dashboardUrl()
-                    .orElseThrow()
-                    .resolve("/api/v1/pool")
-                    .toURL()
-                    .openStream()
-                    .close();
+            URI dashboard = pool.dashboardUrl().orElseThrow();
+            dashboard.resolve("/api/v1/pool").toURL().openStream().close();
+            awaitLiveUpdate(dashboard);
+        }
+    }
+
+    private static void awaitLiveUpdate(URI dashboard) throws Exception {
+        CompletableFuture<String> update = new CompletableFuture<>();
+        WebSocket.Listener listener = new WebSocket.Listener() {
+            @Override
+            public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
+                update.complete(text.toString());
+                return update;
+            }
+        };
+        WebSocket socket = HttpClient.newHttpClient()
+                .newWebSocketBuilder()
+                .buildAsync(URI.create("ws://" + dashboard.getAuthority() + "/api/v1/live"), listener)
+                .join();
+        try {
+            socket.sendText("{\"subscribe\":[\"pool\"]}", true).join();
+            update.get(30, TimeUnit.SECONDS);
+        } finally {
+            socket.abort();
         }
     }
 

@@ -107,6 +107,7 @@ class ClassPathIT {
         String output = run(Application.class, options, rest, List.of("complete"));
 
         assertThat(modules).anyMatch(jar -> jar.contains("otedama-pool"));
+        assertThat(output).doesNotContain("IllegalAccessError");
         assertThat(line(output, "complete")).as(output).isEqualTo("complete: ok");
     }
 

@@ -5,6 +5,7 @@ import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.http.AccessRule;
 import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.ApiRequest;
+import io.otedama.gateway.http.ConnectionChannels;
 import io.otedama.gateway.http.ConnectionWatch;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
@@ -34,15 +35,17 @@ public final class LiveRoute {
     private final LiveHub hub;
     private final ApiContext apiContext;
     private final PoolClock clock;
+    private final ConnectionChannels channels;
     private final @Nullable ConnectionWatch connectionWatch;
 
     /**
      * @param connectionWatch enforces the connection limits; null if the application's server does that
      */
-    public LiveRoute(LiveHub hub, ApiContext apiContext, PoolClock clock, @Nullable ConnectionWatch connectionWatch) {
+    public LiveRoute(LiveHub hub, ApiContext apiContext, PoolClock clock, ConnectionChannels channels, @Nullable ConnectionWatch connectionWatch) {
         this.hub = hub;
         this.apiContext = apiContext;
         this.clock = clock;
+        this.channels = channels;
         this.connectionWatch = connectionWatch;
     }
 
@@ -86,7 +89,7 @@ public final class LiveRoute {
     private void serve(ServerWebSocket socket, HttpConnection connection, InetAddress address, AccessRule access) {
         VertxSocket vertxSocket;
         try {
-            vertxSocket = VertxSocket.guarded(socket, connection, clock);
+            vertxSocket = VertxSocket.guarded(socket, channels.of(connection), clock);
         } catch (IllegalStateException e) {
             hub.releaseSlot();
             connection.close();

@@ -9,13 +9,11 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.util.ReferenceCountUtil;
 import io.otedama.security.TokenBucket;
 import io.otedama.spi.PoolClock;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.ServerWebSocket;
-import io.vertx.core.net.impl.ConnectionBase;
-import io.vertx.core.net.impl.VertxHandler;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link LiveSocket} on a Vert.x WebSocket, with access to the underlying TCP connection so that it can be reset.
@@ -35,18 +33,14 @@ final class VertxSocket implements LiveSocket {
     }
 
     /**
-     * Wraps a WebSocket and installs the frame and size guards. Vert.x Web hides a socket's Netty channel, so it is
-     * obtained from the connection.
+     * Wraps a WebSocket and installs the frame and size guards in front of Vert.x, whose handler is the last.
      *
-     * @throws IllegalStateException if the connection is not a Vert.x connection, or is already closed
+     * @param channel the socket's channel; null if there is none
+     * @throws IllegalStateException if the connection is already closed
      */
-    static VertxSocket guarded(ServerWebSocket socket, HttpConnection connection, PoolClock clock) {
-        if (!(connection instanceof ConnectionBase base)) {
-            throw new IllegalStateException("Not a Vert.x connection: " + connection.getClass());
-        }
-        Channel channel = base.channel();
-        ChannelHandlerContext reader = channel.pipeline().context(VertxHandler.class);
-        if (reader == null) {
+    static VertxSocket guarded(ServerWebSocket socket, @Nullable Channel channel, PoolClock clock) {
+        ChannelHandlerContext reader = channel == null ? null : channel.pipeline().lastContext();
+        if (channel == null || reader == null) {
             throw new IllegalStateException("the connection is gone");
         }
         VertxSocket guarded = new VertxSocket(socket, channel);

@@ -1,0 +1,33 @@
+package io.otedama.gateway.http;
+
+import io.netty.channel.Channel;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.net.impl.ConnectionBase;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** Finds the Netty channel of an HTTP connection, for which Vert.x has no public API. Thread-safe. */
+public interface ConnectionChannels {
+    /** Returns null if the connection is closed or its channel is inaccessible. */
+    @Nullable
+    Channel of(HttpConnection connection);
+
+    /**
+     * Returns the channels of a server that the application has created. They are only reachable through a package that
+     * Vert.x does not export, so on the module path the application must export it.
+     */
+    static ConnectionChannels ofApplicationServer() {
+        String internals = "io.vertx.core.net.impl";
+        Module vertx = HttpConnection.class.getModule();
+        Module gateway = ConnectionChannels.class.getModule();
+        if (vertx.isExported(internals, gateway)) {
+            return connection -> connection instanceof ConnectionBase base ? base.channel() : null;
+        }
+        LoggerFactory.getLogger(ConnectionChannels.class)
+                .warn(
+                        "The mounted gateway closes every WebSocket, because it cannot enforce their limits. Start Java"
+                                + " with --add-exports {}/{}={}",
+                        vertx.getName(), internals, gateway.isNamed() ? gateway.getName() : "ALL-UNNAMED");
+        return connection -> null;
+    }
+}
