@@ -39,13 +39,15 @@ export function factList(entries) {
 
 /** The first of `total` accounts, each `{account, amount}`. */
 export function amountList(caption, items, coin, total = items.length) {
-  const table = new DataTable({
-    caption, empty: "No accounts.",
-    columns: [
-      { label: "Account", spot: "g", text: true, cell: (item) => safeName(item.account) },
-      { label: "Amount", spot: "a", number: true, cell: (item) => coins(item.amount, coin) },
-    ],
-  });
+  return shortList(caption, items, [
+    { label: "Account", spot: "g", text: true, cell: (item) => safeName(item.account) },
+    { label: "Amount", spot: "a", number: true, cell: (item) => coins(item.amount, coin) },
+  ], total);
+}
+
+/** A table of the first of `total` accounts, with the columns of a `DataTable`. */
+export function shortList(caption, items, columns, total = items.length) {
+  const table = new DataTable({ caption, empty: "No accounts.", columns });
   const listed = items.slice(0, MAX_LISTED);
   table.show(listed);
   return [table.node, total > listed.length ? h("p", null, "And " + integer(total - listed.length) + " more.") : null];

@@ -9,6 +9,7 @@ import { badge, count, sanitize, time, withFullStop } from "./format.js";
 import { coinPath } from "./lists.js";
 import { manualPaymentButton } from "./manual-payment.js";
 import { copyableHash, section } from "./parts.js";
+import { commandPreview, describeBalances, describeFeeBump, pinTransactions } from "./payout-preview.js";
 import { nextRun } from "./payout.js";
 import { DataTable } from "./table.js";
 
@@ -21,10 +22,19 @@ const WITHOUT_WALLET = {
 
 export function payoutsPanel({ balances, coin, hasScheme, payout, unconfirmed }, refresh) {
   const ticker = sanitize(balances.ticker);
-  /** A button for `POST admin/payout/COMMAND`. `describe()` returns the dialog's options; its `body` is added to the fields' values. */
+  /**
+   * A button for `POST admin/payout/COMMAND`. `describe()` returns the dialog's options. Its `body` is added to the fields' values,
+   * and `describePreview` and `pin` (see payout-preview.js) give it a dry run.
+   */
   const commandButton = (label, command, describe, options) => actionButton(label, command, () => {
-    const { body, ...dialog } = describe();
-    return { title: label + " (" + ticker + ")", run: (values) => post(coinPath("admin/payout/" + command, coin), { ...values, ...body }).finally(refresh), ...dialog };
+    const { body, describePreview, pin, ...dialog } = describe();
+    const path = coinPath("admin/payout/" + command, coin);
+    return {
+      title: label + " (" + ticker + ")",
+      preview: describePreview && commandPreview(path, body, (preview) => describePreview(preview, coin), pin),
+      run: (values) => post(path, { ...values, ...body }).finally(refresh),
+      ...dialog,
+    };
   }, options);
   const manualPayment = coin && isPositive(balances.payable) && manualPaymentButton(coin, Boolean(payout), refresh);
   return section(ticker + " payouts", payout
@@ -83,10 +93,10 @@ async function previewRun(coin) {
 function unconfirmedPayments({ items, error }, coin, commandButton) {
   const buttons = ({ id }) => [
     commandButton("Bump fee", "raise", () => ({
-      text: "Replaces the transaction of payment #" + id + " with one that pays a higher fee (RBF).", body: { payment: id },
+      text: "Replaces the transaction of payment #" + id + " with one that pays a higher fee (RBF).", body: { payment: id }, describePreview: describeFeeBump,
       ifUnconfirmed: "If the payment has a new transaction ID, its fee was bumped." })),
     commandButton("Cancel payment", "cancel", () => ({
-      text: "Returns payment #" + id + " to the miners' balances. The pool allows this only if it can no longer confirm.", body: { payment: id } }))];
+      text: "Returns payment #" + id + " to the miners' balances. The pool allows this only if it can no longer confirm.", body: { payment: id }, describePreview: describeBalances }))];
   const table = new DataTable({
     caption: "Unconfirmed " + sanitize(coin?.ticker) + " payments",
     columns: [
@@ -109,11 +119,12 @@ function unknownTransactions({ status }, coin, commandButton) {
   return h("details", { class: "unknown", open: status.state === "HELD" }, h("summary", null, "Wallet transactions missing from the ledger"),
     h("p", { class: "quiet" }, "If the wallet has sent coins that the ledger does not know about, for example after a restore, payouts are held until you decide what they were."),
     h("p", { class: "toolbar" },
-      commandButton("Record as payments", "book", () => ({ text: "Deducts what these transactions paid from the miners' balances.", fields: [txidField(), chargesField(coin)] })),
+      commandButton("Record as payments", "book", () => ({ text: "Deducts what these transactions paid from the miners' balances.", fields: [txidField(), chargesField(coin)],
+        describePreview: describeBalances, pin: pinTransactions })),
       commandButton("Ignore", "ignore", () => ({ text: "Marks these transactions as unrelated to payouts. Balances stay as they are and will be paid.", fields: [txidField(), reasonField()] }))));
 }
 
-/** Whose money an address received. The pool asks for this when no named account, or more than one, lists the address. */
+/** Whose money an address received. The pool asks for this when the transaction does not show it. */
 function chargesField(coin) {
   const rows = rowsField({
     name: "charge", noun: "charge", values: [], max: MAX_CHARGES,

@@ -186,6 +186,10 @@ class OpenApiTest {
         }
         addCase("POST", admin + "payout/book", admin + "payout/book", "{}", 200);
         addCase("POST", admin + "payout/book", admin + "payout/book", "{\"txid\":\"ab\"}", 400);
+        addCase("POST", admin + "payout/book", admin + "payout/book", "{\"dryRun\":true}", 200);
+        addCase("POST", admin + "payout/book", admin + "payout/book", "{\"txids\":[]}", 400);
+        addCase("POST", admin + "payout/raise", admin + "payout/raise", "{\"payment\":1,\"dryRun\":true}", 200);
+        addCase("POST", admin + "payout/cancel", admin + "payout/cancel", "{\"payment\":1,\"dryRun\":true}", 409);
         addCase("POST", admin + "payout/ignore", admin + "payout/ignore", "{\"reason\":\"a present\"}", 200);
         addCase("POST", admin + "payout/ignore", admin + "payout/ignore", "{}", 400);
         String toNobody = "{\"txid\":\"" + "1f".repeat(32) + "\",\"amounts\":{\"nobody\":1}}";

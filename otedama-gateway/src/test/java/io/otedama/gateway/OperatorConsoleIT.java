@@ -3,10 +3,21 @@ package io.otedama.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.Correction;
 import io.otedama.Finances;
+import io.otedama.account.Account;
+import io.otedama.account.Payout;
+import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.payment.PayoutRun;
+import io.otedama.payment.PayoutStatus;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.PoolQuery;
 import io.otedama.testkit.InMemoryQueryStore;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +94,69 @@ class OperatorConsoleIT extends BrowserSession {
         payment.finish();
         // In floating point, 0.29 coins are one base unit less.
         assertThat(finances().payable()).isEqualTo(ALICES_REWARD - 29_000_000);
+    }
+
+    /** Serves a pool with a wallet that owes Alice the reward of its only block. */
+    private PayoutRun signInToPoolWithWallet() {
+        pool = RigPool.withWallet(builder -> builder.payout(ONE_PERCENT_FEE));
+        pool.wallet.now = System::currentTimeMillis;
+        pool.mineMature(RigPool.ALICE_RIG);
+        signIn(new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool))));
+        return pool.pool.payouts().orElseThrow();
+    }
+
+    private Hash256 sendFromWallet(String address, long amount) {
+        return pool.wallet.payLessFee(new PaymentOutput(Address.parse(address, Network.BITCOIN_REGTEST).script(), amount), 0);
+    }
+
+    @Test
+    void bookingIsPreviewedAndBooksOnlyThePreviewedTransactions() {
+        PayoutRun payouts = signInToPoolWithWallet();
+        pool.pool.accounts().put(Account.named("bob").withPayout("BTC", Payout.to(RigPool.BOB))).join();
+        pool.pool.coins().get(0).corrections().write(new Correction("pool:fee", "bob", 20_000_000L, "rebate"));
+        sendFromWallet(RigPool.ALICE, 5_000_000_000L);
+        sendFromWallet(RigPool.BOB, 20_000_000);
+        assertThat(payouts.runNow().join().state()).isEqualTo(PayoutStatus.State.HELD);
+        page.script("location.reload()");
+
+        DashboardDialog booking = DashboardDialog.open(page, "book").submit();
+
+        assertThat(booking.summary()).contains("Nothing has been changed", "2 transactions", "49.50000000 BTC", "0.5 BTC", "Charged to named accounts", "bob", "0.20000000 BTC");
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshot("console-booking");
+        assertThat(finances().payable()).isEqualTo(ALICES_REWARD + 20_000_000);
+
+        Hash256 later = sendFromWallet(RigPool.ALICE, 1_000_000);
+        booking.finish();
+        assertThat(finances().payable()).isZero();
+        assertThat(payouts.previewBooking(List.of(), List.of()).join().transactions()).containsExactly(later);
+    }
+
+    @Test
+    void feeBumpAndCancellationArePreviewed() {
+        PayoutRun payouts = signInToPoolWithWallet();
+        payouts.runNow().join();
+        await().until(() -> !pool.store.payments(PoolQuery.NEWEST, 1).isEmpty());
+        Hash256 original = pool.wallet.transactions().get(0).txid();
+        page.script("location.reload()");
+
+        DashboardDialog bump = DashboardDialog.open(page, "raise");
+        assertThat(bump.summary()).contains("Nothing has been changed", original.toString(), "Fee now", "New fee");
+        assertThat(pool.wallet.transactions().get(0).txid()).isEqualTo(original);
+        bump.finish();
+        Hash256 replacement = pool.wallet.transactions().get(0).txid();
+        assertThat(replacement).isNotEqualTo(original);
+
+        DashboardDialog cancellation = DashboardDialog.open(page, "cancel");
+        assertThat(cancellation.submitForError()).contains("may still confirm");
+        synchronized (pool.wallet) {
+            pool.wallet.abandoned.addAll(List.of(original, replacement));
+            pool.wallet.restart();
+        }
+        assertThat(cancellation.submit().summary()).contains("#1", RigPool.ALICE, "49.50000000 BTC");
+        assertThat(finances().payable()).isZero();
+        cancellation.finish();
+        assertThat(finances().payable()).isEqualTo(ALICES_REWARD);
     }
 
     @Test

@@ -11,16 +11,20 @@ import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.view.PaymentViews;
+import io.otedama.gateway.view.PreviewViews;
 import io.otedama.payment.Charge;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
+import io.otedama.spi.PoolClock;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Admin routes for payouts: status, approval, pausing, fee bumps, cancellation, and wallet transactions that the ledger does
@@ -32,6 +36,13 @@ public final class PayoutRoutes {
 
     private static final int MAX_REASON_CHARS = 200;
     private static final String PATH = "/api/v1/admin/payout";
+    private static final int MAX_TRANSACTIONS = 900;
+
+    private final RunningPreview runningPreview;
+
+    public PayoutRoutes(PoolClock clock) {
+        this.runningPreview = new RunningPreview(clock);
+    }
 
     public List<ApiRoute> routes() {
         return List.of(
@@ -40,13 +51,9 @@ public final class PayoutRoutes {
                 commandRoute("run", (run, request) -> run.runNow()),
                 commandRoute("hold", PayoutRoutes::hold, "reason"),
                 commandRoute("release", PayoutRoutes::release),
-                commandRoute("raise", (run, request) -> run.raise(paymentId(request)), "payment"),
-                commandRoute("cancel", (run, request) -> run.cancel(paymentId(request)), "payment"),
-                commandRoute(
-                        "book",
-                        (run, request) -> run.bookSends(transactions(request), charges(request)),
-                        "txid",
-                        "charge"),
+                previewedRoute("raise", (run, request) -> run.raise(paymentId(request)), (run, request) -> run.previewRaise(paymentId(request)).thenApply(PreviewViews.FeeBump::of), "payment"),
+                previewedRoute("cancel", (run, request) -> run.cancel(paymentId(request)), (run, request) -> run.previewCancel(paymentId(request)).thenApply(PreviewViews.Balances::of), "payment"),
+                previewedRoute("book", (run, request) -> run.bookSends(transactions(request), charges(request)), (run, request) -> run.previewBooking(transactions(request), charges(request)).thenApply(PreviewViews.Balances::of), "txid", "txids", "charge"),
                 commandRoute("ignore", PayoutRoutes::ignore, "txid", "reason"));
     }
 
@@ -55,6 +62,11 @@ public final class PayoutRoutes {
      */
     private interface Command {
         CompletableFuture<PayoutStatus> execute(PayoutRun run, ApiRequest request);
+    }
+
+    /** The dry run of a {@link Command}, which completes with its API view. */
+    private interface Preview {
+        CompletableFuture<?> start(PayoutRun run, ApiRequest request);
     }
 
     /**
@@ -67,18 +79,30 @@ public final class PayoutRoutes {
                 .withCoins();
     }
 
+    /** Like {@link #commandRoute}, for a command that moves money and so takes {@code dryRun}. */
+    private ApiRoute previewedRoute(String name, Command command, Preview preview, String... keys) {
+        List<String> allowed = Stream.concat(Stream.of(keys), Stream.of("dryRun")).toList();
+        return ApiRoute.post(PATH + "/" + name, allowed, request -> request.bodyFlag("dryRun") ? runPreview(name, request, preview) : runCommand(request, command))
+                .withCoins();
+    }
+
     private static long paymentId(ApiRequest request) {
         return request.bodyNumber("payment")
                 .orElseThrow(() -> ApiRequest.badRequest("the body needs a number 'payment'"));
     }
 
     /**
-     * Returns the transaction that the body names. An empty list means all transactions that are holding up payments.
+     * Returns the transactions that the body names. An empty list means all transactions that are holding up payments.
      */
     private static List<Hash256> transactions(ApiRequest request) {
-        return request.optionalBodyText("txid", ApiRequest.MAX_TEXT_CHARS)
-                .map(text -> ApiRequest.validated(() -> List.of(Hash256.ofDisplay(text))))
-                .orElse(List.of());
+        JsonNode body = Objects.requireNonNull(request.body());
+        List<String> txids = request.optionalBodyText("txid", ApiRequest.MAX_TEXT_CHARS).map(List::of).orElse(List.of());
+        if (body.has("txids")) {
+            BodyFields.require(txids.isEmpty(), "txids", "cannot be combined with 'txid'");
+            txids = request.bodyTexts("txids", MAX_TRANSACTIONS);
+            BodyFields.require(!txids.isEmpty(), "txids", "is empty. Omit it to select all transactions");
+        }
+        return txids.stream().map(text -> ApiRequest.validated(() -> Hash256.ofDisplay(text))).toList();
     }
 
     /** Returns the body's statements of whose money a transaction paid. */
@@ -138,11 +162,30 @@ public final class PayoutRoutes {
 
     private Reply runCommand(ApiRequest request, Command command) {
         PayoutRun payments = payoutRun(request);
+        return await(command.execute(payments, request))
+                .map(status -> Reply.ok(PaymentViews.Status.of(status)))
+                .orElseGet(() -> Reply.accepted(PaymentViews.Status.of(payments.status())));
+    }
+
+    private Reply runPreview(String name, ApiRequest request, Preview preview) {
+        PayoutRun payments = payoutRun(request);
+        Object key = List.of(payments, name, Objects.requireNonNull(request.body()));
+        CompletableFuture<?> running = runningPreview.resumeOrStart(key, () -> preview.start(payments, request));
+        Optional<?> result = await(running);
+        PaymentViews.Status status = PaymentViews.Status.of(payments.status());
+        if (result.isEmpty()) {
+            runningPreview.keep(key, running);
+            return Reply.accepted(status);
+        }
+        return Reply.ok(new PreviewViews.Response(status, result.get()));
+    }
+
+    /** Returns empty if the result takes longer than a request may wait. */
+    private static <T> Optional<T> await(CompletableFuture<T> result) {
         try {
-            return Reply.ok(
-                    PaymentViews.Status.of(command.execute(payments, request).get(WAIT_MS, TimeUnit.MILLISECONDS)));
+            return Optional.of(result.get(WAIT_MS, TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
-            return Reply.accepted(PaymentViews.Status.of(payments.status()));
+            return Optional.empty();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new ProblemException(ProblemType.CONFLICT, String.valueOf(cause.getMessage()));
