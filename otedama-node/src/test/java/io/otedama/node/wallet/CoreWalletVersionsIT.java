@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -84,7 +85,12 @@ class CoreWalletVersionsIT {
             TransactionPlan plan = new TransactionPlan(outputs, FeeRate.fixed(2_000), FeePayer.WALLET, MAX_FEE);
             PreparedTransaction last = send(wallet, plan);
             for (int version = 2; version < 7; version++) {
+                String locked = daemon.call("listlockunspent").toString();
+                OptionalLong previewed = wallet.replacementFee(plan, last.raw(), last.fee());
+                assertThat(daemon.call("listlockunspent")).hasToString(locked);
+
                 PreparedTransaction next = wallet.raise(plan, last.raw(), last.fee());
+                assertThat(previewed).hasValue(next.fee());
                 assertThat(next.outputs()).isEqualTo(outputs);
                 assertThat(next.inputs()).containsAll(last.inputs());
                 assertThat(wallet.broadcast(next.raw(), next.txid()).isSuccess())
