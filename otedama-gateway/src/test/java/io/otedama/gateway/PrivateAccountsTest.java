@@ -91,10 +91,17 @@ class PrivateAccountsTest {
         pool.connect(RigPool.ALICE_RIG);
         pool.mineMature(CUSTOMER + "." + WORKER);
         pool.pool.payouts().orElseThrow().runNow().join();
-        local.source.publish(new PoolEvent.WorkerSilent(1, CUSTOMER + "." + WORKER, CUSTOMER, 1));
+        publishAccountEvents(CUSTOMER, CUSTOMER + "." + WORKER);
+        publishAccountEvents(RigPool.ALICE, RigPool.ALICE_RIG);
         for (GatewayRig rig : List.of(local, remote)) {
             await().atMost(TIMEOUT).ignoreExceptions().until(() -> isUpToDate(rig));
         }
+    }
+
+    private static void publishAccountEvents(String account, String worker) {
+        local.source.publish(new PoolEvent.WorkerSilent(1, worker, account, 1));
+        local.source.publish(new PoolEvent.WorkerResumed(2, worker, account, 1));
+        local.source.publish(new PoolEvent.PayoutAddressChanged(3, account, "BTC", List.of(RigPool.BOB), 4));
     }
 
     private static boolean isUpToDate(GatewayRig rig) {
@@ -314,6 +321,43 @@ class PrivateAccountsTest {
             assertConcealed(rig, null);
             assertThat(rig.getAs(customersWatcher, "/api/v1/watcher").statusCode())
                     .isEqualTo(503);
+        }
+    }
+
+    @Test
+    void accountEventsNeedACredentialForTheirAccount() {
+        List<String> ofCustomer = List.of("worker-silent " + CUSTOMER, "worker-resumed " + CUSTOMER, "payout-address-changed " + CUSTOMER);
+
+        assertThat(accountEvents(customersWatcher)).isEqualTo(ofCustomer);
+        assertThat(accountEvents(local.adminKey)).containsAll(ofCustomer).contains("worker-silent " + RigPool.ALICE);
+        assertThat(accountEvents(neighboursWatcher)).isEmpty();
+        assertThat(accountEvents(null)).as("also of an address, whose page is public").isEmpty();
+    }
+
+    private static List<String> accountEvents(@Nullable String credential) {
+        HttpResponse<String> response = local.getAs(credential, "/api/v1/events?limit=500");
+        assertThat(response.statusCode()).isEqualTo(200);
+        return GatewayRig.json(response).findParents("type").stream()
+                .filter(event -> event.path("type").asText().matches("(worker|payout)-.*"))
+                .map(event -> event.path("type").asText() + " " + event.path("account").asText())
+                .toList();
+    }
+
+    @Test
+    void noTopicDeliversANewAccountEvent() throws IOException {
+        try (GatewayRig rig = gateway(PublicAccess.MINERS); RawLiveClient client = new RawLiveClient(rig.port())) {
+            client.send("{\"subscribe\":[\"blocks\",\"miner:" + CUSTOMER + "\",\"pool\"]}");
+            String received = client.awaitText("\"logins\"");
+
+            rig.source.publish(new PoolEvent.WorkerSilent(1, CUSTOMER + "." + WORKER, CUSTOMER, 1));
+            rig.source.publish(new PoolEvent.WorkerResumed(2, CUSTOMER + "." + WORKER, CUSTOMER, 1));
+            rig.source.publish(new PoolEvent.PayoutAddressChanged(3, CUSTOMER, "BTC", List.of(RigPool.BOB), 4));
+            // Events are sent in order, so this public one ends the response.
+            rig.source.publish(new PoolEvent.BlockStatusChanged(4, 987_654, pool.mature, PoolEvent.Status.MATURE));
+            received += client.awaitText("987654");
+
+            assertThat(rig.getAs(rig.adminKey, "/api/v1/events").body()).contains(WORKER);
+            assertThat(received).doesNotContain(CUSTOMER, WORKER, "worker-", "payout-address");
         }
     }
 

@@ -71,11 +71,11 @@ public final class MetaRoutes {
         boolean includeAlarms = request.caller().has(Scope.ADMIN_READ);
         List<EventView> found = events.after(lastSeenId.orElse(0L)).events().stream()
                 .filter(event -> allCoins
-                        || event.chain(request.coins().own().name().chain())
-                                .equals(coin.name().chain()))
+                        || event.concerns(coin, request.coins().own().name().chain()))
                 .filter(event -> includeJobs || !event.isJob())
                 .filter(event -> includeAlarms || !event.isOperatorOnly())
-                .map(event -> request.showsName(event.account()) ? event : event.withoutNames())
+                .filter(event -> !event.needsAccountCredential() || request.access().hasCredentialFor(request.caller(), event.account()))
+                .map(event -> event.needsAccountCredential() || request.showsName(event.account()) ? event : event.withoutNames())
                 .toList();
         return lastSeenId.isPresent()
                 ? Page.first(found.stream(), limit, last -> Long.toString(last.id()))

@@ -4,10 +4,12 @@ import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.spi.PoolControl;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * A ring buffer of the latest events. IDs are consecutive and start from a value derived from the start time, so they also
@@ -16,7 +18,8 @@ import java.util.function.LongFunction;
 public final class EventRing implements PoolListener {
     /**
      * The maximum number of events kept. When the ring is full, the oldest job event is evicted, or the oldest event if
-     * there is no job event.
+     * there is no job event. As many events about accounts are kept separately, so that an outage at a large farm evicts
+     * no block.
      */
     public static final int CAPACITY = 1_024;
 
@@ -27,6 +30,7 @@ public final class EventRing implements PoolListener {
     private final Object publishLock = new Object();
 
     private final Deque<EventView> events = new ArrayDeque<>(CAPACITY);
+    private final Deque<EventView> accountEvents = new ArrayDeque<>();
     private final long firstId;
     private volatile Consumer<EventView> listener = event -> {};
     private long lastId;
@@ -54,6 +58,8 @@ public final class EventRing implements PoolListener {
     public void onEvent(PoolEvent event) {
         if (EventView.isPublic(event)) {
             publish(id -> EventView.of(id, event));
+        } else if (event instanceof PoolEvent.AccountEvent accountEvent) {
+            publish(id -> EventView.ofAccount(id, accountEvent));
         }
     }
 
@@ -70,11 +76,12 @@ public final class EventRing implements PoolListener {
 
     private synchronized EventView add(LongFunction<EventView> eventFactory) {
         EventView event = eventFactory.apply(lastId + 1);
+        Deque<EventView> ring = event.needsAccountCredential() ? accountEvents : events;
         // Evict job events first: they fill the ring within hours, whereas the last block may be days old.
-        if (events.size() == CAPACITY) {
-            events.remove(events.stream().filter(EventView::isJob).findFirst().orElse(events.getFirst()));
+        if (ring.size() == CAPACITY) {
+            ring.remove(ring.stream().filter(EventView::isJob).findFirst().orElse(ring.getFirst()));
         }
-        events.addLast(event);
+        ring.addLast(event);
         lastId++;
         return event;
     }
@@ -91,7 +98,7 @@ public final class EventRing implements PoolListener {
     public synchronized Tail after(long after) {
         long lastSeenId = after > lastId ? firstId - 1 : Math.max(after, firstId - 1);
         List<EventView> found =
-                events.stream().filter(event -> event.id() > lastSeenId).toList();
+                Stream.concat(events.stream(), accountEvents.stream()).filter(event -> event.id() > lastSeenId).sorted(Comparator.comparingLong(EventView::id)).toList();
         long evicted = lastId - lastSeenId - found.size();
         return new Tail(found, lastSeenId == after ? evicted : Math.max(evicted, 1), lastId);
     }

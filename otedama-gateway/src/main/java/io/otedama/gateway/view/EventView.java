@@ -13,7 +13,7 @@ import java.util.Map;
  * @param id increases over time, also across restarts
  * @param at epoch milliseconds
  * @param details further fields, which depend on the type
- * @param account the account of the worker that the event names, which decides who may see that name; otherwise empty
+ * @param account the account that the event concerns, which decides who may see the event or its names; otherwise empty
  */
 public record EventView(
         long id,
@@ -31,10 +31,16 @@ public record EventView(
     public static final String STATE = "state";
     public static final String ALARM = "alarm";
 
+    public static final String WORKER_SILENT = "worker-silent";
+    public static final String WORKER_RESUMED = "worker-resumed";
+    public static final String PAYOUT_ADDRESS_CHANGED = "payout-address-changed";
+
     private static final String WORKER = "worker";
+    private static final String ACCOUNT = "account";
+    private static final String TICKER = "ticker";
 
     /**
-     * Returns whether the API publishes this type of event. The others name IP addresses or accounts. Alarms arrive
+     * Returns whether anybody may see this type of event. The others name IP addresses or accounts. Alarms arrive
      * through {@link EventRing#onAlarm} instead.
      */
     public static boolean isPublic(PoolEvent event) {
@@ -101,6 +107,28 @@ public record EventView(
         return new EventView(id, event.epochMillis(), type, details, account);
     }
 
+    static EventView ofAccount(long id, PoolEvent.AccountEvent event) {
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put(ACCOUNT, event.account());
+        String type;
+        if (event instanceof PoolEvent.WorkerSilent silent) {
+            type = WORKER_SILENT;
+            details.put(WORKER, silent.worker());
+            details.put("silentSince", silent.lastShareMillis());
+        } else if (event instanceof PoolEvent.WorkerResumed resumed) {
+            type = WORKER_RESUMED;
+            details.put(WORKER, resumed.worker());
+            details.put("silentSince", resumed.silentSinceMillis());
+        } else {
+            PoolEvent.PayoutAddressChanged changed = (PoolEvent.PayoutAddressChanged) event;
+            type = PAYOUT_ADDRESS_CHANGED;
+            details.put(TICKER, changed.ticker());
+            details.put("addresses", changed.addresses());
+            details.put("effectiveAt", changed.effectiveMillis());
+        }
+        return new EventView(id, event.epochMillis(), type, details, event.account());
+    }
+
     static EventView of(long id, PoolControl.Alarm alarm) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("kind", alarm.kind());
@@ -116,6 +144,18 @@ public record EventView(
      */
     public String chain(String primaryChain) {
         return type.equals(MERGED_BLOCK) ? String.valueOf(details.get("chain")) : primaryChain;
+    }
+
+    /** Returns whether the event concerns this coin. Workers mine every coin. */
+    public boolean concerns(CoinViews coin, String primaryChain) {
+        return needsAccountCredential()
+                ? !details.containsKey(TICKER) || coin.name().ticker().equals(details.get(TICKER))
+                : chain(primaryChain).equals(coin.name().chain());
+    }
+
+    /** Returns whether only a credential for its {@link #account} may see the event, even if that account is public. */
+    public boolean needsAccountCredential() {
+        return details.containsKey(ACCOUNT);
     }
 
     /** Returns whether only the operator may see the event. That applies to alarms, because they accuse a miner. */

@@ -85,4 +85,19 @@ class EventRingTest {
         EventRing full = ringWith(EventRing.CAPACITY + 7);
         assertThat(full.after(full.lastId() + 1).lost()).isEqualTo(7);
     }
+
+    @Test
+    void manyOfflineWorkersEvictNoPublicEvent() {
+        EventRing busy = new EventRing(1);
+        busy.onEvent(new PoolEvent.SourceChanged(1, "own"));
+        for (int i = 0; i <= EventRing.CAPACITY; i++) {
+            busy.onEvent(new PoolEvent.WorkerSilent(2, "alice.rig" + i, "alice", 1));
+        }
+        busy.onEvent(new PoolEvent.SourceChanged(3, "backup"));
+
+        List<EventView> kept = busy.after(0).events();
+
+        assertThat(kept).hasSize(EventRing.CAPACITY + 2).extracting(EventView::id).isSorted();
+        assertThat(kept).extracting(EventView::type).startsWith("source", "worker-silent").endsWith("source");
+    }
 }
