@@ -46,15 +46,11 @@ public record Correction(
                 "is " + amount,
                 "Use at least 1 base unit, or omit the amount to transfer the whole balance");
         checks.require(
-                !reason.isBlank() && isText(reason, CorrectionRecord.MAX_REASON_CHARS),
+                !reason.isBlank() && RequestChecks.isText(reason, CorrectionRecord.MAX_REASON_CHARS),
                 "reason",
                 "is blank, too long or not printable ASCII",
                 "Give a one-line reason of 1 to " + CorrectionRecord.MAX_REASON_CHARS + " ASCII characters");
-        checks.require(
-                reference == null || (!reference.isBlank() && isText(reference, MAX_REFERENCE_CHARS)),
-                "reference",
-                "is blank, too long or not printable ASCII",
-                "Use 1 to " + MAX_REFERENCE_CHARS + " ASCII characters, or omit it");
+        RequestChecks.checkReference(checks, reference);
         checks.throwIfAny();
     }
 
@@ -74,11 +70,7 @@ public record Correction(
     }
 
     private static void checkName(ConfigChecks checks, String key, String name) {
-        boolean isName = !name.isEmpty() && isText(name, MAX_NAME_CHARS);
+        boolean isName = !name.isEmpty() && RequestChecks.isText(name, MAX_NAME_CHARS);
         checks.require(isName, key, "is not a valid account name", "Copy it from the list of balances");
-    }
-
-    private static boolean isText(String text, int maxChars) {
-        return text.length() <= maxChars && text.chars().allMatch(c -> c >= ' ' && c <= '~');
     }
 }

@@ -5,6 +5,7 @@ import io.otedama.internal.ConfigChecks;
 import io.otedama.spi.CorrectionRecord;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
+import org.jspecify.annotations.Nullable;
 
 /** Validates the arguments that several of the operator's requests have in common. */
 final class RequestChecks {
@@ -12,12 +13,23 @@ final class RequestChecks {
 
     static void checkReason(ConfigChecks checks, String reason) {
         checks.require(
-                !reason.isBlank()
-                        && reason.length() <= CorrectionRecord.MAX_REASON_CHARS
-                        && reason.chars().allMatch(c -> c >= ' ' && c <= '~'),
+                !reason.isBlank() && isText(reason, CorrectionRecord.MAX_REASON_CHARS),
                 "reason",
                 "cannot be stored in the journal",
                 "Write 1 to " + CorrectionRecord.MAX_REASON_CHARS + " ASCII characters on one line");
+    }
+
+    static void checkReference(ConfigChecks checks, @Nullable String reference) {
+        checks.require(
+                reference == null || (!reference.isBlank() && isText(reference, Correction.MAX_REFERENCE_CHARS)),
+                "reference",
+                "is blank, too long or not printable ASCII",
+                "Use 1 to " + Correction.MAX_REFERENCE_CHARS + " ASCII characters, or omit it");
+    }
+
+    /** Returns whether the text is printable ASCII of at most this length. */
+    static boolean isText(String text, int maxChars) {
+        return text.length() <= maxChars && text.chars().allMatch(c -> c >= ' ' && c <= '~');
     }
 
     static void checkDays(ConfigChecks checks, LocalDate from, LocalDate to) {

@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param account one of the pool's own accounts, usually {@link #FEE_ACCOUNT}
  * @param amount base units, including the transaction fee
  * @param reason kept in the journal, for example the transaction id; printable ASCII
+ * @param reference a key of your own, or null. Repeating a withdrawal with the same key books nothing, so that a request
+ *     can be retried
  */
-public record Withdrawal(String account, long amount, String reason) {
+public record Withdrawal(String account, long amount, String reason, @Nullable String reference) {
     /** The account that collects the pool's fees. */
     public static final String FEE_ACCOUNT = "pool:fee";
 
@@ -27,7 +29,18 @@ public record Withdrawal(String account, long amount, String reason) {
                 "Use pool:fee, pool:reserve or pool:rounding");
         checks.require(amount > 0, "amount", "is " + amount, "Give 1 or more base units");
         RequestChecks.checkReason(checks, reason);
+        RequestChecks.checkReference(checks, reference);
         checks.throwIfAny();
+    }
+
+    /** Creates a withdrawal without a {@link #reference}. */
+    public Withdrawal(String account, long amount, String reason) {
+        this(account, amount, reason, null);
+    }
+
+    /** Returns a copy with a {@link #reference}. */
+    public Withdrawal withReference(String key) {
+        return new Withdrawal(account, amount, reason, key);
     }
 
     /**
@@ -35,11 +48,18 @@ public record Withdrawal(String account, long amount, String reason) {
      *
      * @param before the account's balance before it
      * @param record the sequence of its journal record; null for a preview
+     * @param repeated whether an earlier withdrawal has the same reference, so that nothing is booked. {@code record} is
+     *     then that withdrawal's
      */
     public record Report(
             String account,
             long amount,
             long before,
             long after,
-            @Nullable Long record) {}
+            @Nullable Long record, boolean repeated) {
+        /** Creates the report of a withdrawal that is not repeated. */
+        public Report(String account, long amount, long before, long after, @Nullable Long record) {
+            this(account, amount, before, after, record, false);
+        }
+    }
 }

@@ -37,13 +37,21 @@ function withdrawButton(balances, coin, refresh) {
   const sources = [["pool:fee", "Fees", balances.fees], ["pool:reserve", "Reserve", balances.reserve], ["pool:rounding", "Rounding", balances.rounding]]
     .filter(([, , balance]) => isPositive(balance))
     .map(([account, label, balance]) => [account, label + " (" + amount(balance, coin) + ")"]);
-  return sources.length > 0 && actionButton("Record a withdrawal", "withdraw", () => ({
-    title: "Record a withdrawal of " + sanitize(coin.ticker),
-    text: "Records in the ledger that you took the pool's own money out of the wallet. It sends no coins.",
-    fields: [selectField({ name: "from", label: "From", choices: sources }), amountField({ name: "amount", label: "Amount", coin, hint: "Include the transaction fee." }), reasonField()],
-    ifUnconfirmed: "Check the balance under finances before you record the withdrawal again.",
-    ...withDryRun(coinPath("admin/ledger/withdraw", coin), { refresh, describe: (report) => factList([["Withdrawal", amount(report.amount, coin)], balanceChange(report, coin)]) }),
-  }));
+  return sources.length > 0 && actionButton("Record a withdrawal", "withdraw", () => {
+    const reference = newReference();
+    return {
+      title: "Record a withdrawal of " + sanitize(coin.ticker),
+      text: "Records in the ledger that you took the pool's own money out of the wallet. It sends no coins.",
+      fields: [selectField({ name: "from", label: "From", choices: sources }), amountField({ name: "amount", label: "Amount", coin, hint: "Include the transaction fee." }), reasonField()],
+      ...withDryRun(coinPath("admin/ledger/withdraw", coin), {
+        refresh,
+        body: (values) => ({ ...values, reference }),
+        describe: (report) => (report.repeated
+          ? h("p", null, "This dialog has already recorded a withdrawal of " + amount(report.amount, coin) + ". Nothing more is recorded.")
+          : factList([["Withdrawal", amount(report.amount, coin)], balanceChange(report, coin)])),
+      }),
+    };
+  });
 }
 
 /** For credits that a restored backup may lack, although the wallet has paid them. */

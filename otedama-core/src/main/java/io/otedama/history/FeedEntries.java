@@ -13,6 +13,7 @@ import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransferRecord;
+import io.otedama.spi.WithdrawalRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -174,6 +175,10 @@ public final class FeedEntries implements PostingListener {
             case CORRECTION -> {
                 CorrectionRecord correction = (CorrectionRecord) new CorrectionRecord().wrap(record);
                 yield new RecordSubject(correction.reference(), 0, correction.reason());
+            }
+            case WITHDRAWAL -> {
+                WithdrawalRecord withdrawal = (WithdrawalRecord) new WithdrawalRecord().wrap(record);
+                yield new RecordSubject(withdrawal.reference(), 0, withdrawal.reason());
             }
             default -> RecordSubject.of(record, accounting);
         };

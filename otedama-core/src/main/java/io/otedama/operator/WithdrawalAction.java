@@ -2,6 +2,7 @@ package io.otedama.operator;
 
 import io.otedama.Withdrawal;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.CorrectionReferences;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -17,8 +18,12 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
     @Override
     public Withdrawal.Report apply(CoinLedger ledger) {
         Withdrawal.Report plan = preview(ledger);
-        long record = ledger.write(
-                WithdrawalRecord.of(ledger.clock().epochMillis(), plan.amount(), plan.account(), withdrawal.reason()));
+        if (plan.repeated()) {
+            return plan;
+        }
+        WithdrawalRecord entry = WithdrawalRecord.of(ledger.clock().epochMillis(), plan.amount(), plan.account(), withdrawal.reason());
+        String reference = withdrawal.reference();
+        long record = ledger.write(reference == null ? entry : entry.withReference(reference));
         return new Withdrawal.Report(plan.account(), plan.amount(), plan.before(), plan.after(), record);
     }
 
@@ -26,6 +31,16 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
         JournalFormat.require(accounting.takesReversals(), "withdrawals");
         int account = accounting.accounts().find(withdrawal.account());
         long balance = accounting.ledger().balance(account, Bucket.PAYABLE);
+        if (withdrawal.reference() != null) {
+            JournalFormat.require(accounting.supportsAccounts(), "references of withdrawals");
+            CorrectionReferences.Use earlier = accounting.correctionReferences().find(withdrawal.reference());
+            if (earlier != null) {
+                if (earlier.from() != account || earlier.to() != account || earlier.amount() != withdrawal.amount()) {
+                    throw earlier.conflict(accounting.accounts());
+                }
+                return new Withdrawal.Report(withdrawal.account(), earlier.amount(), balance, balance, earlier.sequence(), true);
+            }
+        }
         long available = balance
                 - (account == AccountTable.RESERVE ? accounting.schemes().unsettled() : 0);
         if (withdrawal.amount() > available) {

@@ -141,6 +141,24 @@ class AccountingRoutesTest {
     }
 
     @Test
+    void aWithdrawalWithAReferenceIsBookedOnce() {
+        start("prop:fee=100");
+        long fees = finances().path("fees").asLong();
+        String withdrawal = "{\"amount\":" + fees + ",\"reason\":\"rent\",\"reference\":\"may\"}";
+
+        JsonNode first = GatewayRig.json(rig.admin("POST", ADMIN + "ledger/withdraw", withdrawal));
+        JsonNode second = GatewayRig.json(rig.admin("POST", ADMIN + "ledger/withdraw", withdrawal));
+        HttpResponse<String> otherAmount = rig.admin("POST", ADMIN + "ledger/withdraw", withdrawal.replace("" + fees, "5"));
+
+        assertThat(first.path("repeated").asBoolean(true)).as("%s", first).isFalse();
+        assertThat(second.path("repeated").asBoolean()).as("%s", second).isTrue();
+        assertThat(second.get("record")).isEqualTo(first.get("record"));
+        assertThat(otherAmount.statusCode()).isEqualTo(400);
+        assertThat(otherAmount.body()).contains("already used to withdraw " + fees);
+        assertThat(finances().path("withdrawn").asLong()).isEqualTo(fees);
+    }
+
+    @Test
     void theSolvencyMetricFollowsTheWallet() {
         start("prop");
         wallet.fund(finances().path("payable").asLong() / 4);

@@ -81,6 +81,8 @@ class OperatorConsoleIT extends BrowserSession {
                 .type(Map.of("amount", "0.1", "reason", "rent"))
                 .submit();
         page.loseNextResponse();
+        assertThat(withdrawal.submitForError()).contains("safe to send it again");
+        assertThat(withdrawal.submit().summary()).contains("already recorded a withdrawal of 0.1 BTC");
         withdrawal.finish();
         assertThat(finances().withdrawn()).isEqualTo(10_000_000);
 

@@ -69,7 +69,7 @@ public final class LedgerRoutes {
                         .withCoins(),
                 ApiRoute.post(
                                 "/api/v1/admin/ledger/withdraw",
-                                List.of("from", "amount", "reason", "dryRun"),
+                                List.of("from", "amount", "reason", "reference", "dryRun"),
                                 this::withdraw)
                         .withCoins(),
                 ApiRoute.post("/api/v1/admin/ledger/reverse", List.of("block", "reason", "dryRun"), this::reverse)
@@ -125,8 +125,11 @@ public final class LedgerRoutes {
         long amount = request.bodyNumber("amount")
                 .orElseThrow(() -> ApiRequest.badRequest("the body needs 'amount' in base units"));
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
-        Withdrawal withdrawal = validated(() -> new Withdrawal(account, amount, reason));
-        return Reply.ok(perform(request, new WithdrawalAction(withdrawal)));
+        return validated(() -> Reply.ok(perform(request, new WithdrawalAction(new Withdrawal(account, amount, reason, reference(request))))));
+    }
+
+    private static @Nullable String reference(ApiRequest request) {
+        return request.optionalBodyText("reference", Correction.MAX_REFERENCE_CHARS).orElse(null);
     }
 
     private Reply reverse(ApiRequest request) {
@@ -221,8 +224,7 @@ public final class LedgerRoutes {
         String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
         Long amount = request.bodyNumber("amount").orElse(null);
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
-        String reference = request.optionalBodyText("reference", Correction.MAX_REFERENCE_CHARS)
-                .orElse(null);
+        String reference = reference(request);
         boolean dryRun = request.bodyFlag("dryRun");
         return validated(() -> {
             Correction correction = new Correction(from, to, amount, reason, request.bodyFlag("additional"), reference);

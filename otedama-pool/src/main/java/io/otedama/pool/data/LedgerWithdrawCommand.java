@@ -6,6 +6,7 @@ import io.otedama.operator.OperatorAction;
 import io.otedama.operator.WithdrawalAction;
 import io.otedama.pool.input.BaseUnits;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -30,13 +31,19 @@ public final class LedgerWithdrawCommand extends BookingCommand<Withdrawal.Repor
             description = "Base units, including the transaction fee.")
     private long amount;
 
+    @Option(
+            names = "--reference",
+            paramLabel = "TEXT",
+            description = "A key of your own. Repeating a withdrawal with the same key books nothing.")
+    private @Nullable String reference;
+
     public LedgerWithdrawCommand() {
         super(Withdrawal.Report.class);
     }
 
     @Override
     protected OperatorAction<Withdrawal.Report> action(Network chain) {
-        return new WithdrawalAction(new Withdrawal(from, amount, reason()));
+        return new WithdrawalAction(new Withdrawal(from, amount, reason(), reference));
     }
 
     @Override
@@ -46,6 +53,9 @@ public final class LedgerWithdrawCommand extends BookingCommand<Withdrawal.Repor
         } else {
             output().printResult("withdrawal: account=" + report.account() + " amount=" + report.amount() + " balance="
                     + report.after() + " record=" + Objects.toString(report.record(), "none"));
+            if (report.repeated()) {
+                output().printMessage("nothing was booked: record " + report.record() + " has the same reference");
+            }
         }
     }
 }

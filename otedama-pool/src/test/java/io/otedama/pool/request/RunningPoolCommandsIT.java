@@ -128,6 +128,20 @@ class RunningPoolCommandsIT {
     }
 
     @Test
+    void aWithdrawalWithAReferenceIsBookedOnceAcrossAStop() throws Exception {
+        String[] withdraw = {"ledger", "withdraw", "--amount", "100", "--reason", "rent", "--reference", "may"};
+        CommandRun first;
+        try (CommandThread pool = startPool("")) {
+            first = commands.run(withdraw);
+            assertThat(first.out()).as(pool.err()).singleElement().asString().contains("balance=149999900");
+        }
+        CommandRun second = commands.run(withdraw);
+
+        assertThat(second.out()).isEqualTo(first.out());
+        assertThat(second.err()).contains("nothing was booked");
+    }
+
+    @Test
     void ledgerCommandsReportTheSameOnARunningAndAStoppedPool() throws Exception {
         String[] withdraw = {"ledger", "withdraw", "--amount", "100", "--reason", "rent"};
         String[] invalid = {"ledger", "correct", "--from", ALICE, "--to", "pool:fee", "--reason", "test"};

@@ -345,6 +345,9 @@ public final class RecordFields {
         fields.put("amount", withdrawal.amount());
         fields.put("account", withdrawal.account());
         fields.put("reason", withdrawal.reason());
+        if (!withdrawal.reference().isEmpty()) {
+            fields.put("reference", withdrawal.reference());
+        }
     }
 
     private static void earnings(Map<String, Object> fields, EarningsRecord account) {
