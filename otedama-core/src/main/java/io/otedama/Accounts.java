@@ -1,8 +1,8 @@
 package io.otedama;
 
 import io.otedama.account.Account;
+import io.otedama.account.AccountDirectory;
 import io.otedama.account.AccountPolicy;
-import io.otedama.account.AccountRegistry;
 import io.otedama.account.AddressChange;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Settlement;
@@ -152,7 +152,7 @@ public final class Accounts {
 
     /** Returns a live view of the accounts as the journal stores them. */
     @Internal
-    public AccountRegistry customers() {
+    public AccountDirectory customers() {
         return accounts.customers();
     }
 

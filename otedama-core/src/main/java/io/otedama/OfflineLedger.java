@@ -1,6 +1,6 @@
 package io.otedama;
 
-import io.otedama.account.AccountRegistry;
+import io.otedama.account.AccountDirectory;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Transfers;
 import io.otedama.annotation.Internal;
@@ -233,7 +233,7 @@ public final class OfflineLedger {
 
     /** Returns the registered accounts. */
     @Internal
-    public AccountRegistry customers() {
+    public AccountDirectory customers() {
         return accounting.customers();
     }
 

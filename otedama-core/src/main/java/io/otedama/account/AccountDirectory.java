@@ -1,6 +1,8 @@
 package io.otedama.account;
 
 import io.otedama.annotation.Internal;
+import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up registered accounts in memory, without blocking. Thread-safe. */
@@ -14,6 +16,16 @@ public interface AccountDirectory {
         }
 
         @Override
+        public @Nullable RegisteredAccount findByWatcher(String watcherHash) {
+            return null;
+        }
+
+        @Override
+        public Collection<RegisteredAccount> all() {
+            return List.of();
+        }
+
+        @Override
         public long revision() {
             return 0;
         }
@@ -22,6 +34,18 @@ public interface AccountDirectory {
     /** Returns the record of a name or of a canonical address; null if there is none. */
     @Nullable
     RegisteredAccount find(String name);
+
+    /** Returns the account whose watcher secret has this hash; null if there is none. */
+    @Nullable
+    RegisteredAccount findByWatcher(String watcherHash);
+
+    /** Returns all accounts, in name order. */
+    Collection<RegisteredAccount> all();
+
+    /** Returns up to {@code limit} accounts whose names follow {@code after}, in name order. */
+    default List<RegisteredAccount> page(String after, int limit) {
+        return all().stream().filter(account -> account.name().compareTo(after) > 0).limit(limit).toList();
+    }
 
     /** Returns a number that increases after each change has become visible to {@link #find}. */
     long revision();

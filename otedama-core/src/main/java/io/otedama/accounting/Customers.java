@@ -1,6 +1,6 @@
 package io.otedama.accounting;
 
-import io.otedama.account.AccountRegistry;
+import io.otedama.account.AccountDirectory;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.StateReader;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The registered accounts, as of the last record applied. Accounts are never removed. Only the ledger's thread changes
  * them, but any thread may read them, so that logins and HTTP requests need not wait for the ledger.
  */
-public final class Customers implements AccountRegistry {
+public final class Customers implements AccountDirectory {
     private final AccountTable accounts;
     private final Map<String, RegisteredAccount> byName = new ConcurrentHashMap<>();
 

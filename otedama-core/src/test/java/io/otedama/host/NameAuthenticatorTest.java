@@ -10,9 +10,11 @@ import io.otedama.chain.Network;
 import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,6 +127,16 @@ class NameAuthenticatorTest {
         @Override
         public @Nullable RegisteredAccount find(String name) {
             return byName.get(name);
+        }
+
+        @Override
+        public @Nullable RegisteredAccount findByWatcher(String watcherHash) {
+            return null;
+        }
+
+        @Override
+        public Collection<RegisteredAccount> all() {
+            return new TreeMap<>(byName).values();
         }
 
         @Override

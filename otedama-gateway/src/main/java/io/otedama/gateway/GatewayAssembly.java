@@ -134,9 +134,9 @@ final class GatewayAssembly implements AutoCloseable {
                 : parts.requestLimit();
         return new ApiContext(
                 coins,
-                new AccessRule(config.access(), views::site, coins::canonicalName, pool::accountDirectory),
+                new AccessRule(config.access(), views::site, coins::canonicalName, pool::knownAccounts),
                 authenticator,
-                new Watchers(pool::accountDirectory),
+                new Watchers(pool::knownAccounts),
                 new FailureThrottle(parts.clock(), config.limits().refusedCredentials()),
                 new GuardedRequests(pool).combineWith(limit),
                 new OriginRule(config.origins()),

@@ -380,7 +380,7 @@ class PrivateAccountsTest {
         for (GatewayRig rig : List.of(local, remote)) {
             String watcher = newWatcher("brief-corp");
             await().atMost(TIMEOUT)
-                    .until(() -> reported.accountDirectory()
+                    .until(() -> reported.knownAccounts().directory()
                                     .findByWatcher(WatcherAction.hash(watcher.substring(Watchers.PREFIX.length())))
                             != null);
             try (RawLiveClient client = new RawLiveClient(rig.port())) {

@@ -1,6 +1,6 @@
 package io.otedama.gateway.auth;
 
-import io.otedama.gateway.view.AccountDirectory;
+import io.otedama.gateway.view.KnownAccounts;
 import io.otedama.operator.WatcherAction;
 import java.util.Optional;
 import java.util.Set;
@@ -17,9 +17,9 @@ public final class Watchers {
     /** Begins the caller ID of a watcher, which continues with the hash of its secret. */
     private static final String ID_PREFIX = "watcher:";
 
-    private final Supplier<AccountDirectory> accounts;
+    private final Supplier<KnownAccounts> accounts;
 
-    public Watchers(Supplier<AccountDirectory> accounts) {
+    public Watchers(Supplier<KnownAccounts> accounts) {
         this.accounts = accounts;
     }
 
@@ -39,12 +39,12 @@ public final class Watchers {
     /** Returns the caller for a watcher credential; empty if its secret is unknown or revoked. */
     public Optional<Caller> verify(String credential) {
         String hash = WatcherAction.hash(credential.substring(PREFIX.length()));
-        return Optional.ofNullable(accounts.get().findByWatcher(hash))
+        return Optional.ofNullable(accounts.get().directory().findByWatcher(hash))
                 .map(account -> new Caller(ID_PREFIX + hash, account.name(), Set.of(Scope.MINER), Long.MAX_VALUE));
     }
 
     /** Returns false once a watcher's link has been replaced or revoked. */
     public boolean isStillValid(Caller watcher) {
-        return accounts.get().findByWatcher(watcher.id().substring(ID_PREFIX.length())) != null;
+        return accounts.get().directory().findByWatcher(watcher.id().substring(ID_PREFIX.length())) != null;
     }
 }

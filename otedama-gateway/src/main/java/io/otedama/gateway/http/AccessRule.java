@@ -2,7 +2,7 @@ package io.otedama.gateway.http;
 
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.Scope;
-import io.otedama.gateway.view.AccountDirectory;
+import io.otedama.gateway.view.KnownAccounts;
 import io.otedama.gateway.view.PoolSite;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class AccessRule {
     private final PublicAccess publicAccess;
     private final Supplier<PoolSite> site;
     private final UnaryOperator<String> canonicalizer;
-    private final Supplier<AccountDirectory> accounts;
+    private final Supplier<KnownAccounts> accounts;
     private final boolean rebindingSuspected;
 
     /**
@@ -37,7 +37,7 @@ public final class AccessRule {
             PublicAccess publicAccess,
             Supplier<PoolSite> site,
             UnaryOperator<String> canonicalizer,
-            Supplier<AccountDirectory> accounts) {
+            Supplier<KnownAccounts> accounts) {
         this(publicAccess, site, canonicalizer, accounts, false);
     }
 
@@ -45,7 +45,7 @@ public final class AccessRule {
             PublicAccess publicAccess,
             Supplier<PoolSite> site,
             UnaryOperator<String> canonicalizer,
-            Supplier<AccountDirectory> accounts,
+            Supplier<KnownAccounts> accounts,
             boolean rebindingSuspected) {
         this.publicAccess = publicAccess;
         this.site = site;
@@ -109,8 +109,8 @@ public final class AccessRule {
         if (caller.has(Scope.READ)) {
             return account -> true;
         }
-        AccountDirectory directory = accounts.get();
-        return account -> !directory.isPrivate(account) || caller.owns(account);
+        KnownAccounts known = accounts.get();
+        return account -> !known.isPrivate(account) || caller.owns(account);
     }
 
     /** Returns whether a block or an event may name this account, or a worker of it. Does not block. */

@@ -2,7 +2,7 @@ package io.otedama.gateway.remote;
 
 import io.otedama.account.Logins;
 import io.otedama.account.RegisteredAccount;
-import io.otedama.gateway.view.AccountDirectory;
+import io.otedama.gateway.view.KnownAccounts;
 import io.otedama.spi.ReportStore;
 import java.util.Arrays;
 import java.util.List;
@@ -50,21 +50,21 @@ final class AccountReports {
     }
 
     /** Publishes the parts that have changed, and then the index that refers to them. */
-    void publish(AccountDirectory directory) {
-        if (!directory.isKnown()) {
+    void publish(KnownAccounts known) {
+        if (!known.isKnown()) {
             return;
         }
         long[] current = new long[PARTS];
-        directory.all().forEach(account -> current[partOf(account.name())] += account.version());
+        known.directory().all().forEach(account -> current[partOf(account.name())] += account.version());
         if (isPublished && Arrays.equals(current, revisions)) {
             return;
         }
-        directory.all().stream()
+        known.directory().all().stream()
                 .filter(account -> current[partOf(account.name())] != revisions[partOf(account.name())])
                 .collect(Collectors.groupingBy(account -> partOf(account.name())))
                 .forEach((part, accounts) -> store.report(reportName(part), ReportFormat.write(new Part(accounts))));
         Index index = new Index(
-                run, directory.logins(), Arrays.stream(current).boxed().toList());
+                run, known.logins(), Arrays.stream(current).boxed().toList());
         store.report(INDEX_REPORT, ReportFormat.write(index));
         revisions = current;
         isPublished = true;

@@ -125,7 +125,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
                         accountIssues());
         PoolReport state = buildReport(snapshot);
         // The accounts are read last and written first, so that no gateway learns a name before it knows it is private.
-        accounts.publish(pool.accountDirectory());
+        accounts.publish(pool.knownAccounts());
         if (lists != null) {
             byte[] content = ReportFormat.write(lists);
             store.report(LISTS_REPORT, content);

@@ -1,8 +1,9 @@
 package io.otedama.gateway.remote;
 
+import io.otedama.account.AccountDirectory;
 import io.otedama.account.Logins;
 import io.otedama.account.RegisteredAccount;
-import io.otedama.gateway.view.AccountDirectory;
+import io.otedama.gateway.view.KnownAccounts;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ReportStore;
 import io.otedama.spi.StoredAccount;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The accounts that a pool on another host has published through {@link AccountReports}. Immutable. */
-final class ReportedAccounts implements AccountDirectory {
+final class ReportedAccounts implements KnownAccounts, AccountDirectory {
     private final QueryStore store;
     private final String run;
     private final Logins logins;
@@ -96,7 +98,17 @@ final class ReportedAccounts implements AccountDirectory {
 
     @Override
     public Collection<RegisteredAccount> all() {
-        return parts.stream().flatMap(part -> part.byName().values().stream()).toList();
+        return parts.stream().flatMap(part -> part.byName().values().stream()).sorted(Comparator.comparing(RegisteredAccount::name)).toList();
+    }
+
+    @Override
+    public long revision() {
+        return parts.stream().mapToLong(Part::revision).sum();
+    }
+
+    @Override
+    public AccountDirectory directory() {
+        return this;
     }
 
     @Override
@@ -107,7 +119,7 @@ final class ReportedAccounts implements AccountDirectory {
     /** Also asks the store, whose rows can be newer than the pool's last report. */
     @Override
     public Set<String> privateAmong(Collection<String> accounts) {
-        Set<String> names = new HashSet<>(AccountDirectory.super.privateAmong(accounts));
+        Set<String> names = new HashSet<>(KnownAccounts.super.privateAmong(accounts));
         names.addAll(
                 accounts.size() == 1
                         ? registeredInCache(accounts)

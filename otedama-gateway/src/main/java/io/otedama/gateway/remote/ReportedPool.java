@@ -11,7 +11,7 @@ import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.view.AbsentAccounts;
-import io.otedama.gateway.view.AccountDirectory;
+import io.otedama.gateway.view.KnownAccounts;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.SourceView;
@@ -138,7 +138,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     }
 
     @Override
-    public AccountDirectory accountDirectory() {
+    public KnownAccounts knownAccounts() {
         PoolReport report = latest;
         return report == null || report.figures() == null ? AbsentAccounts.UNKNOWN : accounts;
     }

@@ -3,7 +3,7 @@ package io.otedama.gateway.route;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.Accounts;
 import io.otedama.account.Account;
-import io.otedama.account.AccountRegistry;
+import io.otedama.account.AccountDirectory;
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.error.ConfigProblem;
@@ -102,7 +102,7 @@ public final class AccountRoutes {
     }
 
     /** Returns the accounts after a name, without passing over those before it. */
-    private static Stream<RegisteredAccount> following(AccountRegistry customers, String after) {
+    private static Stream<RegisteredAccount> following(AccountDirectory customers, String after) {
         return Stream.iterate(
                         customers.page(after, PoolQuery.MAX_PAGE),
                         page -> !page.isEmpty(),

@@ -1,12 +1,9 @@
 package io.otedama.gateway.view;
 
-import io.otedama.account.RegisteredAccount;
-import java.util.Collection;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import io.otedama.account.AccountDirectory;
 
-/** The account directories without entries. */
-public enum AbsentAccounts implements AccountDirectory {
+/** The two reasons why the gateway knows no accounts. */
+public enum AbsentAccounts implements KnownAccounts {
     /** The source has no customer accounts. */
     EMPTY,
     /** The pool has not started or reported yet, so any account could be private. */
@@ -18,17 +15,7 @@ public enum AbsentAccounts implements AccountDirectory {
     }
 
     @Override
-    public @Nullable RegisteredAccount find(String name) {
-        return null;
-    }
-
-    @Override
-    public @Nullable RegisteredAccount findByWatcher(String watcherHash) {
-        return null;
-    }
-
-    @Override
-    public Collection<RegisteredAccount> all() {
-        return List.of();
+    public AccountDirectory directory() {
+        return AccountDirectory.EMPTY;
     }
 }

@@ -208,13 +208,13 @@ public final class CoinViews {
     }
 
     public boolean isRegisteredName(String account) {
-        RegisteredAccount registered = pool.accountDirectory().find(account);
+        RegisteredAccount registered = pool.knownAccounts().directory().find(account);
         return registered != null && !registered.isAddress();
     }
 
     /** Returns the settings of a registered account for this coin; null for any other account. */
     public AccountView.@Nullable Settings settings(String account) {
-        RegisteredAccount registered = pool.accountDirectory().find(account);
+        RegisteredAccount registered = pool.knownAccounts().directory().find(account);
         return registered == null ? null : AccountView.Settings.of(registered, name().ticker(), clock.epochMillis());
     }
 
@@ -228,7 +228,7 @@ public final class CoinViews {
     /** Returns the expected earnings of an account's workers in this coin. */
     public Prospects prospects(MinerTotals miner, MinerView.@Nullable Balance balance) {
         BlockForecast nextBlock = miner.account().isEmpty() ? BlockForecast.NONE : forecast.get();
-        RegisteredAccount registered = pool.accountDirectory().find(miner.account());
+        RegisteredAccount registered = pool.knownAccounts().directory().find(miner.account());
         Integer ownFee = registered == null ? null : registered.settings().feeBasisPoints();
         CoinOutlook coin = outlook()
                 .map(usual -> ownFee == null ? usual : usual.withFee(ownFee))
@@ -331,7 +331,7 @@ public final class CoinViews {
             @Nullable String account, @Nullable String problem) {}
 
     Logins logins() {
-        return pool.accountDirectory().logins();
+        return pool.knownAccounts().logins();
     }
 
     /**

@@ -127,9 +127,9 @@ public interface PoolSource {
 
     /** Returns the registered accounts, wherever the pool runs. Does not block. */
     @Internal
-    default AccountDirectory accountDirectory() {
+    default KnownAccounts knownAccounts() {
         return accounts()
-                .map(AccountDirectory::of)
+                .map(KnownAccounts::of)
                 .orElseGet(() -> engine().isPresent() || state() == PoolState.NEW
                         ? AbsentAccounts.UNKNOWN
                         : AbsentAccounts.EMPTY);
