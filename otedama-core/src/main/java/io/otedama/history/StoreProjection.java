@@ -51,7 +51,6 @@ public final class StoreProjection {
 
     private final Map<Integer, StoredWorker> workers = new LinkedHashMap<>();
     private final List<StoredTransfer> transfers = new ArrayList<>();
-    private final Map<String, String> watcherHashes = new HashMap<>();
 
     /** The work of each account, keyed by the start of its five-minute bucket. */
     private final Map<Long, CreditBook> work = new LinkedHashMap<>();
@@ -158,7 +157,6 @@ public final class StoreProjection {
         RegisteredAccount current = accounting.customers().find(name);
         if (current != null && !current.isAddress()) {
             changedAccounts.set(accounting.accounts().find(name));
-            watcherHashes.put(name, current.watcherHash());
         }
     }
 
@@ -266,13 +264,11 @@ public final class StoreProjection {
                         .map(entry -> new StoredEntry(entry.getKey(), entry.getValue()))
                         .toList(),
                 transfers,
-                payments.cancellations(),
-                watcherHashes);
+                payments.cancellations());
         batchStart = position;
         changedAccounts.clear();
         workers.clear();
         transfers.clear();
-        watcherHashes.clear();
         blocks.clear();
         payments.clear();
         entries.clear();

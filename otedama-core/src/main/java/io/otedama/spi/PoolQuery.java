@@ -43,11 +43,6 @@ public interface PoolQuery {
         return !registeredNames(List.of(account)).isEmpty();
     }
 
-    /** Returns the named account whose current watcher secret has this hash; empty if there is none. */
-    default Optional<String> accountOfWatcher(String watcherHash) {
-        return Optional.empty();
-    }
-
     /**
      * Returns accounts ordered by name, including the pool's own.
      *

@@ -22,7 +22,6 @@ import java.util.Map;
  *     and a stored event is kept
  * @param transfers the new transfers of named accounts
  * @param cancellations for each newly cancelled payment, the id of the newest payment at that time
- * @param watcherHashes the hash of the current watcher secret of each changed named account; empty if it has none
  */
 public record StoreBatch(
         StorePosition after,
@@ -36,8 +35,7 @@ public record StoreBatch(
         List<StoredWork> work,
         List<StoredEntry> entries,
         List<StoredTransfer> transfers,
-        Map<Long, Long> cancellations,
-        Map<String, String> watcherHashes) {
+        Map<Long, Long> cancellations) {
     public StoreBatch {
         accounts = List.copyOf(accounts);
         workers = List.copyOf(workers);
@@ -49,7 +47,6 @@ public record StoreBatch(
         entries = List.copyOf(entries);
         transfers = List.copyOf(transfers);
         cancellations = Map.copyOf(cancellations);
-        watcherHashes = Map.copyOf(watcherHashes);
     }
 
     /** Creates a batch without the rows of named accounts. */
@@ -66,7 +63,7 @@ public record StoreBatch(
             List<StoredEntry> entries) {
         this(
                 after, position, accounts, workers, blocks, credits, payments, rounds, work, entries, List.of(),
-                Map.of(), Map.of());
+                Map.of());
     }
 
     /** Creates a batch without statement entries. */

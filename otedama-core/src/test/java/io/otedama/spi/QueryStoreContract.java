@@ -451,15 +451,14 @@ public abstract class QueryStoreContract {
                 List.of(
                         new StoredTransfer(4, "alice", "first", 90, 0, 1),
                         new StoredTransfer(4, "alice", "second", 10, 0, 1)),
-                Map.of(),
-                Map.of("alice", "old hash"));
+                Map.of());
     }
 
     private static StoredEntry entry(long sequence, EntryKind kind, Map<String, Long> amounts) {
         return new StoredEntry(new EntryEvent(sequence * 1_000, sequence, kind, "", 0, ""), amounts);
     }
 
-    private void applyNext(List<StoredPayment> payments, List<StoredTransfer> transfers, Map<String, String> watchers) {
+    private void applyNext(List<StoredPayment> payments, List<StoredTransfer> transfers) {
         long after = store.position().sequence();
         long newestPayment = query().paymentTotals(PoolQuery.NEWEST, 1).stream()
                 .mapToLong(StoredPaymentTotal::id)
@@ -478,12 +477,11 @@ public abstract class QueryStoreContract {
                 transfers,
                 payments.stream()
                         .filter(payment -> payment.status() == StoredPayment.Status.CANCELLED)
-                        .collect(Collectors.toMap(StoredPayment::id, payment -> newestPayment)),
-                watchers));
+                        .collect(Collectors.toMap(StoredPayment::id, payment -> newestPayment))));
     }
 
     private void applyPayment(long id, StoredPayment.Status status, int txid, Output... outputs) {
-        applyNext(List.of(new StoredPayment(id, 5_000, status, hash(txid), 9, List.of(outputs))), List.of(), Map.of());
+        applyNext(List.of(new StoredPayment(id, 5_000, status, hash(txid), 9, List.of(outputs))), List.of());
     }
 
     private List<Part> transferParts() {
@@ -495,22 +493,13 @@ public abstract class QueryStoreContract {
     }
 
     @Test
-    void knowsRegisteredNamesAndOnlyTheCurrentWatcherHash() throws Exception {
+    void knowsRegisteredNames() throws Exception {
         store.apply(customerBatch());
         store = reopen();
         assertThat(query().registeredNames(List.of("alice", "first", "unknown")))
                 .containsExactly("alice");
         assertThat(query().registeredNames(List.of())).isEmpty();
         assertThat(query().account("alice").orElseThrow().paidOut()).isEqualTo(130);
-        assertThat(query().accountOfWatcher("old hash")).contains("alice");
-
-        applyNext(List.of(), List.of(), Map.of("alice", "new hash"));
-        assertThat(query().accountOfWatcher("old hash")).isEmpty();
-        assertThat(query().accountOfWatcher("new hash")).contains("alice");
-
-        applyNext(List.of(), List.of(), Map.of("alice", ""));
-        assertThat(query().accountOfWatcher("new hash")).isEmpty();
-        assertThat(query().accountOfWatcher("")).isEmpty();
 
         store.clear();
         assertThat(query().isRegisteredName("alice")).isFalse();
@@ -567,8 +556,7 @@ public abstract class QueryStoreContract {
                 List.of(),
                 List.of(
                         new StoredTransfer(7, "alice", "first", -90, 0, 1),
-                        new StoredTransfer(8, "alice", "second", -4, 0, 1)),
-                Map.of());
+                        new StoredTransfer(8, "alice", "second", -4, 0, 1)));
         applyPayment(2, StoredPayment.Status.CONFIRMED, 12, new Output("first", 500, 500), new Output("second", 6, 6));
 
         assertThat(transferParts())
@@ -583,7 +571,7 @@ public abstract class QueryStoreContract {
     void returnedRestOfAPartlyPaidTransferIsNotShownAsPaid() {
         store.apply(customerBatch());
         applyPayment(2, StoredPayment.Status.CONFIRMED, 12, new Output("first", 60, 60));
-        applyNext(List.of(), List.of(new StoredTransfer(8, "alice", "first", -30, 0, 2)), Map.of());
+        applyNext(List.of(), List.of(new StoredTransfer(8, "alice", "first", -30, 0, 2)));
 
         assertThat(transferParts()).contains(new Part("first", 90, 0, 30, 2, hash(12).toString()));
         assertThat(query().payments("alice", PoolQuery.NEWEST, 10))

@@ -87,14 +87,6 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
     }
 
     @Override
-    public Optional<String> accountOfWatcher(String watcherHash) {
-        return rows().watcherHashes.entrySet().stream()
-                .filter(watcher -> !watcherHash.isEmpty() && watcher.getValue().equals(watcherHash))
-                .map(Map.Entry::getKey)
-                .findFirst();
-    }
-
-    @Override
     public List<StoredAccount> accounts(String after, int limit) {
         return page(rows().accounts.tailMap(after, false).values().stream(), limit);
     }

@@ -37,7 +37,6 @@ final class StoreRows {
 
     final List<StoredTransfer> transfers = new ArrayList<>();
     final Map<Long, Long> cancellations = new HashMap<>();
-    final Map<String, String> watcherHashes = new HashMap<>();
     private long newestMillis;
 
     StoreRows() {}
@@ -54,7 +53,6 @@ final class StoreRows {
         entries.putAll(other.entries);
         transfers.addAll(other.transfers);
         cancellations.putAll(other.cancellations);
-        watcherHashes.putAll(other.watcherHashes);
         newestMillis = other.newestMillis;
     }
 
@@ -85,7 +83,6 @@ final class StoreRows {
         });
         transfers.addAll(batch.transfers());
         cancellations.putAll(batch.cancellations());
-        watcherHashes.putAll(batch.watcherHashes());
         position = batch.position();
     }
 

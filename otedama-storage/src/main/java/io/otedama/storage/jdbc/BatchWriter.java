@@ -54,7 +54,6 @@ final class BatchWriter {
                     + batch.after().sequence() + ": another process has written to the store");
         }
         writeAccounts(batch.accounts());
-        writeWatcherHashes(batch.watcherHashes());
         loadAccountIds(batch);
         writeWorkers(batch.workers());
         writeBlocks(batch.blocks());
@@ -89,13 +88,6 @@ final class BatchWriter {
                         row.paid(),
                         row.transferred(),
                         row.registered()));
-    }
-
-    private void writeWatcherHashes(Map<String, String> hashes) throws SQLException {
-        sql.batch(
-                "UPDATE account SET watcher_hash = nullif(?, '') WHERE name = ?",
-                hashes.entrySet(),
-                (hash, update) -> update.add(hash.getValue(), hash.getKey()));
     }
 
     private void writeWorkers(List<StoredWorker> rows) throws SQLException {

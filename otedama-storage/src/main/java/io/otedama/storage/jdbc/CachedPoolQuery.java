@@ -110,12 +110,6 @@ public final class CachedPoolQuery implements PoolQuery {
         return store.registeredNames(names);
     }
 
-    /** Not cached, so that a revoked link stops working as soon as the store knows. */
-    @Override
-    public Optional<String> accountOfWatcher(String watcherHash) {
-        return store.accountOfWatcher(watcherHash);
-    }
-
     @Override
     public List<StoredAccount> accounts(String after, int limit) {
         return cached("pages", List.of(after, limit), () -> store.accounts(after, limit));

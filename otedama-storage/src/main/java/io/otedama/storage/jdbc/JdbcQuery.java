@@ -90,12 +90,6 @@ class JdbcQuery implements PoolQuery {
     }
 
     @Override
-    public Optional<String> accountOfWatcher(String watcherHash) {
-        return reader.read(sql ->
-                sql.first("SELECT name FROM account WHERE watcher_hash = ?", row -> row.getString(1), watcherHash));
-    }
-
-    @Override
     public List<StoredWorker> workers(String account, int afterId, int limit) {
         return list(
                 "SELECT w.id, w.name FROM worker w JOIN account a ON a.id = w.account_id"

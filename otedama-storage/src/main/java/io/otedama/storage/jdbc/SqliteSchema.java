@@ -54,8 +54,7 @@ enum SqliteSchema {
             7,
             "CREATE TEMP VIEW statement_start AS SELECT sequence FROM main.position",
             7,
-            "CREATE TEMP VIEW account AS SELECT *, 0 AS transferred, 0 AS registered, NULL AS watcher_hash"
-                    + " FROM main.account",
+            "CREATE TEMP VIEW account AS SELECT *, 0 AS transferred, 0 AS registered FROM main.account",
             8,
             "CREATE TEMP TABLE account_line (account_id, at_millis, sequence, kind, amount)",
             8,

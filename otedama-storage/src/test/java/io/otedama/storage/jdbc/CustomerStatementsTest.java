@@ -53,7 +53,6 @@ class CustomerStatementsTest {
                 .filteredOn(StoredAccount::registered)
                 .extracting(StoredAccount::name)
                 .isEqualTo(NAMES);
-        assertThat(query.accountOfWatcher("hash1")).contains(NAMES.get(1));
         assertThatTransfersMatchPayments(query, NAMES.get(0));
         assertThatTransfersMatchPayments(query, NAMES.get(1));
         assertThat(statement(query, NAMES.get(2)).lines())

@@ -127,7 +127,6 @@ class SqliteStoreTest extends QueryStoreContract {
         return List.of(
                 query.accounts("", 10),
                 query.registeredNames(List.of("alice")),
-                query.accountOfWatcher("hash"),
                 query.payments("alice", PoolQuery.NEWEST, 10),
                 query.statement("alice", 0, day).orElseThrow().lines(),
                 query.credits(Hash256.ZERO),

@@ -3,10 +3,6 @@ ALTER TABLE account ADD COLUMN transferred INTEGER NOT NULL DEFAULT 0;
 
 ALTER TABLE account ADD COLUMN registered INTEGER NOT NULL DEFAULT 0;
 
-ALTER TABLE account ADD COLUMN watcher_hash TEXT;
-
-CREATE INDEX account_by_watcher ON account (watcher_hash) WHERE watcher_hash IS NOT NULL;
-
 -- The statement lines of transfers and settlements. A payout run adds an event for each customer, so these rows are
 -- ordered by account, unlike those of statement_line.
 CREATE TABLE account_line (
