@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param reference a key of your own, or null. Repeating a withdrawal with the same key books nothing, so that a request
  *     can be retried
  */
-public record Withdrawal(String account, long amount, String reason, @Nullable String reference) {
+public record Withdrawal(
+        String account,
+        long amount,
+        String reason,
+        @Nullable String reference) {
     /** The account that collects the pool's fees. */
     public static final String FEE_ACCOUNT = "pool:fee";
 
@@ -56,7 +60,8 @@ public record Withdrawal(String account, long amount, String reason, @Nullable S
             long amount,
             long before,
             long after,
-            @Nullable Long record, boolean repeated) {
+            @Nullable Long record,
+            boolean repeated) {
         /** Creates the report of a withdrawal that is not repeated. */
         public Report(String account, long amount, long before, long after, @Nullable Long record) {
             this(account, amount, before, after, record, false);

@@ -44,7 +44,10 @@ public interface AccountDirectory {
 
     /** Returns up to {@code limit} accounts whose names follow {@code after}, in name order. */
     default List<RegisteredAccount> page(String after, int limit) {
-        return all().stream().filter(account -> account.name().compareTo(after) > 0).limit(limit).toList();
+        return all().stream()
+                .filter(account -> account.name().compareTo(after) > 0)
+                .limit(limit)
+                .toList();
     }
 
     /** Returns a number that increases after each change has become visible to {@link #find}. */

@@ -21,7 +21,8 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
         if (plan.repeated()) {
             return plan;
         }
-        WithdrawalRecord entry = WithdrawalRecord.of(ledger.clock().epochMillis(), plan.amount(), plan.account(), withdrawal.reason());
+        WithdrawalRecord entry =
+                WithdrawalRecord.of(ledger.clock().epochMillis(), plan.amount(), plan.account(), withdrawal.reason());
         String reference = withdrawal.reference();
         long record = ledger.write(reference == null ? entry : entry.withReference(reference));
         return new Withdrawal.Report(plan.account(), plan.amount(), plan.before(), plan.after(), record);
@@ -38,7 +39,8 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
                 if (earlier.from() != account || earlier.to() != account || earlier.amount() != withdrawal.amount()) {
                     throw earlier.conflict(accounting.accounts());
                 }
-                return new Withdrawal.Report(withdrawal.account(), earlier.amount(), balance, balance, earlier.sequence(), true);
+                return new Withdrawal.Report(
+                        withdrawal.account(), earlier.amount(), balance, balance, earlier.sequence(), true);
             }
         }
         long available = balance

@@ -53,7 +53,8 @@ final class BalanceComparison {
         long[] after = copy.ask(BalanceComparison::payable);
         List<Change> changes = IntStream.range(0, after.length)
                 .filter(account -> account != AccountTable.CHAIN)
-                .mapToObj(account -> change(accounts.name(account), account < before.length ? before[account] : 0, after[account]))
+                .mapToObj(account ->
+                        change(accounts.name(account), account < before.length ? before[account] : 0, after[account]))
                 .filter(change -> change.before() != change.after() || change.received() > 0 || change.excess() > 0)
                 .sorted(Comparator.comparing(Change::account))
                 .toList();
@@ -66,12 +67,14 @@ final class BalanceComparison {
 
     private void read(RecordView record, AccountTable accounts) {
         if (record instanceof TransferRecord transfer) {
-            transfer.amounts().forEach((address, amount) -> charges.add(new Charge(address, transfer.account(), amount)));
+            transfer.amounts()
+                    .forEach((address, amount) -> charges.add(new Charge(address, transfer.account(), amount)));
         } else if (record instanceof OverpaymentRecord overpayment) {
             recordedExcess = overpayment.amounts();
         } else if (record instanceof PaymentIntentRecord payment) {
             onPayment(payment, accounts);
-        } else if (record instanceof PaymentStatusRecord status && status.status() == PaymentStatusRecord.Status.CANCELLED) {
+        } else if (record instanceof PaymentStatusRecord status
+                && status.status() == PaymentStatusRecord.Status.CANCELLED) {
             cancelled.add(status.paymentId());
         }
     }

@@ -12,4 +12,5 @@ import org.jspecify.annotations.Nullable;
  * @param newFee the fee of the replacement at current fee rates; null if the wallet only knows it after signing
  * @param maxFee the limit that the replacement's fee cannot exceed
  */
-public record FeeBumpPreview(long paymentId, Hash256 txid, long oldFee, @Nullable Long newFee, long maxFee) {}
+public record FeeBumpPreview(
+        long paymentId, Hash256 txid, long oldFee, @Nullable Long newFee, long maxFee) {}

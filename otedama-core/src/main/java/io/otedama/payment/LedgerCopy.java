@@ -38,7 +38,8 @@ final class LedgerCopy implements BooksGate, AutoCloseable {
         accounting.apply(record);
         written.add(record);
         return accounting.isRefused(sequence)
-                ? CompletableFuture.failedFuture(new JournalException("the ledger rejects this " + record.type() + " record"))
+                ? CompletableFuture.failedFuture(
+                        new JournalException("the ledger rejects this " + record.type() + " record"))
                 : CompletableFuture.completedFuture(sequence);
     }
 

@@ -178,7 +178,8 @@ final class PaymentVersions {
         checkOutputs(last.txid(), plan.outputs());
         OptionalLong fee = context.wallet().replacementFee(plan, last.raw().clone(), last.fee());
         var unused = broadcastCheck.openForPending();
-        return new FeeBumpPreview(payment.id(), last.txid(), last.fee(), fee.isPresent() ? fee.getAsLong() : null, plan.maxFee());
+        return new FeeBumpPreview(
+                payment.id(), last.txid(), last.fee(), fee.isPresent() ? fee.getAsLong() : null, plan.maxFee());
     }
 
     /**

@@ -14,7 +14,31 @@ import org.jspecify.annotations.Nullable;
  * {@link Wallet} is blocked until it is listed here.
  */
 final class ReadOnlyWallet implements InvocationHandler {
-    private static final Set<String> QUERIES = Set.of("abandoned", "checkCanSign", "find", "funds", "fundsWithout", "health", "isAbandoned", "isMissing", "isOrphaned", "lag", "lockedByOthers", "origin", "owns", "ownsAddress", "rebroadcasts", "receipts", "replacementFee", "sentBy", "sentSince", "settledBlock", "spendable", "state", "totalOutput", "whyStuck");
+    private static final Set<String> QUERIES = Set.of(
+            "abandoned",
+            "checkCanSign",
+            "find",
+            "funds",
+            "fundsWithout",
+            "health",
+            "isAbandoned",
+            "isMissing",
+            "isOrphaned",
+            "lag",
+            "lockedByOthers",
+            "origin",
+            "owns",
+            "ownsAddress",
+            "rebroadcasts",
+            "receipts",
+            "replacementFee",
+            "sentBy",
+            "sentSince",
+            "settledBlock",
+            "spendable",
+            "state",
+            "totalOutput",
+            "whyStuck");
 
     /** Changes that a command makes in passing, and on which its effect on the ledger does not depend. */
     private static final Set<String> SKIPPED = Set.of("lock", "unlock", "abandon");

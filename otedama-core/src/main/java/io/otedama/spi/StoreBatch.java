@@ -61,9 +61,7 @@ public record StoreBatch(
             List<StoredRound> rounds,
             List<StoredWork> work,
             List<StoredEntry> entries) {
-        this(
-                after, position, accounts, workers, blocks, credits, payments, rounds, work, entries, List.of(),
-                Map.of());
+        this(after, position, accounts, workers, blocks, credits, payments, rounds, work, entries, List.of(), Map.of());
     }
 
     /** Creates a batch without statement entries. */

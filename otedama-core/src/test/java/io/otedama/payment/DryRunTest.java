@@ -56,10 +56,14 @@ class DryRunTest {
         start();
         List<Charge> charges = List.of(new Charge(address(1), "alice"), new Charge(Charge.OTHERS, Charge.POOL));
 
-        assertThatThrownBy(() -> preview(run -> run.previewBooking(List.of(), List.of()))).hasMessageContaining("--charge");
+        assertThatThrownBy(() -> preview(run -> run.previewBooking(List.of(), List.of())))
+                .hasMessageContaining("--charge");
         BalancePreview preview = preview(run -> run.previewBooking(List.of(), charges));
 
-        assertThat(preview.transactions()).containsExactlyElementsOf(rig.wallet.transactions().stream().map(sent -> sent.txid()).toList());
+        assertThat(preview.transactions())
+                .containsExactlyElementsOf(rig.wallet.transactions().stream()
+                        .map(sent -> sent.txid())
+                        .toList());
         assertThat(preview.charges()).containsExactly(new Charge(address(1), "alice", 50_000L));
         assertThat(preview.accounts())
                 .containsExactlyInAnyOrder(
@@ -67,7 +71,8 @@ class DryRunTest {
                         new Change(address(1), 0, 0, 70_000, 0),
                         new Change(address(2), 30_000, 0, 30_000, 0),
                         new Change(address(3), 0, 0, 40_000, 40_000));
-        assertThat(rig.run.bookSends(preview.transactions(), charges).join().state()).isEqualTo(State.IDLE);
+        assertThat(rig.run.bookSends(preview.transactions(), charges).join().state())
+                .isEqualTo(State.IDLE);
         assertCarriedOut(preview);
     }
 
@@ -100,7 +105,9 @@ class DryRunTest {
         BalancePreview preview = preview(run -> run.previewCancel(1));
 
         assertThat(rig.wallet.hasLocks()).isTrue();
-        assertThat(preview).isEqualTo(new BalancePreview(List.of(), List.of(1L), List.of(new Change(address(1), 0, 50_000, 0, 0)), List.of()));
+        assertThat(preview)
+                .isEqualTo(new BalancePreview(
+                        List.of(), List.of(1L), List.of(new Change(address(1), 0, 50_000, 0, 0)), List.of()));
         rig.run.cancel(1).join();
         assertCarriedOut(preview);
     }
@@ -143,6 +150,8 @@ class DryRunTest {
     }
 
     private void assertCarriedOut(BalancePreview preview) {
-        assertThat(preview.accounts()).allSatisfy(change -> assertThat(accounts.payable(change.account())).isEqualTo(change.after()));
+        assertThat(preview.accounts())
+                .allSatisfy(
+                        change -> assertThat(accounts.payable(change.account())).isEqualTo(change.after()));
     }
 }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * packages that Vert.x exports, and so also works on the module path. Thread-safe.
  */
 final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transport.Transport {
-    private record Endpoints(@Nullable SocketAddress local, @Nullable SocketAddress remote) {}
+    private record Endpoints(
+            @Nullable SocketAddress local, @Nullable SocketAddress remote) {}
 
     private final Transport nio = NIO.implementation();
     private final Map<Endpoints, Channel> open = new ConcurrentHashMap<>();
@@ -78,7 +79,8 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             if (message instanceof Channel channel) {
-                Endpoints endpoints = new Endpoints(nio.convert(channel.localAddress()), nio.convert(channel.remoteAddress()));
+                Endpoints endpoints =
+                        new Endpoints(nio.convert(channel.localAddress()), nio.convert(channel.remoteAddress()));
                 open.put(endpoints, channel);
                 var unused = channel.closeFuture().addListener(closed -> open.remove(endpoints, channel));
             }

@@ -110,7 +110,8 @@ public final class Gateway implements PoolComponent {
         certificate = keeper;
         try {
             AcceptedChannels channels = new AcceptedChannels();
-            Vertx ownVertx = Vertx.builder().with(vertxOptions()).withTransport(channels).build();
+            Vertx ownVertx =
+                    Vertx.builder().with(vertxOptions()).withTransport(channels).build();
             vertx = ownVertx;
             GuardedRequests guard = new GuardedRequests(parts.pool());
             Addresses addresses = config.addresses();
@@ -297,7 +298,8 @@ public final class Gateway implements PoolComponent {
      */
     public synchronized void mountOn(Router router, Vertx hostVertx) {
         requireNew();
-        GatewayAssembly newAssembly = new GatewayAssembly(config, parts, hostVertx, ConnectionChannels.ofApplicationServer(), null);
+        GatewayAssembly newAssembly =
+                new GatewayAssembly(config, parts, hostVertx, ConnectionChannels.ofApplicationServer(), null);
         assembly = newAssembly;
         List<Route> existingRoutes = router.getRoutes();
         newAssembly.mountOn(router);

@@ -97,7 +97,12 @@ final class GatewayAssembly implements AutoCloseable {
     /**
      * @param watch enforces the connection limits; null if the application's server does that
      */
-    GatewayAssembly(GatewayConfig config, GatewayParts parts, Vertx vertx, ConnectionChannels channels, @Nullable ConnectionWatch watch) {
+    GatewayAssembly(
+            GatewayConfig config,
+            GatewayParts parts,
+            Vertx vertx,
+            ConnectionChannels channels,
+            @Nullable ConnectionWatch watch) {
         this.vertx = vertx;
         this.pool = parts.pool();
         PoolClock clock = parts.clock();

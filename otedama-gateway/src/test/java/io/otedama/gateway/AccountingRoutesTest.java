@@ -148,7 +148,8 @@ class AccountingRoutesTest {
 
         JsonNode first = GatewayRig.json(rig.admin("POST", ADMIN + "ledger/withdraw", withdrawal));
         JsonNode second = GatewayRig.json(rig.admin("POST", ADMIN + "ledger/withdraw", withdrawal));
-        HttpResponse<String> otherAmount = rig.admin("POST", ADMIN + "ledger/withdraw", withdrawal.replace("" + fees, "5"));
+        HttpResponse<String> otherAmount =
+                rig.admin("POST", ADMIN + "ledger/withdraw", withdrawal.replace("" + fees, "5"));
 
         assertThat(first.path("repeated").asBoolean(true)).as("%s", first).isFalse();
         assertThat(second.path("repeated").asBoolean()).as("%s", second).isTrue();

@@ -108,13 +108,19 @@ class OperatorConsoleIT extends BrowserSession {
     }
 
     private Hash256 sendFromWallet(String address, long amount) {
-        return pool.wallet.payLessFee(new PaymentOutput(Address.parse(address, Network.BITCOIN_REGTEST).script(), amount), 0);
+        return pool.wallet.payLessFee(
+                new PaymentOutput(
+                        Address.parse(address, Network.BITCOIN_REGTEST).script(), amount),
+                0);
     }
 
     @Test
     void bookingIsPreviewedAndBooksOnlyThePreviewedTransactions() {
         PayoutRun payouts = signInToPoolWithWallet();
-        pool.pool.accounts().put(Account.named("bob").withPayout("BTC", Payout.to(RigPool.BOB))).join();
+        pool.pool
+                .accounts()
+                .put(Account.named("bob").withPayout("BTC", Payout.to(RigPool.BOB)))
+                .join();
         pool.pool.coins().get(0).corrections().write(new Correction("pool:fee", "bob", 20_000_000L, "rebate"));
         sendFromWallet(RigPool.ALICE, 5_000_000_000L);
         sendFromWallet(RigPool.BOB, 20_000_000);
@@ -123,7 +129,15 @@ class OperatorConsoleIT extends BrowserSession {
 
         DashboardDialog booking = DashboardDialog.open(page, "book").submit();
 
-        assertThat(booking.summary()).contains("Nothing has been changed", "2 transactions", "49.50000000 BTC", "0.5 BTC", "Charged to named accounts", "bob", "0.20000000 BTC");
+        assertThat(booking.summary())
+                .contains(
+                        "Nothing has been changed",
+                        "2 transactions",
+                        "49.50000000 BTC",
+                        "0.5 BTC",
+                        "Charged to named accounts",
+                        "bob",
+                        "0.20000000 BTC");
         assertThat(page.accessibilityViolations()).isEmpty();
         page.screenshot("console-booking");
         assertThat(finances().payable()).isEqualTo(ALICES_REWARD + 20_000_000);
@@ -131,7 +145,8 @@ class OperatorConsoleIT extends BrowserSession {
         Hash256 later = sendFromWallet(RigPool.ALICE, 1_000_000);
         booking.finish();
         assertThat(finances().payable()).isZero();
-        assertThat(payouts.previewBooking(List.of(), List.of()).join().transactions()).containsExactly(later);
+        assertThat(payouts.previewBooking(List.of(), List.of()).join().transactions())
+                .containsExactly(later);
     }
 
     @Test

@@ -326,12 +326,15 @@ class PrivateAccountsTest {
 
     @Test
     void accountEventsNeedACredentialForTheirAccount() {
-        List<String> ofCustomer = List.of("worker-silent " + CUSTOMER, "worker-resumed " + CUSTOMER, "payout-address-changed " + CUSTOMER);
+        List<String> ofCustomer = List.of(
+                "worker-silent " + CUSTOMER, "worker-resumed " + CUSTOMER, "payout-address-changed " + CUSTOMER);
 
         assertThat(accountEvents(customersWatcher)).isEqualTo(ofCustomer);
         assertThat(accountEvents(local.adminKey)).containsAll(ofCustomer).contains("worker-silent " + RigPool.ALICE);
         assertThat(accountEvents(neighboursWatcher)).isEmpty();
-        assertThat(accountEvents(null)).as("also of an address, whose page is public").isEmpty();
+        assertThat(accountEvents(null))
+                .as("also of an address, whose page is public")
+                .isEmpty();
     }
 
     private static List<String> accountEvents(@Nullable String credential) {
@@ -339,13 +342,15 @@ class PrivateAccountsTest {
         assertThat(response.statusCode()).isEqualTo(200);
         return GatewayRig.json(response).findParents("type").stream()
                 .filter(event -> event.path("type").asText().matches("(worker|payout)-.*"))
-                .map(event -> event.path("type").asText() + " " + event.path("account").asText())
+                .map(event -> event.path("type").asText() + " "
+                        + event.path("account").asText())
                 .toList();
     }
 
     @Test
     void noTopicDeliversANewAccountEvent() throws IOException {
-        try (GatewayRig rig = gateway(PublicAccess.MINERS); RawLiveClient client = new RawLiveClient(rig.port())) {
+        try (GatewayRig rig = gateway(PublicAccess.MINERS);
+                RawLiveClient client = new RawLiveClient(rig.port())) {
             client.send("{\"subscribe\":[\"blocks\",\"miner:" + CUSTOMER + "\",\"pool\"]}");
             String received = client.awaitText("\"logins\"");
 
@@ -380,7 +385,8 @@ class PrivateAccountsTest {
         for (GatewayRig rig : List.of(local, remote)) {
             String watcher = newWatcher("brief-corp");
             await().atMost(TIMEOUT)
-                    .until(() -> reported.knownAccounts().directory()
+                    .until(() -> reported.knownAccounts()
+                                    .directory()
                                     .findByWatcher(WatcherAction.hash(watcher.substring(Watchers.PREFIX.length())))
                             != null);
             try (RawLiveClient client = new RawLiveClient(rig.port())) {

@@ -27,7 +27,9 @@ public interface ConnectionChannels {
                 .warn(
                         "The mounted gateway closes every WebSocket, because it cannot enforce their limits. Start Java"
                                 + " with --add-exports {}/{}={}",
-                        vertx.getName(), internals, gateway.isNamed() ? gateway.getName() : "ALL-UNNAMED");
+                        vertx.getName(),
+                        internals,
+                        gateway.isNamed() ? gateway.getName() : "ALL-UNNAMED");
         return connection -> null;
     }
 }

@@ -63,8 +63,8 @@ final class AccountReports {
                 .filter(account -> current[partOf(account.name())] != revisions[partOf(account.name())])
                 .collect(Collectors.groupingBy(account -> partOf(account.name())))
                 .forEach((part, accounts) -> store.report(reportName(part), ReportFormat.write(new Part(accounts))));
-        Index index = new Index(
-                run, known.logins(), Arrays.stream(current).boxed().toList());
+        Index index =
+                new Index(run, known.logins(), Arrays.stream(current).boxed().toList());
         store.report(INDEX_REPORT, ReportFormat.write(index));
         revisions = current;
         isPublished = true;

@@ -98,7 +98,10 @@ final class ReportedAccounts implements KnownAccounts, AccountDirectory {
 
     @Override
     public Collection<RegisteredAccount> all() {
-        return parts.stream().flatMap(part -> part.byName().values().stream()).sorted(Comparator.comparing(RegisteredAccount::name)).toList();
+        return parts.stream()
+                .flatMap(part -> part.byName().values().stream())
+                .sorted(Comparator.comparing(RegisteredAccount::name))
+                .toList();
     }
 
     @Override

@@ -125,11 +125,13 @@ public final class LedgerRoutes {
         long amount = request.bodyNumber("amount")
                 .orElseThrow(() -> ApiRequest.badRequest("the body needs 'amount' in base units"));
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
-        return validated(() -> Reply.ok(perform(request, new WithdrawalAction(new Withdrawal(account, amount, reason, reference(request))))));
+        return validated(() -> Reply.ok(
+                perform(request, new WithdrawalAction(new Withdrawal(account, amount, reason, reference(request))))));
     }
 
     private static @Nullable String reference(ApiRequest request) {
-        return request.optionalBodyText("reference", Correction.MAX_REFERENCE_CHARS).orElse(null);
+        return request.optionalBodyText("reference", Correction.MAX_REFERENCE_CHARS)
+                .orElse(null);
     }
 
     private Reply reverse(ApiRequest request) {

@@ -74,8 +74,11 @@ public final class MetaRoutes {
                         || event.concerns(coin, request.coins().own().name().chain()))
                 .filter(event -> includeJobs || !event.isJob())
                 .filter(event -> includeAlarms || !event.isOperatorOnly())
-                .filter(event -> !event.needsAccountCredential() || request.access().hasCredentialFor(request.caller(), event.account()))
-                .map(event -> event.needsAccountCredential() || request.showsName(event.account()) ? event : event.withoutNames())
+                .filter(event -> !event.needsAccountCredential()
+                        || request.access().hasCredentialFor(request.caller(), event.account()))
+                .map(event -> event.needsAccountCredential() || request.showsName(event.account())
+                        ? event
+                        : event.withoutNames())
                 .toList();
         return lastSeenId.isPresent()
                 ? Page.first(found.stream(), limit, last -> Long.toString(last.id()))

@@ -51,9 +51,24 @@ public final class PayoutRoutes {
                 commandRoute("run", (run, request) -> run.runNow()),
                 commandRoute("hold", PayoutRoutes::hold, "reason"),
                 commandRoute("release", PayoutRoutes::release),
-                previewedRoute("raise", (run, request) -> run.raise(paymentId(request)), (run, request) -> run.previewRaise(paymentId(request)).thenApply(PreviewViews.FeeBump::of), "payment"),
-                previewedRoute("cancel", (run, request) -> run.cancel(paymentId(request)), (run, request) -> run.previewCancel(paymentId(request)).thenApply(PreviewViews.Balances::of), "payment"),
-                previewedRoute("book", (run, request) -> run.bookSends(transactions(request), charges(request)), (run, request) -> run.previewBooking(transactions(request), charges(request)).thenApply(PreviewViews.Balances::of), "txid", "txids", "charge"),
+                previewedRoute(
+                        "raise",
+                        (run, request) -> run.raise(paymentId(request)),
+                        (run, request) -> run.previewRaise(paymentId(request)).thenApply(PreviewViews.FeeBump::of),
+                        "payment"),
+                previewedRoute(
+                        "cancel",
+                        (run, request) -> run.cancel(paymentId(request)),
+                        (run, request) -> run.previewCancel(paymentId(request)).thenApply(PreviewViews.Balances::of),
+                        "payment"),
+                previewedRoute(
+                        "book",
+                        (run, request) -> run.bookSends(transactions(request), charges(request)),
+                        (run, request) -> run.previewBooking(transactions(request), charges(request))
+                                .thenApply(PreviewViews.Balances::of),
+                        "txid",
+                        "txids",
+                        "charge"),
                 commandRoute("ignore", PayoutRoutes::ignore, "txid", "reason"));
     }
 
@@ -81,8 +96,14 @@ public final class PayoutRoutes {
 
     /** Like {@link #commandRoute}, for a command that moves money and so takes {@code dryRun}. */
     private ApiRoute previewedRoute(String name, Command command, Preview preview, String... keys) {
-        List<String> allowed = Stream.concat(Stream.of(keys), Stream.of("dryRun")).toList();
-        return ApiRoute.post(PATH + "/" + name, allowed, request -> request.bodyFlag("dryRun") ? runPreview(name, request, preview) : runCommand(request, command))
+        List<String> allowed =
+                Stream.concat(Stream.of(keys), Stream.of("dryRun")).toList();
+        return ApiRoute.post(
+                        PATH + "/" + name,
+                        allowed,
+                        request -> request.bodyFlag("dryRun")
+                                ? runPreview(name, request, preview)
+                                : runCommand(request, command))
                 .withCoins();
     }
 
@@ -96,13 +117,17 @@ public final class PayoutRoutes {
      */
     private static List<Hash256> transactions(ApiRequest request) {
         JsonNode body = Objects.requireNonNull(request.body());
-        List<String> txids = request.optionalBodyText("txid", ApiRequest.MAX_TEXT_CHARS).map(List::of).orElse(List.of());
+        List<String> txids = request.optionalBodyText("txid", ApiRequest.MAX_TEXT_CHARS)
+                .map(List::of)
+                .orElse(List.of());
         if (body.has("txids")) {
             BodyFields.require(txids.isEmpty(), "txids", "cannot be combined with 'txid'");
             txids = request.bodyTexts("txids", MAX_TRANSACTIONS);
             BodyFields.require(!txids.isEmpty(), "txids", "is empty. Omit it to select all transactions");
         }
-        return txids.stream().map(text -> ApiRequest.validated(() -> Hash256.ofDisplay(text))).toList();
+        return txids.stream()
+                .map(text -> ApiRequest.validated(() -> Hash256.ofDisplay(text)))
+                .toList();
     }
 
     /** Returns the body's statements of whose money a transaction paid. */

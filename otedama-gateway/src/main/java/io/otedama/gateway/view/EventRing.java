@@ -97,8 +97,10 @@ public final class EventRing implements PoolListener {
      */
     public synchronized Tail after(long after) {
         long lastSeenId = after > lastId ? firstId - 1 : Math.max(after, firstId - 1);
-        List<EventView> found =
-                Stream.concat(events.stream(), accountEvents.stream()).filter(event -> event.id() > lastSeenId).sorted(Comparator.comparingLong(EventView::id)).toList();
+        List<EventView> found = Stream.concat(events.stream(), accountEvents.stream())
+                .filter(event -> event.id() > lastSeenId)
+                .sorted(Comparator.comparingLong(EventView::id))
+                .toList();
         long evicted = lastId - lastSeenId - found.size();
         return new Tail(found, lastSeenId == after ? evicted : Math.max(evicted, 1), lastId);
     }

@@ -16,16 +16,34 @@ public final class PreviewViews {
     public record Response(@JsonUnwrapped PaymentViews.Status status, Object preview) {}
 
     /** See {@link BalancePreview}. */
-    public record Balances(List<String> txids, List<Long> cancelledPayments, List<BalancePreview.Change> accounts, List<Charge> charges) {
+    public record Balances(
+            List<String> txids,
+            List<Long> cancelledPayments,
+            List<BalancePreview.Change> accounts,
+            List<Charge> charges) {
         public static Balances of(BalancePreview preview) {
-            return new Balances(preview.transactions().stream().map(Hash256::toString).toList(), preview.cancelledPayments(), preview.accounts(), preview.charges());
+            return new Balances(
+                    preview.transactions().stream().map(Hash256::toString).toList(),
+                    preview.cancelledPayments(),
+                    preview.accounts(),
+                    preview.charges());
         }
     }
 
     /** See {@link FeeBumpPreview}. */
-    public record FeeBump(long payment, String txid, long oldFee, @Nullable Long newFee, long maxFee) {
+    public record FeeBump(
+            long payment,
+            String txid,
+            long oldFee,
+            @Nullable Long newFee,
+            long maxFee) {
         public static FeeBump of(FeeBumpPreview preview) {
-            return new FeeBump(preview.paymentId(), preview.txid().toString(), preview.oldFee(), preview.newFee(), preview.maxFee());
+            return new FeeBump(
+                    preview.paymentId(),
+                    preview.txid().toString(),
+                    preview.oldFee(),
+                    preview.newFee(),
+                    preview.maxFee());
         }
     }
 }

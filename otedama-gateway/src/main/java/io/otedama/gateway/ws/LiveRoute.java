@@ -41,7 +41,12 @@ public final class LiveRoute {
     /**
      * @param connectionWatch enforces the connection limits; null if the application's server does that
      */
-    public LiveRoute(LiveHub hub, ApiContext apiContext, PoolClock clock, ConnectionChannels channels, @Nullable ConnectionWatch connectionWatch) {
+    public LiveRoute(
+            LiveHub hub,
+            ApiContext apiContext,
+            PoolClock clock,
+            ConnectionChannels channels,
+            @Nullable ConnectionWatch connectionWatch) {
         this.hub = hub;
         this.apiContext = apiContext;
         this.clock = clock;

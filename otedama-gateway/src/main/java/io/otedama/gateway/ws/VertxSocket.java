@@ -39,7 +39,8 @@ final class VertxSocket implements LiveSocket {
      * @throws IllegalStateException if the connection is already closed
      */
     static VertxSocket guarded(ServerWebSocket socket, @Nullable Channel channel, PoolClock clock) {
-        ChannelHandlerContext reader = channel == null ? null : channel.pipeline().lastContext();
+        ChannelHandlerContext reader =
+                channel == null ? null : channel.pipeline().lastContext();
         if (channel == null || reader == null) {
             throw new IllegalStateException("the connection is gone");
         }

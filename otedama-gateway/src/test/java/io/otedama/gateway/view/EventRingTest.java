@@ -97,7 +97,13 @@ class EventRingTest {
 
         List<EventView> kept = busy.after(0).events();
 
-        assertThat(kept).hasSize(EventRing.CAPACITY + 2).extracting(EventView::id).isSorted();
-        assertThat(kept).extracting(EventView::type).startsWith("source", "worker-silent").endsWith("source");
+        assertThat(kept)
+                .hasSize(EventRing.CAPACITY + 2)
+                .extracting(EventView::id)
+                .isSorted();
+        assertThat(kept)
+                .extracting(EventView::type)
+                .startsWith("source", "worker-silent")
+                .endsWith("source");
     }
 }
