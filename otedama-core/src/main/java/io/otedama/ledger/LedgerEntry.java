@@ -9,8 +9,8 @@ import java.time.Instant;
  *
  * @param position the position after this entry, which also identifies it
  * @param time the time of the journal record, which is not monotonic
- * @param reference a block hash, a transaction id, the reference of a correction or the source of a transfer; empty if
- *     there is none
+ * @param reference a block hash, a transaction id, the reference of a correction or withdrawal, or the source of a
+ *     transfer; empty if there is none
  * @param number the block height or payment id; 0 if there is none
  * @param reason the operator's text, which is not meant for miners; empty if there is none
  */
