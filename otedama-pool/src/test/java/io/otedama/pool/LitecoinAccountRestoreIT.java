@@ -145,6 +145,49 @@ class LitecoinAccountRestoreIT {
         }
     }
 
+    @Test
+    void aTransferThatWasPaidAtANewAddressSinceTheBackupIsNotOwedAgain() throws Exception {
+        try (LitecoinRegtest chain = startNodes();
+                LitecoinWallet wallet = new LitecoinWallet(chain, "pool", 1);
+                RestorablePool pool = new RestorablePool(
+                        chain.node(0), "pool", chain.newAddress(0, "pool"), PayoutTerms.of("prop"), directory)) {
+            String replaced = chain.newAddress(0, LitecoinWallet.BANK);
+            String changed = chain.newAddress(0, LitecoinWallet.BANK);
+            PayingDirectory original = new PayingDirectory(pool.data(), wallet);
+            pool.start(POLICY);
+            payTo(pool, "alice", replaced);
+            pool.pool().accounts().put(Account.named(replaced).withHeld(true)).join();
+            pool.stop();
+            original.owe("alice");
+            assertThat(original.payout("run").exitCode()).isZero();
+            assertThat(original.balance(replaced, "payable")).isEqualTo(OWED);
+            String backups = directory.resolve("backups").toString();
+            run(original, "backup", backups);
+            pool.start(POLICY);
+            payTo(pool, "alice", changed);
+            assertThat(pool.payouts().runNow().join().openPayments()).isOne();
+            pool.stop();
+            wallet.mine(1);
+
+            PayingDirectory backup = new PayingDirectory(directory.resolve("restored"), wallet);
+            run(backup, "restore", backups);
+            pool.restore(backup.data());
+            PayingDirectory restored = new PayingDirectory(pool.data(), wallet);
+            pool.start(POLICY);
+            payTo(pool, "alice", changed);
+            pool.stop();
+            CommandRun booked = restored.payout("book", "all", "--charge", "listed=payTo");
+            assertThat(booked.exitCode()).as(booked.err()).isZero();
+            run(restored, "account", "resume");
+            assertThat(restored.payout("run").exitCode()).isZero();
+
+            assertThat(Stream.of(replaced, changed).map(restored::received)).containsExactly(0L, OWED);
+            assertThat(restored.balance("alice", "payable")).isZero();
+            assertThat(restored.balance(replaced, "payable")).isZero();
+            run(restored, "ledger", "verify");
+        }
+    }
+
     /** Starts two daemons, because one without a peer provides no block templates. */
     private LitecoinRegtest startNodes() {
         LitecoinRegtest chain = LitecoinRegtest.start(directory.resolve("nodes"), 2);
