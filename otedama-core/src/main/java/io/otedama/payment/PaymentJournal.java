@@ -45,7 +45,6 @@ final class PaymentJournal {
     private final PaymentStatusRecord status = new PaymentStatusRecord();
     private final JobRecord job = new JobRecord();
     private final BlockRecord block = new BlockRecord();
-    private final Set<Hash256> ignored = new HashSet<>();
 
     /** The accounts of manual payments, by payment id. */
     private final Map<Long, Set<Integer>> payees = new HashMap<>();
@@ -280,7 +279,6 @@ final class PaymentJournal {
 
     private void onNote(KnownTransactions found) {
         if (note.kind() == PaymentNoteRecord.Kind.SEND_IGNORED) {
-            ignored.add(note.txid());
             found.accounted().add(note.txid());
         }
     }
@@ -296,11 +294,34 @@ final class PaymentJournal {
         }
     }
 
-    /** Like {@link #transactionsSince}, but only payments from the pool's wallet. */
+    /**
+     * Returns the first transaction of the wallet's last payment, unless that was cancelled. Every older send was accounted
+     * for when it was journaled. That is not true of a replacement, which a restored ledger adopts before it has seen the
+     * sends in between.
+     *
+     * @param epochMillis a time before that payment
+     */
     Set<Hash256> paymentsSince(long epochMillis, long lastSequence) {
-        Set<Hash256> found = transactionsSince(epochMillis, lastSequence).accounted();
-        found.removeAll(ignored);
-        return found;
+        long lastId = 0;
+        Hash256 txid = null;
+        try (JournalCursor cursor = journal.readWithoutShares(sequenceBefore(epochMillis, lastSequence))) {
+            while (cursor.next()) {
+                RecordView record = cursor.record();
+                if (record.type() == RecordType.PAYMENT_INTENT) {
+                    intent.wrap(record);
+                    if (intent.inputs() > 0 && intent.paymentId() > lastId) {
+                        lastId = intent.paymentId();
+                        txid = intent.txid();
+                    }
+                } else if (record.type() == RecordType.PAYMENT_STATUS) {
+                    status.wrap(record);
+                    if (status.paymentId() == lastId && status.status() == Status.CANCELLED) {
+                        txid = null;
+                    }
+                }
+            }
+        }
+        return txid == null ? Set.of() : Set.of(txid);
     }
 
     /** Finds, by binary search, a sequence at or before the first record of the given time. */

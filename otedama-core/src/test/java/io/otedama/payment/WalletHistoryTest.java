@@ -153,6 +153,30 @@ class WalletHistoryTest {
         assertThat(rig.dueRound().state()).as("this one is younger").isEqualTo(State.HELD);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFeeBumpThatABackupLacksDoesNotHideAnEarlierLostPayment(boolean isMarkedAsRestored) throws Exception {
+        rig.bootWithNewestRules();
+        rig.credit(1, 50_000);
+        rig.dueRound();
+        Hash256 pending = rig.wallet.transactions().get(0).txid();
+        rig.credit(2, 60_000);
+        long backup = rig.journal.durableSequence();
+        rig.dueRound();
+        rig.wallet.bumpFee(pending, 1_000);
+        rig.wallet.mine(3);
+        if (isMarkedAsRestored) {
+            rig.restoreBackup(backup);
+        } else {
+            rig.restoreCopy(backup);
+        }
+
+        PayoutStatus status = rig.dueRound();
+
+        assertThat(rig.received(2)).isEqualTo(60_000);
+        assertThat(status.state()).isEqualTo(State.HELD);
+    }
+
     @Test
     void aFeeBumpDoesNotReadTheWholeHistory() throws Exception {
         for (int i = 0; i < 50; i++) {
