@@ -10,6 +10,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.EntryEvent;
+import io.otedama.spi.EntryKind;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
@@ -96,6 +97,10 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
                     .filter(entry ->
                             record.type() == RecordType.PAYMENT_STATUS || reversesEarlierBlock(record, entry.event()))
                     .forEach(entry -> entry.amounts().forEach(this::settle));
+            entries.stream()
+                    .filter(entry -> record.type() == RecordType.TRANSFER
+                            || entry.event().kind() == EntryKind.TRANSFER_RETURNED)
+                    .forEach(entry -> settleAddresses(accounting, entry));
         } else if (record.type() == RecordType.BLOCK && accounting.blocks().hasStatus(block, Status.MATURE)) {
             BlockShares shares = accounting.shares(block);
             if (shares != null) {
@@ -142,6 +147,15 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
         remaining.computeIfPresent(account, (name, outstanding) -> outstanding + change);
     }
 
+    /** A payment takes transferred money before an address's own earnings, so that money counts as an older credit. */
+    private void settleAddresses(Accounting accounting, StoredEntry entry) {
+        entry.amounts().forEach((account, change) -> {
+            if (!accounting.customers().isRegisteredName(account)) {
+                settle(account, change);
+            }
+        });
+    }
+
     private Credit unpaid(Accounting accounting, int account, long credit) {
         int owner = accounting.ledger().owner(account);
         if (owner < AccountTable.FIRST_MINER) {
@@ -151,6 +165,10 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
                 - accounting.ledger().balance(owner, Bucket.PAYING)
                 - paidByName(accounting, account);
         long payable = accounting.ledger().balance(owner, Bucket.PAYABLE);
-        return new Credit(account, credit, Math.max(0, Math.min(credit, Math.min(outstanding, payable))));
+        long transferredIn = accounting.transfers().unpaid().at(owner).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        long own = Math.min(outstanding, payable) - transferredIn;
+        return new Credit(account, credit, Math.max(0, Math.min(credit, own)));
     }
 }

@@ -301,7 +301,7 @@ final class PaymentJournal {
      *
      * @param epochMillis a time before that payment
      */
-    Set<Hash256> paymentsSince(long epochMillis, long lastSequence) {
+    Optional<Hash256> lastPaymentTransaction(long epochMillis, long lastSequence) {
         long lastId = 0;
         Hash256 txid = null;
         try (JournalCursor cursor = journal.readWithoutShares(sequenceBefore(epochMillis, lastSequence))) {
@@ -321,7 +321,7 @@ final class PaymentJournal {
                 }
             }
         }
-        return txid == null ? Set.of() : Set.of(txid);
+        return Optional.ofNullable(txid);
     }
 
     /** Finds, by binary search, a sequence at or before the first record of the given time. */

@@ -461,13 +461,10 @@ final class PaymentLedger {
         return query(accounting -> accounting.payments().lastConfirmed());
     }
 
-    /**
-     * Returns the pool's wallet payments since the given time. Ignored transactions are left out, because older ones
-     * may still await a decision. Scans the journal.
-     */
-    Set<Hash256> paymentsSince(long epochMillis) {
+    /** See {@link PaymentJournal#lastPaymentTransaction}. Scans the journal. */
+    Optional<Hash256> lastPaymentTransaction() {
         long last = lastSequence();
-        return journal().paymentsSince(epochMillis, last);
+        return journal().lastPaymentTransaction(lastPaymentMillis() - 1, last);
     }
 
     /** Returns the miners' account names by number, in order. Accounts that were merged into another are left out. */

@@ -225,7 +225,7 @@ final class UnbookedTransactions {
         checkpointCandidates.add(txid);
         if (!isJournalRead && !checkpoints.contains(txid) && ledger.lastPaymentId() > 0) {
             isJournalRead = true;
-            checkpoints.addAll(ledger.paymentsSince(ledger.lastPaymentMillis() - 1));
+            ledger.lastPaymentTransaction().ifPresent(checkpoints::add);
         }
         return checkpoints.contains(txid);
     }

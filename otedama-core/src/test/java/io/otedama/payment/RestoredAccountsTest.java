@@ -38,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -302,9 +303,13 @@ class RestoredAccountsTest {
 
     /** Lets alice find a block under a proportional scheme. */
     private void findBlock() throws Exception {
+        findBlock("alice");
+    }
+
+    private void findBlock(String finder) throws Exception {
         rig.publish(new ConfigRecord().encodeKeeping(PayoutRig.bytes(), rig.clock.epochMillis(), "prop", "", 0, 0, ""));
         accounts.payTo("alice", to(1));
-        rig.publish(new WorkerRecord().encode(PayoutRig.bytes(), rig.clock.epochMillis(), 1, "alice", "alice"));
+        rig.publish(new WorkerRecord().encode(PayoutRig.bytes(), rig.clock.epochMillis(), 1, finder, finder));
         rig.job(1);
         rig.publish(new ShareRecord()
                 .encode(
@@ -367,6 +372,50 @@ class RestoredAccountsTest {
 
         assertThat(accounts.payable("alice")).isEqualTo(7_000);
         assertThat(accounts.payable(address(1))).isEqualTo(PayoutRig.SUBSIDY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aReturnedTransferDoesNotChangeWhatAReversalTakesFromAMiningAddress(boolean precedesMaturity, boolean isPaid)
+            throws Exception {
+        findBlock(address(1));
+        accounts.hold(address(1), true);
+        if (!precedesMaturity) {
+            block(BlockRecord.Status.MATURE);
+        }
+        rig.credit("alice", 50_000);
+        accounts.pay();
+        if (precedesMaturity) {
+            block(BlockRecord.Status.MATURE);
+        }
+        accounts.hold("alice", true);
+        accounts.hold(address(1), !isPaid);
+        rig.wallet.fund(2 * PayoutRig.SUBSIDY);
+        accounts.pay();
+        assertReceived(isPaid ? PayoutRig.SUBSIDY : 0);
+        rig.credit(1, 7_000);
+        block(BlockRecord.Status.LOST);
+
+        accounts.apply(new ReversalAction(new Reversal(Sha256d.of(new byte[] {42}), "lost")));
+
+        assertThat(accounts.payable(address(1))).isEqualTo(7_000);
+        assertThat(accounts.payable("alice")).isEqualTo(50_000);
+    }
+
+    @Test
+    void aReversalLeavesAnUnpaidTransferAtAMiningAddress() throws Exception {
+        findBlock(address(1));
+        block(BlockRecord.Status.MATURE);
+        rig.wallet.fund(2 * PayoutRig.SUBSIDY);
+        accounts.pay();
+        accounts.hold(address(1), true);
+        rig.credit("alice", 50_000);
+        accounts.pay();
+        block(BlockRecord.Status.LOST);
+
+        accounts.apply(new ReversalAction(new Reversal(Sha256d.of(new byte[] {42}), "lost")));
+
+        assertThat(accounts.payable(address(1))).isEqualTo(50_000);
     }
 
     @ParameterizedTest
