@@ -11,6 +11,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.BlockRecord.Status;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -288,11 +289,16 @@ class LateBlockTest extends TwoHostFixture {
         start("a", "prop");
         pruneJournal("prop");
         BlockClaim late = roundOfAliceAndBob("prop");
-        for (int starts = 0; starts < 4; starts++) {
+        start("b", "prop");
+        long lastBeforeCrash = Collections.max(snapshots.keySet());
+        start("b", "prop");
+        long firstAfterCrash = Collections.max(snapshots.keySet());
+        // In a long journal, the early snapshots are too close together to be kept for the ledger feed.
+        for (int starts = 0; starts < 20; starts++) {
             start("b", "prop");
-            shares(CAROL, 1);
+            shares(CAROL, 40);
         }
-        assertThat(snapshots).hasSize(3);
+        assertThat(snapshots).containsKey(lastBeforeCrash).doesNotContainKey(firstAfterCrash);
         reportBlock(late);
         mature(late.block().hash());
         assertThat(owed(auditedLedger(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
