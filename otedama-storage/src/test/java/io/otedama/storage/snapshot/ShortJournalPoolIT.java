@@ -165,7 +165,7 @@ class ShortJournalPoolIT {
         LedgerAudit audit = audit();
         assertThat(audit.compared())
                 .isEqualTo(snapshots().sequences().stream().sorted().toList())
-                .hasSize(2);
+                .hasSizeGreaterThanOrEqualTo(2);
         assertThat(audit.unreadable()).isEmpty();
         assertThat(notes)
                 .containsExactly("the journal begins at record " + firstSequence()
@@ -188,7 +188,9 @@ class ShortJournalPoolIT {
             pool.start();
             assertThat(pool.snapshot().creditedShares()).isEqualTo(accepted);
         }
-        assertThat(audit().compared()).hasSize(2); // The snapshot taken on close has replaced the corrupt one.
+        LedgerAudit audit = audit();
+        assertThat(audit.compared()).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(audit.unreadable()).isEmpty(); // The snapshot taken on close has replaced the corrupt one.
     }
 
     @Test

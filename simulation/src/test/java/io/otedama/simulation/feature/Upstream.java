@@ -77,9 +77,10 @@ final class Upstream implements WorkSource {
             world.excuses().allow("^earnings|^outcomes/pay", 4 * World.STEPS_PER_DAY);
         }
         if (amount > 0) {
-            world.note("an upstream pays " + amount + " for work worth " + expected);
+            long fees = ((RegtestCoin) world.coin()).highestTemplateFees();
+            world.note("an upstream pays " + amount + " for work worth " + expected + ", with fees of up to " + fees + " per block");
             world.coin().send(paysTo, amount);
-            earnings.paid(day, amount);
+            earnings.paid(day, amount, (double) fees / world.coin().subsidy());
         } else if (expected > 0) {
             world.after(OVERDUE_STEPS, () -> world.note("the skipped payment for " + day + " is overdue"));
         }

@@ -43,7 +43,13 @@ public final class UpstreamEarnings {
     }
 
     /** @param firstFees the index of the fees that were in force when it was sent */
-    private record Payment(LocalDate day, long amount, int firstFees) {}
+    private record Payment(LocalDate day, long amount, int firstFees, double feesPerSubsidy) {
+        /** Widens a miner's part, because only its own work or only the others' may have been valued with fees. */
+        Bounds allowForFees(Bounds part) {
+            long margin = (long) Math.ceil(part.most() * feesPerSubsidy);
+            return new Bounds(Math.max(0, part.least() - margin), part.most() + margin);
+        }
+    }
 
     UpstreamEarnings(List<Fees> allFees) {
         this.allFees = allFees;
@@ -58,8 +64,12 @@ public final class UpstreamEarnings {
         return RewardSplit.sum(workByDay(restores).getOrDefault(day, Map.of()));
     }
 
-    public void paid(LocalDate day, long amount) {
-        payments.add(new Payment(day, amount, allFees.size() - 1));
+    /**
+     * @param feesPerSubsidy the most that transaction fees have added to a template of the pool's own node. The pool values
+     *     work by the latest one, and the oracle cannot see which that was
+     */
+    public void paid(LocalDate day, long amount, double feesPerSubsidy) {
+        payments.add(new Payment(day, amount, allFees.size() - 1, feesPerSubsidy));
     }
 
     /** Notes that a day's payment does not match its work. Later payments may then be matched to other days. */
@@ -96,7 +106,7 @@ public final class UpstreamEarnings {
                 versions.forEach(
                         work -> outcomes.add(RewardSplit.apportion(payment.amount, work.getOrDefault(day, Map.of()))));
             }
-            Bounds part = CoinEarnings.boundsOf(outcomes).getOrDefault(miner, Bounds.ZERO);
+            Bounds part = payment.allowForFees(CoinEarnings.boundsOf(outcomes).getOrDefault(miner, Bounds.ZERO));
             earned = earned.plus(allFees.subList(payment.firstFees, allFees.size()).stream()
                     .map(fees -> new Bounds(
                             Math.max(0, fees.afterFee(miner, part.least()) - ROUNDING),

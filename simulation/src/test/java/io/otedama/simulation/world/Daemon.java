@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The JSON-RPC server of a {@link RegtestCoin}, with the faults that the simulation injects. Thread-safe. */
 final class Daemon implements AutoCloseable {
@@ -41,6 +42,7 @@ final class Daemon implements AutoCloseable {
     private final Queue<String> submittedBlocks = new ConcurrentLinkedQueue<>();
     private final Map<PaymentStage, Runnable> paymentActions = new ConcurrentHashMap<>();
     private final Map<String, String> parentsOfCandidates = new ConcurrentHashMap<>();
+    private final AtomicLong highestCoinbaseValue = new AtomicLong();
     private volatile boolean isReachable = true;
     private volatile boolean isCongested;
 
@@ -86,6 +88,11 @@ final class Daemon implements AutoCloseable {
         String tip = chain.tip().hash().toString();
         parentsOfCandidates.values().removeIf(parent -> !parent.equals(tip));
         return parentsOfCandidates.keySet();
+    }
+
+    /** Returns the highest subsidy and fees of any template that the pool has fetched. */
+    long highestCoinbaseValue() {
+        return highestCoinbaseValue.get();
     }
 
     Optional<String> takeSubmittedBlock() {
@@ -146,6 +153,10 @@ final class Daemon implements AutoCloseable {
                     Json.object().put("feerate", Json.coins(CONGESTED_FEE_RATE)).put("blocks", 2));
         }
         RpcMethods.Response response = methods.call(request);
+        if (method.equals("getblocktemplate")) {
+            JsonNode template = JSON.valueToTree(response.body()).path("result");
+            highestCoinbaseValue.accumulateAndGet(template.path("coinbasevalue").asLong(), Math::max);
+        }
         if (method.equals("createauxblock")) {
             JsonNode candidate = JSON.valueToTree(response.body()).path("result");
             parentsOfCandidates.put(

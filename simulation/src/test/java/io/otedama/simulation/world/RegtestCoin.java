@@ -78,6 +78,11 @@ public final class RegtestCoin implements Coin {
                 .build();
     }
 
+    /** Returns the most transaction fees in any template that the pool has fetched, such as those of its own payments. */
+    public long highestTemplateFees() {
+        return Math.max(0, daemon.highestCoinbaseValue() - subsidy());
+    }
+
     @Override
     public String name() {
         return network.name();
