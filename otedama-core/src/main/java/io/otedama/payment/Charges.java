@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class Charges {
     private static final int MAX_LISTED = 20;
 
+    private static final String CARRIED_OVER =
+            " An address's own balance is used first, so charge the accounts also for"
+                    + " what they transferred to it in earlier transactions and were not charged for.";
+
     private final CoinUnit unit;
     private final Map<String, List<Charge>> byAddress = new HashMap<>();
     private final Set<String> groups;
@@ -151,6 +155,9 @@ final class Charges {
                 + (mayBeLost ? "First repeat the changes of payout addresses that the backup lacks. Then say" : "Say")
                 + " whose money that was with `--charge ADDRESS=NAME[:AMOUNT]`. Use the name " + Charge.POOL
                 + " for what an address earned itself, by mining or from a correction."
+                + (mayBeLost && open.values().stream().flatMap(List::stream).anyMatch(listed::hasOwnEarnings)
+                        ? CARRIED_OVER
+                        : "")
                 + open.keySet().stream().map(doubt -> doubt.advice).collect(Collectors.joining()));
     }
 

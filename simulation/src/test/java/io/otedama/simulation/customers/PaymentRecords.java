@@ -8,9 +8,11 @@ import io.otedama.simulation.world.World;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -20,6 +22,8 @@ import java.util.stream.Collectors;
  * operator needs this for addresses that the backup does not attribute to one account.
  */
 public final class PaymentRecords {
+    private final World world;
+    private final Coin coin;
     private final Map<String, List<Transfer>> byTransaction = new HashMap<>();
 
     /** The transfers in payments that were not final, and whose fee bumps have transaction ids that no entry has. */
@@ -28,15 +32,27 @@ public final class PaymentRecords {
     /** Money that moved from a named account to an address. */
     private record Transfer(String name, String address, long amount) {}
 
+    /** The transfers that a ledger's payments carried, by transaction id, and those of the payments that are not final. */
+    private record Carried(Map<String, List<Transfer>> byTransaction, List<Transfer> unconfirmed) {}
+
     public PaymentRecords(World world, Coin coin) {
+        this.world = world;
+        this.coin = coin;
         world.on(World.Hook.BEFORE_RESTORE, () -> {
-            try (LedgerFeed feed = LedgerFeed.open(world.poolCoin(coin), LedgerPosition.START)) {
-                read(feed);
-            }
+            Carried carried = readLedger();
+            // A booking after an earlier restore has only the part that the restored balances covered
+            carried.byTransaction.forEach(byTransaction::putIfAbsent);
+            unconfirmed.addAll(carried.unconfirmed);
         });
     }
 
-    private void read(LedgerFeed feed) {
+    private Carried readLedger() {
+        try (LedgerFeed feed = LedgerFeed.open(world.poolCoin(coin), LedgerPosition.START)) {
+            return read(feed);
+        }
+    }
+
+    private static Carried read(LedgerFeed feed) {
         List<Transfer> unpaid = new ArrayList<>();
         Map<Long, List<Transfer>> open = new HashMap<>();
         Map<String, List<Transfer>> found = new HashMap<>();
@@ -65,9 +81,7 @@ public final class PaymentRecords {
                 default -> {}
             }
         }
-        // A booking after an earlier restore has only the part that the restored balances covered
-        found.forEach(byTransaction::putIfAbsent);
-        open.values().forEach(unconfirmed::addAll);
+        return new Carried(found, open.values().stream().flatMap(List::stream).toList());
     }
 
     /** A correction from an address to the name that has transferred to it is a return. Its entries come in any order. */
@@ -108,7 +122,33 @@ public final class PaymentRecords {
     public Map<String, Long> attribute(String txid, String address, long excess) {
         List<Transfer> newestFirst = new ArrayList<>(byTransaction.getOrDefault(txid, unconfirmed));
         Collections.reverse(newestFirst);
+        if (byTransaction.containsKey(txid)) {
+            newestFirst.addAll(uncharged(address));
+        }
         return take(newestFirst, address, excess).stream()
                 .collect(Collectors.toMap(Transfer::name, Transfer::amount, Long::sum, TreeMap::new));
+    }
+
+    /** Returns the transfers in booked transactions that the pool has deducted from the address's own balance instead. */
+    private List<Transfer> uncharged(String address) {
+        Map<String, Long> byName = new TreeMap<>();
+        // A payment's fee bumps share its list
+        Set<List<Transfer>> payments = Collections.newSetFromMap(new IdentityHashMap<>());
+        readLedger().byTransaction.forEach((txid, booked) -> {
+            if (byTransaction.containsKey(txid) && payments.add(booked)) {
+                add(byName, byTransaction.get(txid), address, 1);
+                add(byName, booked, address, -1);
+            }
+        });
+        return byName.entrySet().stream()
+                .filter(name -> name.getValue() > 0)
+                .map(name -> new Transfer(name.getKey(), address, name.getValue()))
+                .toList();
+    }
+
+    private static void add(Map<String, Long> byName, List<Transfer> transfers, String address, int sign) {
+        transfers.stream()
+                .filter(transfer -> transfer.address.equals(address))
+                .forEach(transfer -> byName.merge(transfer.name, sign * transfer.amount, Long::sum));
     }
 }

@@ -78,7 +78,8 @@ final class Upstream implements WorkSource {
         }
         if (amount > 0) {
             long fees = ((RegtestCoin) world.coin()).highestTemplateFees();
-            world.note("an upstream pays " + amount + " for work worth " + expected + ", with fees of up to " + fees + " per block");
+            world.note("an upstream pays " + amount + " for work worth " + expected + ", with fees of up to " + fees
+                    + " per block");
             world.coin().send(paysTo, amount);
             earnings.paid(day, amount, (double) fees / world.coin().subsidy());
         } else if (expected > 0) {
