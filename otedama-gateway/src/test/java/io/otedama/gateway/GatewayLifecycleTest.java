@@ -254,6 +254,11 @@ class GatewayLifecycleTest {
     void fiveThousandWorkersAreSortedSearchedAndPaged() {
         try (GatewayRig rig = GatewayRig.over(RigPool.shared())) {
             rig.source.extraWorkers = RigSource.workers(5_000);
+            await("the cached snapshot to expire")
+                    .until(() -> ok(rig, "/api/v1/workers?search=WORKER04321")
+                                    .get("items")
+                                    .size()
+                            == 1);
             Set<String> names = new HashSet<>();
             String cursor = "";
             double last = Double.MAX_VALUE;
@@ -270,8 +275,6 @@ class GatewayLifecycleTest {
                         : "&cursor=" + page.get("next").textValue();
             } while (cursor != null);
             assertThat(names).hasSizeGreaterThanOrEqualTo(5_001);
-            assertThat(ok(rig, "/api/v1/workers?search=WORKER04321").get("items"))
-                    .hasSize(1);
             JsonNode miners = ok(rig, "/api/v1/miners?sort=account&search=farm&limit=30");
             assertThat(miners.get("items")).hasSize(30);
             assertThat(miners.at("/items/0/workers").intValue()).isEqualTo(100);
