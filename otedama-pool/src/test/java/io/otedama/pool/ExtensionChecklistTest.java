@@ -67,7 +67,7 @@ class ExtensionChecklistTest {
     }
 
     @Test
-    void gatewayPublishesEveryPublicEventUnderADistinctType() throws ReflectiveOperationException {
+    void gatewayPublishesEveryPublicAndAccountEventUnderADistinctType() throws ReflectiveOperationException {
         List<PoolEvent> events = SampleEvents.with("text");
         List<EventView> shown = new ArrayList<>();
         EventRing ring = new EventRing(0);
@@ -76,9 +76,14 @@ class ExtensionChecklistTest {
         events.forEach(ring::onEvent);
 
         assertThat(shown)
-                .hasSameSizeAs(events.stream().filter(EventView::isPublic).toList())
+                .hasSameSizeAs(events.stream()
+                        .filter(event -> EventView.isPublic(event) || event instanceof PoolEvent.AccountEvent)
+                        .toList())
                 .extracting(EventView::type)
                 .doesNotHaveDuplicates();
+        assertThat(shown)
+                .filteredOn(view -> !view.needsAccountCredential())
+                .hasSameSizeAs(events.stream().filter(EventView::isPublic).toList());
     }
 
     /** A switch that lacks a record type would silently skip its records. */
