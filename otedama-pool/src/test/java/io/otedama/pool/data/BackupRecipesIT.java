@@ -99,6 +99,7 @@ class BackupRecipesIT {
                     last++;
                     try (StepMiner rig = new StepMiner(port, new Sha256dProofOfWork(), miner + ".rig", "step/1.0")) {
                         rig.mine(1);
+                        rig.awaitWorkOnLastBlock();
                     }
                     pool.awaitErr("block " + last + " is IN_CHAIN");
                 }

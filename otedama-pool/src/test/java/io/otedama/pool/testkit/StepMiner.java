@@ -76,6 +76,13 @@ public final class StepMiner implements AutoCloseable {
         }
     }
 
+    /** Like {@link #awaitWorkOn}, for this miner's last block and a pool that the test reaches only over Stratum. */
+    public void awaitWorkOnLastBlock() {
+        Hash256 block = found.get(found.size() - 1);
+        await().atMost(Duration.ofSeconds(TIMEOUT_SECONDS))
+                .until(() -> jobs.stream().anyMatch(job -> job.previousBlock().equals(block)));
+    }
+
     /** Returns the blocks found so far, in order. */
     public List<Hash256> found() {
         return found;
