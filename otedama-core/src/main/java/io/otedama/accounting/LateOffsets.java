@@ -13,32 +13,47 @@ import java.util.TreeMap;
 public final class LateOffsets {
     private static final long REPORTED_MS = Duration.ofDays(1).toMillis();
 
-    private record Offset(long amount, long untilMillis) {}
+    /** One account's offsets, by the id of the payment that each was made against. */
+    private record Offsets(Map<Long, Long> byPayment, long untilMillis) {}
 
-    private final Map<String, Offset> byAccount = new TreeMap<>();
+    private final Map<String, Offsets> byAccount = new TreeMap<>();
 
     LateOffsets() {}
 
-    void add(String account, long amount, long nowMillis) {
-        Offset earlier = byAccount.get(account);
-        long reported = earlier != null && nowMillis < earlier.untilMillis ? earlier.amount : 0;
-        byAccount.put(account, new Offset(Math.addExact(reported, amount), nowMillis + REPORTED_MS));
+    void add(String account, long paymentId, long amount, long nowMillis) {
+        Offsets earlier = byAccount.get(account);
+        Map<Long, Long> reported =
+                earlier != null && nowMillis < earlier.untilMillis ? earlier.byPayment : new TreeMap<>();
+        reported.merge(paymentId, amount, Math::addExact);
+        byAccount.put(account, new Offsets(reported, nowMillis + REPORTED_MS));
     }
 
-    /** Notes an additional credit, with which the operator makes up for an offset. */
+    /** Notes an additional credit, with which the operator makes up for offsets, those of the oldest payment first. */
     void onAdditional(String account, long amount) {
-        byAccount.computeIfPresent(
-                account,
-                (name, offset) ->
-                        offset.amount <= amount ? null : new Offset(offset.amount - amount, offset.untilMillis));
+        byAccount.computeIfPresent(account, (name, offsets) -> {
+            long left = amount;
+            for (Map.Entry<Long, Long> offset : offsets.byPayment.entrySet()) {
+                long madeUp = Math.min(left, offset.getValue());
+                offset.setValue(offset.getValue() - madeUp);
+                left -= madeUp;
+            }
+            offsets.byPayment.values().removeIf(rest -> rest == 0);
+            return offsets.byPayment.isEmpty() ? null : offsets;
+        });
+    }
+
+    /** Forgets the offsets that a cancellation has refunded, so that the operator does not credit them again. */
+    void onCancelled(long paymentId) {
+        byAccount.values().forEach(offsets -> offsets.byPayment.remove(paymentId));
+        byAccount.values().removeIf(offsets -> offsets.byPayment.isEmpty());
     }
 
     /** Returns the amounts that are to be reported at this time, by named account. */
     public Map<String, Long> at(long nowMillis) {
         Map<String, Long> amounts = new TreeMap<>();
-        byAccount.forEach((account, offset) -> {
-            if (nowMillis < offset.untilMillis) {
-                amounts.put(account, offset.amount);
+        byAccount.forEach((account, offsets) -> {
+            if (nowMillis < offsets.untilMillis) {
+                amounts.put(account, offsets.byPayment.values().stream().reduce(0L, Math::addExact));
             }
         });
         return amounts;
@@ -47,10 +62,15 @@ public final class LateOffsets {
     void write(StateWriter out) {
         out.putAll(
                 byAccount,
-                (account, offset) -> out.putText(account).putLong(offset.amount).putLong(offset.untilMillis));
+                (account, offsets) -> out.putText(account)
+                        .putAll(
+                                offsets.byPayment,
+                                (id, amount) -> out.putLong(id).putLong(amount))
+                        .putLong(offsets.untilMillis));
     }
 
     void read(StateReader in) {
-        byAccount.putAll(in.getMap(in::getText, () -> new Offset(in.getLong(), in.getLong())));
+        byAccount.putAll(in.getMap(
+                in::getText, () -> new Offsets(new TreeMap<>(in.getMap(in::getLong, in::getLong)), in.getLong())));
     }
 }

@@ -102,6 +102,7 @@ public final class Overpayments {
         Overpayment cancelled = byPayment.remove(paymentId);
         if (cancelled != null) {
             cancelled.recovered().forEach((account, amount) -> post(account, -amount));
+            lateOffsets.onCancelled(paymentId);
         }
     }
 
@@ -115,9 +116,11 @@ public final class Overpayments {
         return apply(ofCorrection(name, amount, customers));
     }
 
-    /** Offsets transferred money that may repeat a lost credit, and returns the amount that was offset. */
-    long onTransfer(int address, long amount) {
-        return apply(ofCredit(address, amount).offsets);
+    /** Offsets transferred money that may repeat a lost credit, and returns the amounts that were offset by payment id. */
+    Map<Long, Long> onTransfer(int address, long amount) {
+        Plan plan = ofCredit(address, amount);
+        apply(plan.offsets);
+        return plan.amountsByPayment();
     }
 
     public LateOffsets lateOffsets() {
@@ -292,6 +295,17 @@ public final class Overpayments {
                 }
             }
             return this;
+        }
+
+        Map<Long, Long> amountsByPayment() {
+            Map<Long, Long> amounts = new TreeMap<>();
+            byPayment.forEach((id, overpayment) -> {
+                Long amount = planned.get(overpayment);
+                if (amount != null) {
+                    amounts.put(id, amount);
+                }
+            });
+            return amounts;
         }
 
         private long uncovered(Overpayment overpayment) {

@@ -47,12 +47,14 @@ final class RepeatedTransfers {
         long left = credits;
         for (Map.Entry<String, Long> part : transfer.amounts().entrySet()) {
             int address = ledger.owner(accounts.find(part.getKey()));
-            long offset = overpayments.onTransfer(address, Math.min(left, part.getValue()));
-            unpaid.remove(address, source, offset);
-            left -= offset;
-        }
-        if (left < credits) {
-            overpayments.lateOffsets().add(transfer.account(), credits - left, transfer.epochMillis());
+            Map<Long, Long> offsets = overpayments.onTransfer(address, Math.min(left, part.getValue()));
+            for (Map.Entry<Long, Long> offset : offsets.entrySet()) {
+                long paymentId = offset.getKey();
+                long amount = offset.getValue();
+                unpaid.onOffset(paymentId, address, source, amount);
+                overpayments.lateOffsets().add(transfer.account(), paymentId, amount, transfer.epochMillis());
+                left -= amount;
+            }
         }
     }
 

@@ -41,15 +41,22 @@ public final class UnpaidTransfers {
     }
 
     void onPayment(Payment payment) {
-        List<Part> included = new ArrayList<>();
         for (Output output : payment.outputs()) {
-            List<Part> parts = coveredBy(output);
-            parts.forEach(part -> remove(part.address, part.source, part.amount));
-            included.addAll(parts);
+            coveredBy(output).forEach(part -> include(payment.id(), part));
         }
-        if (!included.isEmpty()) {
-            byPayment.put(payment.id(), included);
-        }
+    }
+
+    /**
+     * Notes that a transfer was offset against the {@linkplain Overpayments excess} of an earlier payment. That payment
+     * now includes the money, so that it still belongs to its source if a cancellation refunds it to the address.
+     */
+    void onOffset(long paymentId, int address, int source, long amount) {
+        include(paymentId, new Part(address, source, amount));
+    }
+
+    private void include(long paymentId, Part part) {
+        remove(part.address, part.source, part.amount);
+        byPayment.computeIfAbsent(paymentId, id -> new ArrayList<>()).add(part);
     }
 
     private List<Part> coveredBy(Output output) {
@@ -125,6 +132,7 @@ public final class UnpaidTransfers {
     void read(StateReader in) {
         waiting.putAll(in.getMap(in::getInt, () -> new TreeMap<>(in.getMap(in::getInt, in::getLong))));
         byPayment.putAll(in.getMap(
-                in::getLong, () -> in.getList(() -> new Part(in.getInt(), in.getInt(), in.getLong()))));
+                in::getLong,
+                () -> new ArrayList<>(in.getList(() -> new Part(in.getInt(), in.getInt(), in.getLong())))));
     }
 }

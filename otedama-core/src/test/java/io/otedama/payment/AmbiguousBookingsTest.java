@@ -8,13 +8,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.Correction;
 import io.otedama.account.Account;
+import io.otedama.account.Payout;
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Hash256;
+import io.otedama.history.FeedEntries;
+import io.otedama.history.StatementEntries;
+import io.otedama.ledger.LedgerPosition.Mark;
+import io.otedama.ledger.PostingListener;
 import io.otedama.operator.CorrectionAction;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.spi.RecordView;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -205,6 +216,104 @@ class AmbiguousBookingsTest {
 
         assertThat(lateOffsets()).isEmpty();
         assertThat(rig.received(1)).isEqualTo(isMadeUp ? 70_000 : 50_000);
+    }
+
+    /** Books one payment to each of bob's later addresses, and lets the transfer of his rebate be offset against them. */
+    private void offsetARebateLate(Payout payout) throws Exception {
+        fundReserve();
+        backUp();
+        for (int miner = 1; miner <= payout.payTo().size(); miner++) {
+            rig.credit(miner, 50_000);
+            accounts.pay();
+        }
+        restore();
+        book();
+        accounts.put(Account.named("bob"));
+        accounts.apply(rebate(false));
+        accounts.payTo("bob", payout);
+        rig.clock.advance(NamedAccounts.DELAY);
+        accounts.pay();
+        assertThat(lateOffsets()).isEqualTo(Map.of("bob", 20_000L));
+        accounts.assertReplays();
+    }
+
+    private void cancel(int payment) {
+        Hash256 txid = rig.wallet.transactions().get(payment - 1).txid();
+        rig.wallet.reorgOut(txid, true);
+        rig.wallet.abandoned.add(txid);
+        rig.wallet.mine(3);
+        rig.round();
+        rig.runCommand(run -> run.cancel(payment));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLateOffsetOfACancelledPaymentObeysTheHoldAndTheAddressDelay(boolean isHeld) throws Exception {
+        offsetARebateLate(to(1));
+        if (isHeld) {
+            accounts.hold("bob", true);
+        } else {
+            accounts.payTo("bob", to(2));
+        }
+
+        cancel(1);
+        accounts.pay();
+
+        assertThat(rig.received(1)).isZero();
+        assertThat(accounts.payable("bob")).isEqualTo(20_000);
+        assertStatementsAndFeedAddUp();
+
+        accounts.hold("bob", false);
+        rig.clock.advance(NamedAccounts.DELAY);
+        accounts.pay();
+
+        assertThat(rig.received(isHeld ? 1 : 2)).isEqualTo(20_000);
+        assertThat(accounts.payable("bob")).isZero();
+        assertStatementsAndFeedAddUp();
+    }
+
+    /** The report would otherwise make the operator credit the amount a second time. */
+    @Test
+    void aCancelledPaymentEndsTheReportOfItsOwnLateOffsetOnly() throws Exception {
+        offsetARebateLate(split(1, 4_000, 2));
+
+        cancel(2);
+
+        assertThat(lateOffsets()).isEqualTo(Map.of("bob", 8_000L));
+        accounts.pay();
+        assertThat(List.of(rig.received(1), rig.received(2))).containsExactly(50_000L, 12_000L);
+    }
+
+    private void assertStatementsAndFeedAddUp() {
+        StatementEntries statements = new StatementEntries();
+        FeedEntries feed = new FeedEntries();
+        Map<String, Long> byStatement = new HashMap<>();
+        Map<String, Long> byFeed = new HashMap<>();
+        replay(
+                statements,
+                (record, ledger) -> statements
+                        .take(record, ledger)
+                        .forEach(entry ->
+                                entry.amounts().forEach((name, amount) -> byStatement.merge(name, amount, Long::sum))));
+        replay(
+                feed,
+                (record, ledger) -> feed.take(record, ledger, new Mark(false, record.sequence(), 0, 1, 1))
+                        .forEach(entry -> byFeed.merge(entry.account(), entry.payable() + entry.paying(), Long::sum)));
+
+        for (String name : List.of("bob", address(1), "pool:fee", "pool:reserve")) {
+            assertThat(byStatement).containsEntry(name, accounts.payable(name));
+            assertThat(byFeed).containsEntry(name, accounts.payable(name));
+        }
+    }
+
+    private void replay(PostingListener postings, BiConsumer<RecordView, Accounting> afterRecord) {
+        try (Accounting replay = new Accounting(rig.journal, postings);
+                JournalCursor cursor = rig.journal.readFrom(1)) {
+            while (cursor.next()) {
+                replay.apply(cursor.record());
+                afterRecord.accept(cursor.record(), replay);
+            }
+        }
     }
 
     private Map<String, Long> lateOffsets() {
