@@ -122,6 +122,11 @@ final class FamilyCoin implements Coin {
     }
 
     @Override
+    public int walletMaturity() {
+        return maturity();
+    }
+
+    @Override
     public String tip() {
         return chain.tip().toString();
     }

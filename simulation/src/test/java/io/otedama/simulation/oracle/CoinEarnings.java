@@ -32,10 +32,8 @@ final class CoinEarnings {
         /** The fees that may have been in force when the pool weighed it. */
         private final List<Fees> fees = new ArrayList<>();
 
+        /** Whether the pool's node has shown it with the confirmations that make its credits payable. */
         private boolean hasMatured;
-
-        /** Whether it has one confirmation more than it needs, so that the pool must have credited it. */
-        private boolean isDue;
 
         /** Whether it has left the chain after it matured. */
         private boolean isLost;
@@ -96,23 +94,21 @@ final class CoinEarnings {
         blocks.subList(kept, blocks.size()).forEach(block -> block.isForgotten = true);
     }
 
-    /** Fixes the split of each block that has matured, which a later reorganisation no longer changes. */
-    void observeChain() {
-        observeLoss();
+    /**
+     * Fixes the split of each block that has matured, which a later reorganisation no longer changes. A block that
+     * leaves the chain before that is an orphan, and its round counts towards the next block.
+     */
+    void observeMaturity() {
         for (Block block : blocks) {
-            if (!block.isDue && !block.isForgotten) {
-                int confirmations = chain.confirmations(block.id);
-                if (!block.hasMatured && confirmations >= chain.maturity()) {
-                    block.finalParts = parts(block);
-                    block.settledAtMaturity = destinations.settled();
-                    block.hasMatured = true;
-                }
-                block.isDue = confirmations > chain.maturity();
+            if (!block.hasMatured && !block.isForgotten && chain.confirmations(block.id) >= chain.walletMaturity()) {
+                block.finalParts = parts(block);
+                block.settledAtMaturity = destinations.settled();
+                block.hasMatured = true;
             }
         }
     }
 
-    private void observeLoss() {
+    void observeLoss() {
         Loss loss = null;
         for (int i = blocks.size() - 1; i >= 0; i--) {
             Block block = blocks.get(i);
@@ -147,8 +143,7 @@ final class CoinEarnings {
         }
         if (block.hasMatured) {
             Bounds part = block.finalParts.getOrDefault(miner, Bounds.ZERO);
-            boolean isOwed = block.isDue && !block.isForgotten;
-            return new Bounds(isOwed ? Math.max(0, part.least() - ROUNDING) : 0, part.most() + ROUNDING);
+            return new Bounds(block.isForgotten ? 0 : Math.max(0, part.least() - ROUNDING), part.most() + ROUNDING);
         }
         if (!termsOnCoin.apply(block.finder.terms).direct() || chain.confirmations(block.id) == 0) {
             return Bounds.ZERO;

@@ -9,8 +9,8 @@ public interface ObservedChain {
 
     long subsidy();
 
-    /** Returns the confirmations after which a reward can be spent. */
-    int maturity();
+    /** Returns the confirmations at which the chain's wallets spend a reward, and its credits become payable. */
+    int walletMaturity();
 
     /** Returns 0 for a block that is not in the best chain. */
     int confirmations(String block);

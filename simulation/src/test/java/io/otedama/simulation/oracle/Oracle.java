@@ -79,10 +79,19 @@ public final class Oracle {
         return allTerms.get(allTerms.size() - 1);
     }
 
-    /** Notes that the primary chain has a new tip, so that every job from now on knows the shares so far. */
-    public void newTip() {
+    /**
+     * Notes that the primary chain has a new tip, so that every job from now on knows the shares so far.
+     *
+     * @param isReachable whether the pool can reach a chain's node, without which it sees no block mature
+     */
+    public void newTip(Predicate<ObservedChain> isReachable) {
         newestAtTip = newest;
-        coins.values().forEach(CoinEarnings::observeChain);
+        coins.forEach((chain, coin) -> {
+            coin.observeLoss();
+            if (isReachable.test(chain)) {
+                coin.observeMaturity();
+            }
+        });
     }
 
     /** Notes that the pool has had the time to deal with every lost block of a chain, and must pay these miners no more of them. */

@@ -5,6 +5,9 @@ import java.util.Optional;
 
 /** A simulated coin: its chain, the rest of its network, and the node and wallet that the pool uses. */
 public interface Coin extends ObservedChain, AutoCloseable {
+    /** Returns the confirmations after which consensus allows a reward to be spent. */
+    int maturity();
+
     String tip();
 
     /** Returns the decimal places with which commands take amounts. */

@@ -104,6 +104,11 @@ public final class RegtestCoin implements Coin {
     }
 
     @Override
+    public int walletMaturity() {
+        return maturity() + 1;
+    }
+
+    @Override
     public String tip() {
         return chain.tip().hash().toString();
     }

@@ -350,7 +350,7 @@ public final class World implements AutoCloseable {
      * has been skipped for an outage.
      */
     public void announceTip() {
-        oracle.newTip();
+        oracle.newTip(chain -> !unreachable.contains(chain));
         fire(Hook.BEFORE_TIMERS);
         time.runLoops();
         fire(Hook.NEW_TIP);

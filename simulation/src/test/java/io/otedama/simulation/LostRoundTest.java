@@ -1,0 +1,97 @@
+package io.otedama.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.otedama.simulation.oracle.ObservedChain;
+import io.otedama.simulation.oracle.Oracle;
+import io.otedama.simulation.oracle.Terms;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The oracle's rule for the {@code prop} round of a block that leaves the chain around its maturity. */
+class LostRoundTest {
+    private static final int MATURITY = 11;
+    private static final long REWARD = 1_000_000;
+    private static final long WORK = 100;
+
+    private final FakeChain chain = new FakeChain();
+    private final Oracle oracle = new Oracle(chain);
+
+    @ParameterizedTest
+    @CsvSource({"10, true, 500000", "11, true, 0", "11, false, 500000"})
+    void aRoundCountsTowardsTheNextBlockUnlessThePoolSawItsBlockMature(
+            int confirmations, boolean isReachable, long expected) {
+        oracle.setTerms(new Terms(Terms.Scheme.PROP, 1, 0, false, 100));
+        mine("alice", "first");
+        confirm("first", confirmations, isReachable);
+        confirm("first", 0, isReachable);
+
+        mine("bob", "second");
+        confirm("second", MATURITY, true);
+
+        assertThat(oracle.earned(chain, "alice").least()).isCloseTo(expected, within(100L));
+        assertThat(oracle.earned(chain, "bob").most()).isCloseTo(REWARD - expected, within(100L));
+    }
+
+    private void mine(String miner, String block) {
+        oracle.share(miner, WORK, 0);
+        oracle.found(chain, block);
+    }
+
+    private void confirm(String block, int confirmations, boolean isReachable) {
+        chain.confirmations.put(block, confirmations);
+        oracle.newTip(any -> isReachable);
+    }
+
+    private static final class FakeChain implements ObservedChain {
+        private final Map<String, Integer> confirmations = new HashMap<>();
+
+        @Override
+        public String name() {
+            return "fakecoin";
+        }
+
+        @Override
+        public long blockWork() {
+            return WORK;
+        }
+
+        @Override
+        public long subsidy() {
+            return REWARD;
+        }
+
+        @Override
+        public int walletMaturity() {
+            return MATURITY;
+        }
+
+        @Override
+        public int confirmations(String block) {
+            return confirmations.getOrDefault(block, 0);
+        }
+
+        @Override
+        public long reward(String block) {
+            return REWARD;
+        }
+
+        @Override
+        public boolean coinbasePays(String block, String miner) {
+            return false;
+        }
+
+        @Override
+        public long received(String miner) {
+            return 0;
+        }
+
+        @Override
+        public long transactionFees() {
+            return 0;
+        }
+    }
+}
