@@ -82,6 +82,13 @@ public final class UnpaidTransfers {
         byPayment.keySet().removeIf(id -> !mayBeCancelled.test(id));
     }
 
+    /** Returns the named accounts whose money a payment includes, for as long as it could be cancelled. */
+    public List<Integer> sources(long paymentId) {
+        return byPayment.getOrDefault(paymentId, List.of()).stream()
+                .map(Part::source)
+                .toList();
+    }
+
     /** Returns whether an address holds transferred money that no payment includes. */
     public boolean isWaitingAt(int address) {
         return waiting.containsKey(address);

@@ -78,7 +78,7 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
      */
     private void requireNoPendingPayment(Accounting accounting) {
         for (Payment payment : accounting.payments().open()) {
-            if (payment.outputs().stream().anyMatch(output -> credited.containsKey(output.account()))) {
+            if (paysCreditedAccount(accounting, payment)) {
                 String problem = payment.status() == PaymentStatusRecord.Status.CONFLICTED
                         ? "conflicts with the chain. Resolve it first as health says, with 'payout cancel "
                                 + payment.id() + "' or 'payout book'"
@@ -88,6 +88,12 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
                         + " to its miners " + problem);
             }
         }
+    }
+
+    private boolean paysCreditedAccount(Accounting accounting, Payment payment) {
+        return payment.outputs().stream().anyMatch(output -> credited.containsKey(output.account()))
+                || accounting.transfers().unpaid().sources(payment.id()).stream()
+                        .anyMatch(credited::containsKey);
     }
 
     @Override
