@@ -5,10 +5,12 @@ import io.otedama.internal.Apportionment;
 import io.otedama.payment.Charges.Excess;
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 
@@ -25,7 +27,10 @@ final class ListedAccounts {
     private final Map<Integer, Long> owed;
     private final IntPredicate hasEarned;
 
-    /** The largest excess at an address that only this account lists. */
+    /**
+     * The largest excess at an address that only this account lists. A replaced address counts only if no current one has
+     * an excess: the transaction may be older than the change.
+     */
     private final Map<Integer, Excess> soleExcess = new HashMap<>();
 
     /**
@@ -38,8 +43,11 @@ final class ListedAccounts {
         this.hasEarned = hasEarned;
         for (Excess excess : excesses) {
             List<Integer> listing = miners.listing(excess.output());
-            if (listing.size() == 1 && basisPoints(listing.get(0), excess) > 0) {
-                soleExcess.merge(listing.get(0), excess, (one, other) -> one.amount() >= other.amount() ? one : other);
+            if (listing.size() == 1) {
+                int account = listing.get(0);
+                Comparator<Excess> preference = Comparator.comparing((Excess one) -> basisPoints(account, one) > 0)
+                        .thenComparingLong(Excess::amount);
+                soleExcess.merge(account, excess, BinaryOperator.maxBy(preference));
             }
         }
     }
@@ -83,8 +91,9 @@ final class ListedAccounts {
             int account = listing.get(i);
             Excess own = soleExcess.get(account);
             if (own != null) {
-                int sharedPart = basisPoints(account, excess);
-                int ownPart = basisPoints(account, own);
+                List<Payout.Part> split = miners.splitWith(account, own.output());
+                int sharedPart = miners.basisPoints(split, excess.output());
+                int ownPart = miners.basisPoints(split, own.output());
                 weights[i] = scale(own.amount(), sharedPart, ownPart);
                 tolerance += ROUNDING * (1L + sharedPart / ownPart);
             }

@@ -32,7 +32,7 @@ final class MinerScripts {
     private final Map<ByteBuffer, List<Integer>> byScript = new HashMap<>();
 
     private final Map<String, List<Integer>> byPayoutAddress = new HashMap<>();
-    private final Map<Integer, Payout> payouts = new HashMap<>();
+    private final Map<Integer, RegisteredAccount> customers = new HashMap<>();
     private final Map<String, Integer> named = new HashMap<>();
 
     /** @param names the miners' account names by number, in order */
@@ -45,7 +45,7 @@ final class MinerScripts {
                 addAddress(account, PaymentPlanner.script(name, network));
             } else {
                 named.put(name, account);
-                payouts.put(account, customer.settings().payout(network.rules().ticker()));
+                this.customers.put(account, customer);
                 payoutAddresses(customer, network.rules().ticker())
                         .forEach(address -> byPayoutAddress
                                 .computeIfAbsent(address, key -> new ArrayList<>())
@@ -63,12 +63,17 @@ final class MinerScripts {
 
     /** Returns the addresses that an account lists for a coin, and those that its last change replaced. */
     static Set<String> payoutAddresses(RegisteredAccount account, String ticker) {
-        AddressChange change = account.addressChanges().get(ticker.toUpperCase(Locale.ROOT));
-        return Stream.concat(
-                        account.settings().payout(ticker).payTo().stream(),
-                        change == null ? Stream.empty() : change.previous().stream())
+        return splits(account, ticker).stream()
+                .flatMap(List::stream)
                 .map(Payout.Part::address)
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns an account's current split for a coin, and then the one that its last change replaced. */
+    private static List<List<Payout.Part>> splits(RegisteredAccount account, String ticker) {
+        List<Payout.Part> current = account.settings().payout(ticker).payTo();
+        AddressChange change = account.addressChanges().get(ticker.toUpperCase(Locale.ROOT));
+        return change == null ? List.of(current) : List.of(current, change.previous());
     }
 
     /** Returns the accounts of the address that an output pays; empty if it has none. */
@@ -92,11 +97,28 @@ final class MinerScripts {
 
     /** Returns the part of a named account's payouts that goes to the output's address now; 0 if none does. */
     int basisPoints(int account, PaymentOutput output) {
+        return basisPoints(customer(account).settings().payout(ticker()).payTo(), output);
+    }
+
+    /** Returns the part of a split that goes to the output's address; 0 if none does. */
+    int basisPoints(List<Payout.Part> split, PaymentOutput output) {
         String address = address(output);
-        return payouts.getOrDefault(account, Payout.NONE).payTo().stream()
+        return split.stream()
                 .filter(part -> part.address().equals(address))
                 .mapToInt(Payout.Part::basisPoints)
                 .sum();
+    }
+
+    /** Returns the newest split that has the output's address, of an account that is {@linkplain #listing listing} it. */
+    List<Payout.Part> splitWith(int account, PaymentOutput output) {
+        return splits(customer(account), ticker()).stream()
+                .filter(split -> basisPoints(split, output) > 0)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private RegisteredAccount customer(int account) {
+        return Objects.requireNonNull(customers.get(account));
     }
 
     /** Returns the accounts whose balances an output may pay: those of its address, then those that list it. */

@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import static io.otedama.payment.NamedAccounts.DELAY;
 import static io.otedama.payment.NamedAccounts.address;
 import static io.otedama.payment.NamedAccounts.split;
 import static io.otedama.payment.NamedAccounts.to;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a restore the pool asks whose money a wallet transaction paid, and reports every credit that it offsets. */
@@ -117,6 +119,30 @@ class AmbiguousBookingsTest {
             rig.credit("name" + i, 1_000L * i);
             assertThat(accounts.payable("name" + i)).isEqualTo(i == 1 ? 51_000 : 0);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void oneChargeCoversTheCommonHostOfANameThatHasChangedItsSplit(boolean isPaidFirst, boolean keepsHost)
+            throws Exception {
+        Payout changed = keepsHost ? split(4, 7_000, 3) : to(4);
+        accounts.payTo("alice", split(1, 9_000, 3));
+        accounts.payTo("bob", split(2, 8_000, 3));
+        rig.credit("alice", 150_000);
+        rig.credit("bob", 60_000);
+        backUp();
+        if (!isPaidFirst) {
+            accounts.payTo("bob", changed);
+            rig.clock.advance(DELAY);
+        }
+        accounts.pay();
+        restore();
+        accounts.payTo("bob", changed);
+
+        book(LISTED);
+
+        assertThat(accounts.payable("alice")).isZero();
+        assertThat(accounts.payable("bob")).isZero();
     }
 
     @Test
