@@ -14,7 +14,8 @@ import org.apache.ratis.server.leader.LogAppender;
 /**
  * The Ratis gRPC transport, modified so that the leader accepts that a follower's log has become shorter. Ratis never
  * lowers its record of a follower's progress, so a node restored from an older backup would only be offered entries
- * that it cannot append, and never the journal. Ratis instantiates this class by name.
+ * that it cannot append, and never the journal. The leader also replicates to a follower whose log ends exactly where
+ * its own begins. Ratis instantiates this class by name.
  */
 final class RaftTransport implements RpcType {
     @Override
@@ -44,6 +45,20 @@ final class RaftTransport implements RpcType {
 
         Appender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             super(server, state, follower);
+        }
+
+        /**
+         * Ratis requests a snapshot whenever it has purged the entry before the follower's next one. If the follower
+         * responds that it already has that snapshot, Ratis would repeat the request forever and never send an entry.
+         */
+        @Override
+        public boolean shouldInstallSnapshot(boolean hasSnapshot) {
+            FollowerInfo follower = getFollower();
+            long nextIndex = follower.getNextIndex();
+            boolean logContinuesSnapshot = follower.hasAttemptedToInstallSnapshot()
+                    && nextIndex == follower.getSnapshotIndex() + 1
+                    && nextIndex == getRaftLog().getStartIndex();
+            return !logContinuesSnapshot && super.shouldInstallSnapshot(hasSnapshot);
         }
 
         @Override

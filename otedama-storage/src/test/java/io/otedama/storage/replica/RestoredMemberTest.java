@@ -114,6 +114,26 @@ class RestoredMemberTest {
         assertThat(journals.get("b").durableSequence()).isEqualTo(lastWrittenSequence);
     }
 
+    /** A new term starts a new log segment, and a node that stops purges the segments that every node has. */
+    @Test
+    void formerLeaderCatchesUpWhenLeadersLogStartsRightAfterItsOwn() throws Exception {
+        write(1);
+        awaitCaughtUp("b");
+        awaitCaughtUp("w");
+        long lastIndexOfFormerLeader = Long.parseLong(applied("a"));
+        stop("a");
+        pool = nodes.get("b").awaitLeadership();
+        write(1);
+        stop("b");
+        stop("w");
+        assertThat(group.firstLogIndex("b")).isEqualTo(lastIndexOfFormerLeader + 1);
+
+        start("b");
+        start("a");
+
+        await().until(() -> journals.get("a").durableSequence() == lastWrittenSequence);
+    }
+
     @Test
     void nodeThatCannotRecoverReportsRemedy() throws Exception {
         write(10);
