@@ -1,22 +1,18 @@
 package io.otedama.simulation;
 
+import static io.otedama.simulation.FakeChain.MATURITY;
+import static io.otedama.simulation.FakeChain.REWARD;
+import static io.otedama.simulation.FakeChain.WORK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.otedama.simulation.oracle.ObservedChain;
 import io.otedama.simulation.oracle.Oracle;
 import io.otedama.simulation.oracle.Terms;
-import java.util.HashMap;
-import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The oracle's rule for the {@code prop} round of a block that leaves the chain around its maturity. */
 class LostRoundTest {
-    private static final int MATURITY = 11;
-    private static final long REWARD = 1_000_000;
-    private static final long WORK = 100;
-
     private final FakeChain chain = new FakeChain();
     private final Oracle oracle = new Oracle(chain);
 
@@ -42,56 +38,7 @@ class LostRoundTest {
     }
 
     private void confirm(String block, int confirmations, boolean isReachable) {
-        chain.confirmations.put(block, confirmations);
+        chain.setConfirmations(block, confirmations);
         oracle.newTip(any -> isReachable);
-    }
-
-    private static final class FakeChain implements ObservedChain {
-        private final Map<String, Integer> confirmations = new HashMap<>();
-
-        @Override
-        public String name() {
-            return "fakecoin";
-        }
-
-        @Override
-        public long blockWork() {
-            return WORK;
-        }
-
-        @Override
-        public long subsidy() {
-            return REWARD;
-        }
-
-        @Override
-        public int walletMaturity() {
-            return MATURITY;
-        }
-
-        @Override
-        public int confirmations(String block) {
-            return confirmations.getOrDefault(block, 0);
-        }
-
-        @Override
-        public long reward(String block) {
-            return REWARD;
-        }
-
-        @Override
-        public boolean coinbasePays(String block, String miner) {
-            return false;
-        }
-
-        @Override
-        public long received(String miner) {
-            return 0;
-        }
-
-        @Override
-        public long transactionFees() {
-            return 0;
-        }
     }
 }

@@ -162,7 +162,9 @@ final class CoinEarnings {
         List<Map<String, Long>> outcomes = new ArrayList<>();
         Map<String, Long> whenFound = split.divide(reward, block.finder, block.finder);
         outcomes.add(whenFound);
-        if (termsOnCoin.apply(block.finder.terms).direct()) {
+        Terms terms = termsOnCoin.apply(block.finder.terms);
+        if (terms.direct()) {
+            long afterFee = Fees.deduct(terms.feeBasisPoints(), reward);
             Map<String, Boolean> hasOutput = new HashMap<>();
             Predicate<String> isInCoinbase =
                     miner -> hasOutput.computeIfAbsent(miner, name -> chain.coinbasePays(block.id, name));
@@ -170,7 +172,7 @@ final class CoinEarnings {
                 newest = newest.previous;
                 Map<String, Long> inJob = split.divide(reward, block.finder, newest);
                 outcomes.add(inJob);
-                outcomes.add(RewardSplit.withLaterRemainder(inJob, isInCoinbase, whenFound));
+                outcomes.add(RewardSplit.withLaterRemainder(afterFee, inJob, isInCoinbase, whenFound));
             }
         }
         Map<String, Bounds> parts = boundsOf(outcomes);

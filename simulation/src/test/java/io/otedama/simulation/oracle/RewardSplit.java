@@ -64,15 +64,20 @@ record RewardSplit(
 
     /**
      * Returns the parts of a block whose coinbase has room for only some miners. Their outputs were fixed in the job,
-     * and the others divide the remainder by their parts when the block was found.
+     * and the others divide the remainder by their parts when the block was found. The reserve is one of those others
+     * for as long as the window reaches back to a scheme that leaves it a part.
+     *
+     * @param afterFee the reward without the pool's fee
      */
     static Map<String, Long> withLaterRemainder(
-            Map<String, Long> inJob, Predicate<String> isInCoinbase, Map<String, Long> whenFound) {
+            long afterFee, Map<String, Long> inJob, Predicate<String> isInCoinbase, Map<String, Long> whenFound) {
         Map<String, Long> parts = new HashMap<>(inJob);
         parts.keySet().removeIf(isInCoinbase.negate());
         Map<String, Long> others = new HashMap<>(whenFound);
         others.keySet().removeAll(parts.keySet());
-        parts.putAll(apportion(sum(inJob) - sum(parts), others));
+        others.put(RESERVE, afterFee - sum(whenFound));
+        parts.putAll(apportion(afterFee - sum(parts), others));
+        parts.remove(RESERVE);
         return parts;
     }
 
