@@ -131,14 +131,29 @@ final class PoolEarnings {
                                     + " automatically.");
         }
         if (!overdue.isEmpty()) {
-            return ComponentHealth.degraded(
-                            NAME, overdue.stream().map(this::describe).collect(Collectors.joining("; ")))
-                    .because(
-                            "a payment from an upstream pool is overdue",
-                            "Check the payout address and threshold at that pool, or raise overdue in its pays setting."
-                                    + " Close days that will never be paid with ledger write-off.");
+            return overdueHealth(current, overdue);
         }
         return ComponentHealth.up(NAME, current.receipts().size() + " upstream payment(s) booked");
+    }
+
+    /** A short payment may be too small for an alarm of its own. Writing its days off would keep it from the miners. */
+    private ComponentHealth overdueHealth(EarningsReport current, List<EarningsReport.Account> overdue) {
+        String cause = "a payment from an upstream pool is overdue";
+        String detail = overdue.stream().map(this::describe).collect(Collectors.joining("; "));
+        String remedy = "Check the payout address and threshold at that pool, or raise overdue in its pays setting."
+                + " Close days that will never be paid with ledger write-off.";
+        List<String> addresses =
+                overdue.stream().map(EarningsReport.Account::address).toList();
+        long unassigned = current.receipts().stream()
+                .filter(receipt -> addresses.contains(receipt.address()) && !receipt.shared() && !receipt.movedOut())
+                .mapToLong(EarningsReport.Receipt::amount)
+                .sum();
+        if (unassigned > 0) {
+            detail += "; " + formatAmount(unassigned) + " has arrived there but matches no work";
+            remedy = "List the unassigned payments with ledger earnings. Share the oldest with ledger assign if it pays"
+                    + " for these days. Otherwise: " + remedy;
+        }
+        return ComponentHealth.degraded(NAME, detail).because(cause, remedy);
     }
 
     /** An account that has left the settings is not overdue: an upstream may never pay a balance below its threshold. */
