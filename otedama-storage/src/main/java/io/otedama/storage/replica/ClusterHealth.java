@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer.Division;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,8 +54,9 @@ final class ClusterHealth {
     private volatile @Nullable Occurrence cannotLeadProblem;
     private final Map<String, ReceivedReport> reports = new ConcurrentHashMap<>();
     private volatile boolean isBehind;
-    private long catchUpIndex = -1;
-    private long catchUpSinceNs;
+    private final LagTimer catchUp = new LagTimer();
+    private volatile boolean isCommitStalled;
+    private final LagTimer commitLag = new LagTimer();
     private Map<String, Occurrence> loggedProblems = Map.of();
     private int checksWithoutLeader;
 
@@ -116,11 +118,27 @@ final class ClusterHealth {
         long now = System.nanoTime();
         long lag = Math.max(0, leader.applied() - applied);
         reports.put(leader.name(), new ReceivedReport(leader, lag, now));
-        if (applied >= catchUpIndex) {
-            catchUpIndex = leader.applied();
-            catchUpSinceNs = now;
+        long lagNs = catchUp.update(applied, leader.applied(), now);
+        isBehind = lag > MAX_LAG_ENTRIES || lagNs > MAX_LAG_NS;
+    }
+
+    /** Detects a leader that cannot commit. Followers that store nothing may still respond, and report no lag. */
+    synchronized void checkCommits(Division group) {
+        if (!group.getInfo().isLeader()) {
+            commitLag.reset();
+            isCommitStalled = false;
+            return;
         }
-        isBehind = lag > MAX_LAG_ENTRIES || now - catchUpSinceNs > MAX_LAG_NS;
+        RaftLog log = group.getRaftLog();
+        isCommitStalled =
+                commitLag.update(log.getLastCommittedIndex(), log.getNextIndex() - 1, System.nanoTime()) > MAX_LAG_NS;
+    }
+
+    private @Nullable Occurrence leaderProblem(@Nullable Occurrence localProblem) {
+        return localProblem == null && isCommitStalled
+                ? ClusterProblem.NO_COMMIT.withDetail(
+                        self + " is the leader, but no quorum has stored its latest records")
+                : localProblem;
     }
 
     private @Nullable ReceivedReport recentReport(String member) {
@@ -236,7 +254,7 @@ final class ClusterHealth {
                 .map(RaftPeers::toMember)
                 .sorted(Comparator.comparing(Member::name))
                 .map(node -> node.name().equals(self)
-                        ? new NodeState(node, Role.LEADS, 0, 0, localProblem)
+                        ? new NodeState(node, Role.LEADS, 0, 0, leaderProblem(localProblem))
                         : followerState(
                                 node,
                                 silentMsByNode.getOrDefault(node.name(), 0L),

@@ -23,6 +23,10 @@ enum ClusterProblem {
             "cluster nodes differ in settings that affect payouts",
             "Make these settings the same on all nodes, and restart those that you have changed."),
     DISK(Status.DEGRADED, "a cluster node cannot write to its disk", "Free space on that disk, or repair it."),
+    NO_COMMIT(
+            Status.DEGRADED,
+            "the cluster cannot commit new records",
+            "No shares are accepted meanwhile. Check the disks and logs of all nodes, and start those that are down."),
     NOT_COPIED(
             Status.DEGRADED,
             "a cluster node cannot copy the records that it lacks",

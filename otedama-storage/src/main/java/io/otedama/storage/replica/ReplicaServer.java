@@ -280,6 +280,7 @@ final class ReplicaServer implements AutoCloseable {
     }
 
     private void checkCluster() throws IOException {
+        health.checkCommits(division());
         health.logChanges(division(), instance.stateMachine().problem());
         if (instance.stateMachine().isWriteFailing() && info().isLeader()) {
             transferLeadership();

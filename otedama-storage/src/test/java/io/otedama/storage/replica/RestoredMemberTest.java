@@ -41,6 +41,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer.Division;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +52,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two full nodes and a witness in one process, whose directories are restored from older copies. */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class RestoredMemberTest {
+    /** The Ratis injection point at the start of the thread that writes a node's Raft log. */
+    private static final String LOG_WRITER_START = "SegmentedRaftLogWorker.runWorker";
+
     @TempDir
     private Path directory;
 
@@ -132,6 +136,37 @@ class RestoredMemberTest {
         start("a");
 
         await().until(() -> journals.get("a").durableSequence() == lastWrittenSequence);
+    }
+
+    /** Followers whose disks hang still respond to heartbeats, so the leader stays in office. */
+    @Test
+    void leaderReportsThatItCannotCommit() throws Exception {
+        CompletableFuture<Void> disksRecover = new CompletableFuture<>();
+        CodeInjectionForTesting.put(LOG_WRITER_START, (node, remote, arguments) -> {
+            disksRecover.join();
+            return true;
+        });
+        CompletableFuture<Void> written;
+        try {
+            for (String follower : List.of("w", "b")) {
+                awaitCaughtUp(follower);
+                stop(follower);
+                start(follower);
+                await().until(() -> healthFact(follower, "leader").equals("a"));
+            }
+            written = CompletableFuture.runAsync(() -> write(1));
+
+            await().untilAsserted(() -> assertThat(nodes.get("a").health())
+                    .returns(Status.DEGRADED, ComponentHealth::status)
+                    .returns("the cluster cannot commit new records", ComponentHealth::cause));
+            assertThat(written).isNotDone();
+        } finally {
+            CodeInjectionForTesting.remove(LOG_WRITER_START);
+            disksRecover.complete(null);
+        }
+
+        written.get();
+        await().until(() -> nodes.get("a").health().status() == Status.UP);
     }
 
     @Test
