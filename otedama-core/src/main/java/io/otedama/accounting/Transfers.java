@@ -39,8 +39,9 @@ public final class Transfers {
             return new Totals(transferred - amount, settled, 0, split.minus(address, amount));
         }
 
+        /** A settlement may take returned money, which a later split must then no longer make up for. */
         private Totals withSettled(long total) {
-            return new Totals(transferred, total, lastTransferMillis, split);
+            return new Totals(transferred, total, lastTransferMillis, SplitTotals.NONE);
         }
 
         private Totals withoutSplit() {

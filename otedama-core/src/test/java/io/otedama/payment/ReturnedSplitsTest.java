@@ -6,6 +6,7 @@ import static io.otedama.payment.NamedAccounts.split;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.account.Payout;
+import io.otedama.operator.SettlementAction;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -92,6 +93,20 @@ class ReturnedSplitsTest {
         earnAndPay(100_000);
 
         assertThat(received()).containsExactly(181_000L, 0L, 0L, 109_000L);
+    }
+
+    @Test
+    void returnedMoneyThatWasSettledDoesNotSkewALaterSplit() throws Exception {
+        accounts.hold(address(CUSTOMER), true);
+        earnAndPay(90_000);
+        changeTo(Payout.NONE);
+        accounts.apply(new SettlementAction("alice", 81_000));
+        accounts.payTo("alice", split(NEW_CUSTOMER, 9_000, HOST));
+        rig.clock.advance(DELAY);
+
+        earnAndPay(100_000);
+
+        assertThat(received()).containsExactly(0L, 19_000L, 90_000L, 0L);
     }
 
     @Test
