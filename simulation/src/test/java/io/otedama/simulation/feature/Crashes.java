@@ -30,6 +30,10 @@ public final class Crashes implements Feature {
         coin.onNextPayment(stage, () -> {
             if (world.host().tryKill()) {
                 world.note("the pool is killed at " + stage);
+                if (stage == PaymentStage.SIGNED && world.choices().isChosen("cluster")) {
+                    // Only the killed node knows which UTXOs it locked, so they stay locked until it leads again.
+                    world.excuses().allowAlways("insufficient funds|waiting for the wallet");
+                }
             } else {
                 killAtNextPayment(world, coin, stage);
             }
