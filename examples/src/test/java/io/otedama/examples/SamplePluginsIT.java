@@ -13,6 +13,8 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -24,6 +26,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +76,28 @@ class SamplePluginsIT {
         }
         assertThat(directory.resolve("pool.metrics")).content().contains("shares.accepted=4");
         assertAliceEarnedThreeQuarters(jar);
+    }
+
+    /** See released/README.md. The digest covers the scheme's state and every balance. */
+    @Test
+    void journalOfAReleasedVersionReplaysUnchangedUnderThePluginScheme() throws Exception {
+        Path jar = install();
+        Path released = Path.of("src", "test", "resources", "released");
+        Path data = directory.resolve("data");
+        try (FileSystem zip = FileSystems.newFileSystem(released.resolve("decay.zip"));
+                Stream<Path> files = Files.walk(zip.getPath("."))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = data.resolve(file.toString());
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy);
+            }
+        }
+        String expected = Files.readString(released.resolve("decay.expected")).strip();
+
+        try (PoolProcess verify = PoolProcess.startJar(jar, "ledger", "verify", "--data", data.toString())) {
+            assertThat(verify.awaitExit()).as(verify.err()).isZero();
+            assertThat(verify.out()).containsExactly(expected.replaceFirst(" store=.*", ""));
+        }
     }
 
     /** Verifies that another command finds the scheme too. */
