@@ -104,6 +104,7 @@ final class Decisions {
             return;
         }
         ledger.post(from, Bucket.PAYABLE, -amount);
+        transfers.onDebit(from);
         int to = accounts.acquire(correction.to());
         ledger.post(to, Bucket.PAYABLE, amount);
         if (correction.isAdditional()) {

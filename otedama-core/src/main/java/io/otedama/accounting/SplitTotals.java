@@ -1,12 +1,19 @@
 package io.otedama.accounting;
 
+import io.otedama.account.Account;
+import io.otedama.account.Payout;
+import io.otedama.internal.Sha256;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.TransferRecord;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What a named account has transferred to each address under one split. A charge or a return may concern only some of the
@@ -19,10 +26,25 @@ import java.util.TreeMap;
 public record SplitTotals(long splitId, Map<String, Long> amounts, Map<String, Long> returned) {
     public static final SplitTotals NONE = new SplitTotals(TransferRecord.NO_SPLIT, Map.of(), Map.of());
 
+    /** Leaves half of a {@code long} for later transfers, whatever an address with a tiny part has inherited. */
+    private static final long MAX_PER_BASIS_POINT = Long.MAX_VALUE / 2 / Payout.WHOLE;
+
     /** Copies the maps. */
     public SplitTotals {
         amounts = Collections.unmodifiableMap(new TreeMap<>(amounts));
         returned = Collections.unmodifiableMap(new TreeMap<>(returned));
+    }
+
+    /** Returns the {@linkplain TransferRecord#splitId() id} of a split, which does not depend on the order of its parts. */
+    public static long idOf(List<Payout.Part> parts) {
+        if (parts.size() < 2) {
+            return TransferRecord.NO_SPLIT;
+        }
+        String text = parts.stream()
+                .map(part -> part.address() + "=" + part.basisPoints())
+                .sorted()
+                .collect(Collectors.joining(","));
+        return ByteBuffer.wrap(Sha256.of(text.getBytes(StandardCharsets.UTF_8))).getLong();
     }
 
     /** Returns the amounts if they were transferred under this split, and none otherwise. */
@@ -32,9 +54,11 @@ public record SplitTotals(long splitId, Map<String, Long> amounts, Map<String, L
 
     /** Returns how much of the account's balance was divided under another split than this one, and has come back. */
     public long returnedFromOtherThan(long currentSplitId) {
-        return currentSplitId == splitId
-                ? 0
-                : returned.values().stream().mapToLong(Long::longValue).sum();
+        return currentSplitId == splitId ? 0 : totalReturned();
+    }
+
+    long totalReturned() {
+        return returned.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /**
@@ -64,14 +88,39 @@ public record SplitTotals(long splitId, Map<String, Long> amounts, Map<String, L
         return amounts.getOrDefault(address, 0L) + returned.getOrDefault(address, 0L);
     }
 
-    SplitTotals plus(TransferRecord transfer) {
-        // A transfer that completes an earlier split is out of proportion on purpose, and must not be evened out.
-        if (transfer.splitId() == TransferRecord.NO_SPLIT || returnedFromOtherThan(transfer.splitId()) > 0) {
+    /** Adds a transfer from the given account. */
+    SplitTotals plus(TransferRecord transfer, Account source) {
+        if (transfer.splitId() == TransferRecord.NO_SPLIT) {
             return NONE;
+        }
+        if (returnedFromOtherThan(transfer.splitId()) > 0) {
+            return source.payouts().values().stream()
+                    .map(Payout::payTo)
+                    .filter(parts -> idOf(parts) == transfer.splitId())
+                    .findFirst()
+                    .map(parts -> completedBy(transfer, parts))
+                    .orElse(NONE);
         }
         Map<String, Long> sums = new TreeMap<>(under(transfer.splitId()));
         transfer.amounts().forEach((address, amount) -> sums.merge(address, amount, Math::addExact));
         return new SplitTotals(transfer.splitId(), sums, Map.of());
+    }
+
+    /**
+     * Returns totals that are in proportion and cover a transfer of returned money. That transfer is out of
+     * proportion on purpose and must not be evened out, but an address that returns its amount must fall short by it.
+     */
+    private static SplitTotals completedBy(TransferRecord transfer, List<Payout.Part> parts) {
+        Map<String, Long> transferred = transfer.amounts();
+        long perBasisPoint = parts.stream()
+                .mapToLong(part -> transferred.getOrDefault(part.address(), 0L) / part.basisPoints() + 1)
+                .max()
+                .orElseThrow();
+        long unit = Math.min(perBasisPoint, MAX_PER_BASIS_POINT);
+        return new SplitTotals(
+                transfer.splitId(),
+                parts.stream().collect(Collectors.toMap(Payout.Part::address, part -> unit * part.basisPoints())),
+                Map.of());
     }
 
     /** Deducts a return. It exceeds the address's total if the money was transferred under an earlier split. */

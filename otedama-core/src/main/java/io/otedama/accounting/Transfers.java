@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.account.Account;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -11,6 +12,7 @@ import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.SettlementRecord;
 import io.otedama.spi.TransferRecord;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -26,12 +28,12 @@ public final class Transfers {
     public record Totals(long transferred, long settled, long lastTransferMillis, SplitTotals split) {
         public static final Totals NONE = new Totals(0, 0, 0, SplitTotals.NONE);
 
-        private Totals after(TransferRecord transfer) {
+        private Totals after(TransferRecord transfer, Account source) {
             return new Totals(
                     Math.addExact(transferred, transfer.total()),
                     settled,
                     transfer.payoutMillis(),
-                    split.plus(transfer));
+                    split.plus(transfer, source));
         }
 
         /** Returns the totals after the return of an unpaid transfer, which then no longer counts for the schedule. */
@@ -76,7 +78,9 @@ public final class Transfers {
             ledger.post(address, Bucket.PAYABLE, amount);
             unpaid.add(address, source, amount);
         });
-        totals.put(source, totals(source).after(transfer));
+        Account settings =
+                Objects.requireNonNull(customers.find(transfer.account())).settings();
+        totals.put(source, totals(source).after(transfer, settings));
         return true;
     }
 
@@ -89,6 +93,15 @@ public final class Transfers {
                 .amounts()
                 .keySet()
                 .forEach(name -> totals.computeIfPresent(accounts.find(name), (account, sums) -> sums.withoutSplit()));
+    }
+
+    /** Call after a correction has debited an account. Later transfers must not make up for returned money that it took. */
+    void onDebit(int account) {
+        totals.computeIfPresent(
+                account,
+                (key, sums) -> sums.split.totalReturned() > ledger.balance(account, Bucket.PAYABLE)
+                        ? sums.withoutSplit()
+                        : sums);
     }
 
     /**

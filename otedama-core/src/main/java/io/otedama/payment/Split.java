@@ -3,31 +3,14 @@ package io.otedama.payment;
 import io.otedama.account.Payout;
 import io.otedama.accounting.SplitTotals;
 import io.otedama.internal.Apportionment;
-import io.otedama.internal.Sha256;
-import io.otedama.spi.TransferRecord;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Divides a named account's balance among its payout addresses. */
 record Split(List<Payout.Part> parts) {
-    /** Returns the {@linkplain TransferRecord#splitId() id}, which does not depend on the order of the parts. */
-    long id() {
-        if (parts.size() < 2) {
-            return TransferRecord.NO_SPLIT;
-        }
-        String text = parts.stream()
-                .map(part -> part.address() + "=" + part.basisPoints())
-                .sorted()
-                .collect(Collectors.joining(","));
-        return ByteBuffer.wrap(Sha256.of(text.getBytes(StandardCharsets.UTF_8))).getLong();
-    }
-
     /**
      * Divides a positive amount so that the addresses' totals approach their parts. An address that already has more than
      * its part gets nothing. Money that has returned from an earlier split goes to the addresses that lack their part of it.
@@ -35,7 +18,7 @@ record Split(List<Payout.Part> parts) {
      * @return base units by address, without zeros
      */
     Map<String, Long> divide(long amount, SplitTotals earlier) {
-        long id = id();
+        long id = SplitTotals.idOf(parts);
         long returned = Math.min(amount, earlier.returnedFromOtherThan(id));
         long[] ofReturned = returned > 0 ? evenOut(returned, inherit(earlier.retained())) : new long[parts.size()];
         long[] ofRest = evenOut(amount - returned, inOrderOfParts(earlier.under(id)));

@@ -3,6 +3,7 @@ package io.otedama.payment;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Customers;
+import io.otedama.accounting.SplitTotals;
 import io.otedama.chain.CoinUnit;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
@@ -134,7 +135,7 @@ final class TransferWriter {
         RegisteredAccount account = Objects.requireNonNull(customers.find(transfer.account()));
         long splitId = account.pendingChange(ticker, payoutMillis).isPresent()
                 ? TransferRecord.NO_SPLIT
-                : new Split(account.settings().payout(ticker).payTo()).id();
+                : SplitTotals.idOf(account.settings().payout(ticker).payTo());
         return TransferRecord.of(
                         ledger.clock().epochMillis(), transfer.account(), transfer.version(), transfer.amounts())
                 .underSplit(splitId);

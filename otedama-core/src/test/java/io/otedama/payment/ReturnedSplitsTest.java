@@ -5,7 +5,9 @@ import static io.otedama.payment.NamedAccounts.address;
 import static io.otedama.payment.NamedAccounts.split;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.Correction;
 import io.otedama.account.Payout;
+import io.otedama.operator.CorrectionAction;
 import io.otedama.operator.SettlementAction;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change of {@code payTo} returns the unpaid parts of a split, and the addresses that were paid get no second share. */
 @Timeout(60)
@@ -21,6 +25,7 @@ class ReturnedSplitsTest {
     private static final int HOST = 2;
     private static final int NEW_CUSTOMER = 3;
     private static final int NEW_HOST = 4;
+    private static final int THIRD_CUSTOMER = 5;
 
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY.withDust(546));
     private final NamedAccounts accounts = new NamedAccounts(rig);
@@ -107,6 +112,77 @@ class ReturnedSplitsTest {
         earnAndPay(100_000);
 
         assertThat(received()).containsExactly(0L, 19_000L, 90_000L, 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 100_000})
+    void moneyThatReturnsTwiceStillGivesNoSecondShare(long earnedMeanwhile) throws Exception {
+        accounts.hold(address(CUSTOMER), true);
+        accounts.hold(address(NEW_CUSTOMER), true);
+        earnAndPay(90_000);
+        changeTo(split(NEW_CUSTOMER, 9_000, HOST));
+        accounts.pay();
+        if (earnedMeanwhile > 0) {
+            earnAndPay(earnedMeanwhile);
+        }
+        changeTo(split(THIRD_CUSTOMER, 9_000, HOST));
+
+        accounts.pay();
+
+        long earned = 90_000 + earnedMeanwhile;
+        assertThat(rig.received(HOST)).isEqualTo(earned / 10);
+        assertThat(rig.received(THIRD_CUSTOMER)).isEqualTo(earned * 9 / 10);
+    }
+
+    @Test
+    void aHoldThatReturnsTheMoneyAgainGivesNoSecondShare() throws Exception {
+        accounts.hold(address(CUSTOMER), true);
+        accounts.hold(address(NEW_CUSTOMER), true);
+        earnAndPay(90_000);
+        changeTo(split(NEW_CUSTOMER, 5_000, HOST));
+        accounts.pay();
+        accounts.hold("alice", true);
+        accounts.pay();
+        accounts.hold("alice", false);
+        accounts.hold(address(NEW_CUSTOMER), false);
+
+        accounts.pay();
+
+        assertThat(received()).containsExactly(0L, 45_000L, 45_000L, 0L);
+    }
+
+    @Test
+    void returnedMoneyThatACorrectionTookDoesNotSkewALaterSplit() throws Exception {
+        returnCustomersPart();
+        deduct(81_000);
+
+        earnAndPay(100_000);
+
+        assertThat(received()).containsExactly(0L, 19_000L, 90_000L, 0L);
+    }
+
+    @Test
+    void aCorrectionOfOtherMoneyLeavesTheReturnedMoneyItsOwner() throws Exception {
+        returnCustomersPart();
+        rig.credit("alice", 50_000);
+        deduct(50_000);
+
+        accounts.pay();
+
+        assertThat(received()).containsExactly(0L, 9_000L, 81_000L, 0L);
+    }
+
+    /** Pays the host 9,000, and lets the customer's 81,000 return to the account. */
+    private void returnCustomersPart() throws Exception {
+        accounts.hold(address(CUSTOMER), true);
+        earnAndPay(90_000);
+        changeTo(split(NEW_CUSTOMER, 9_000, HOST));
+    }
+
+    private void deduct(long amount) {
+        accounts.hold("alice", true);
+        accounts.apply(new CorrectionAction(new Correction("alice", "pool:fee", amount, "invoice")));
+        accounts.hold("alice", false);
     }
 
     @Test
