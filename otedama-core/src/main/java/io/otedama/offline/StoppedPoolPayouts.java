@@ -4,10 +4,13 @@ import io.otedama.chain.Network;
 import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.coin.PastLedger;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.ErrorHandler;
 import io.otedama.host.LoggedErrors;
 import io.otedama.internal.SafeClose;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
+import io.otedama.payment.PayoutStatus;
+import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
@@ -38,6 +41,7 @@ public record StoppedPoolPayouts(ShareJournal journal, OfflineLedgerWriter write
         SafeClose.onFailure(writer, () -> writer.upgradeIfRestored(journal.bootFormat()));
         PastLedger history =
                 new PastLedger(writer.gate().journal(), ledger.records(journal).snapshots(), journal::durableSequence);
+        UnlessHeld errors = new UnlessHeld();
         PayoutRun run = new PayoutRun(
                 writer.gate(),
                 history::oldestState,
@@ -46,7 +50,8 @@ public record StoppedPoolPayouts(ShareJournal journal, OfflineLedgerWriter write
                 onRequest,
                 writer.chain(),
                 PoolClock.system(),
-                new LoggedErrors());
+                errors);
+        errors.run = run;
         run.start();
         return new StoppedPoolPayouts(journal, writer, run);
     }
@@ -56,5 +61,22 @@ public record StoppedPoolPayouts(ShareJournal journal, OfflineLedgerWriter write
         SafeClose.close(run);
         SafeClose.close(writer);
         SafeClose.close(journal);
+    }
+
+    /** Logs errors, but not a hold: callers get it as the status, and are usually here to resolve it. */
+    private static final class UnlessHeld implements ErrorHandler {
+        private final ErrorHandler logged = new LoggedErrors();
+        private volatile @Nullable PayoutRun run;
+
+        @Override
+        public void onError(String where, Throwable error, boolean fatal) {
+            PayoutRun started = run;
+            PayoutStatus status = started == null ? null : started.status();
+            if (status == null
+                    || status.state() != State.HELD
+                    || !status.reason().equals(error.getMessage())) {
+                logged.onError(where, error, fatal);
+            }
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.otedama.account.Payout;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.LoggedLines;
 import io.otedama.spi.ComponentHealth;
 import java.nio.file.Path;
 import java.util.List;
@@ -176,8 +177,11 @@ class LitecoinAccountRestoreIT {
             pool.start(POLICY);
             payTo(pool, "alice", changed);
             pool.stop();
-            CommandRun booked = restored.payout("book", "all", "--charge", "listed=payTo");
-            assertThat(booked.exitCode()).as(booked.err()).isZero();
+            String logged = LoggedLines.of("otedama-payments-1", () -> {
+                CommandRun booked = restored.payout("book", "all", "--charge", "listed=payTo");
+                assertThat(booked.exitCode()).as(booked.err()).isZero();
+            });
+            assertThat(logged).doesNotContain("payments failed");
             run(restored, "account", "resume");
             assertThat(restored.payout("run").exitCode()).isZero();
 

@@ -157,6 +157,9 @@ abstract class PayingCommand extends StoppedPoolCommand {
      */
     protected final String resolvedTransaction(PayoutStatus status, String transaction) {
         if (status.explained() > 0) {
+            if (status.state() == PayoutStatus.State.HELD) {
+                output().printMessage("payouts are still held: " + status.reason());
+            }
             return transaction;
         }
         output().printMessage(status.reason() + ". A merge-mined coin needs --coin");
