@@ -3,6 +3,7 @@ package io.otedama.operator;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Settlement;
 import io.otedama.accounting.Accounting;
+import io.otedama.chain.CoinUnit;
 import io.otedama.error.PoolException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.FutureResults;
@@ -47,9 +48,12 @@ public record SettlementAction(String account, long total) implements OperatorAc
         }
         requireReconciled(ledger, ticker);
         if (plan.payable() < 0) {
-            throw new PoolException("a total of " + total + " settles " + plan.amount() + " more base units, but "
-                    + account + " has only " + (plan.payable() + plan.amount()) + " payable. Use a total of at most "
-                    + (total + plan.payable())
+            CoinUnit unit = CoinUnit.of(ledger.chain());
+            long maximum = total + plan.payable();
+            throw new PoolException("a total of " + unit.format(total) + " " + ticker + " settles "
+                    + unit.format(plan.amount()) + " more, but " + account + " has only "
+                    + unit.format(plan.payable() + plan.amount()) + " payable. Use a total of at most "
+                    + maximum + " base units (" + unit.format(maximum) + " " + ticker + ")"
                     + ". If a restore has lost credits that you have settled, credit them again with a correction");
         }
         return plan;
