@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "You can connect your own miners to the address that it prints, with any user name (with "
-                    + "--payout, a regtest address).",
+                    + "--payout, a regtest address or a named account).",
             "The last line of output is 'demo: blocks=N accepted=A rejected=R paid=P', with P in " + "base units."
         })
 public final class DemoCommand extends PoolCommand {

@@ -1,7 +1,10 @@
 package io.otedama.pool.demo;
 
+import io.otedama.PoolConfig;
+import io.otedama.account.Logins;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Target;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.settings.BitcoinSettings;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.HttpPort;
@@ -70,11 +73,20 @@ record DemoSettings(
         BitcoinSettings coin = BitcoinSettings.of(List.of(chain.daemon.endpoint()));
         PoolSettingsBuilder builder = pool.toBuilder()
                 .coin(pool.payout() == null ? coin : coin.withWallet(chain.daemon.wallet()))
-                .engine(pool.engine().withPayoutAddress(chain.address).withMaturity(confirmations));
+                .engine(engine().withPayoutAddress(chain.address).withMaturity(confirmations));
         if (pool.difficulty().fixed() == null) {
             builder.difficulty(difficulty(parameters.bits()));
         }
         return builder;
+    }
+
+    /** Accepts named accounts wherever they can be paid, so that those created on the Operator page can mine. */
+    private PoolConfig engine() {
+        PayoutTerms payout = pool.payout();
+        PoolConfig engine = pool.engine();
+        return payout == null || payout.paysFinderInCoinbase()
+                ? engine
+                : engine.withAccounts(engine.accounts().withLogins(Logins.BOTH));
     }
 
     private ShareDifficulty difficulty(int bits) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.pool.PoolMain;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pool.testkit.QuickDemo;
@@ -84,6 +85,21 @@ class DemoIT {
             assertThat(demo.out().get(3)).matches(SUMMARY_LINE);
         }
         assertThat(data).as("what it unpacked").isEmptyDirectory();
+    }
+
+    @Test
+    void aNamedAccountCanMine() throws Exception {
+        try (CommandThread demo = QuickDemo.start(data, "--payout", "pplns", "--blocks", "1")) {
+            assertThat(demo.awaitExit()).as(demo.err()).isZero();
+        }
+        CommandRun created = CommandRun.of("account", "create", "alice", "--data", data.toString());
+        assertThat(created.exitCode()).as(created.err()).isZero();
+
+        try (CommandThread demo = QuickDemo.start(data, "--payout", "pplns", "--miners", "0");
+                TestMiner miner = new TestMiner(demo.awaitPort(), new Sha256dProofOfWork(), "alice.rig1", "x")) {
+            miner.start();
+            Awaitility.await().untilAsserted(() -> assertThat(miner.accepted()).isPositive());
+        }
     }
 
     @Test
