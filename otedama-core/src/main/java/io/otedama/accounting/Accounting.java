@@ -280,6 +280,7 @@ public final class Accounting implements AutoCloseable {
     private void applyReversal(ReversalRecord reversal) {
         if (state.blocks.hasStatus(reversal.block(), Status.LOST) && state.reversals.accepts(reversal)) {
             state.reversals.apply(reversal);
+            reversal.credits().forEach(credit -> state.transfers.onDebit(credit.account()));
             state.schemes.publishTerms();
         } else {
             // In the meantime the block returned to the chain, or the loss was already resolved.

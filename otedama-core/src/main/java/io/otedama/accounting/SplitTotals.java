@@ -2,6 +2,7 @@ package io.otedama.accounting;
 
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
+import io.otedama.internal.Apportionment;
 import io.otedama.internal.Sha256;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -57,7 +58,7 @@ public record SplitTotals(long splitId, Map<String, Long> amounts, Map<String, L
         return currentSplitId == splitId ? 0 : totalReturned();
     }
 
-    long totalReturned() {
+    private long totalReturned() {
         return returned.values().stream().mapToLong(Long::longValue).sum();
     }
 
@@ -134,6 +135,27 @@ public record SplitTotals(long splitId, Map<String, Long> amounts, Map<String, L
         Map<String, Long> returns = new TreeMap<>(returned);
         returns.merge(address, deducted, Math::addExact);
         return new SplitTotals(splitId, rest, returns);
+    }
+
+    /**
+     * Limits the returned money to the account's balance. What a debit took beyond that counts as transferred again, so
+     * the addresses that returned it bear the debit.
+     */
+    SplitTotals limitedTo(long balance) {
+        long taken = totalReturned() - Math.max(0, balance);
+        if (taken <= 0) {
+            return this;
+        }
+        List<String> addresses = List.copyOf(returned.keySet());
+        long[] parts = Apportionment.divide(
+                taken, returned.values().stream().mapToLong(Long::longValue).toArray());
+        Map<String, Long> sums = new TreeMap<>(amounts);
+        Map<String, Long> rest = new TreeMap<>(returned);
+        for (int i = 0; i < parts.length; i++) {
+            sums.merge(addresses.get(i), parts[i], Math::addExact);
+            rest.merge(addresses.get(i), -parts[i], Math::addExact);
+        }
+        return new SplitTotals(splitId, sums, rest);
     }
 
     void write(StateWriter out) {

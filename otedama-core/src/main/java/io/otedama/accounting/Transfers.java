@@ -46,8 +46,8 @@ public final class Transfers {
             return new Totals(transferred, total, lastTransferMillis, SplitTotals.NONE);
         }
 
-        private Totals withoutSplit() {
-            return new Totals(transferred, settled, lastTransferMillis, SplitTotals.NONE);
+        private Totals withSplit(SplitTotals changed) {
+            return new Totals(transferred, settled, lastTransferMillis, changed);
         }
     }
 
@@ -92,16 +92,13 @@ public final class Transfers {
         overpayment
                 .amounts()
                 .keySet()
-                .forEach(name -> totals.computeIfPresent(accounts.find(name), (account, sums) -> sums.withoutSplit()));
+                .forEach(name -> totals.computeIfPresent(accounts.find(name), (account, sums) -> sums.withSplit(SplitTotals.NONE)));
     }
 
-    /** Call after a correction has debited an account. Later transfers must not make up for returned money that it took. */
+    /** Call after a correction or a reversal has debited an account, which may have taken money that had returned. */
     void onDebit(int account) {
         totals.computeIfPresent(
-                account,
-                (key, sums) -> sums.split.totalReturned() > ledger.balance(account, Bucket.PAYABLE)
-                        ? sums.withoutSplit()
-                        : sums);
+                account, (key, sums) -> sums.withSplit(sums.split.limitedTo(ledger.balance(account, Bucket.PAYABLE))));
     }
 
     /**

@@ -151,14 +151,15 @@ class ReturnedSplitsTest {
         assertThat(received()).containsExactly(0L, 45_000L, 45_000L, 0L);
     }
 
-    @Test
-    void returnedMoneyThatACorrectionTookDoesNotSkewALaterSplit() throws Exception {
+    @ParameterizedTest
+    @ValueSource(longs = {9, 45_000, 81_000})
+    void returnedMoneyThatACorrectionTookDoesNotSkewALaterSplit(long amount) throws Exception {
         returnCustomersPart();
-        deduct(81_000);
+        deduct(amount);
 
         earnAndPay(100_000);
 
-        assertThat(received()).containsExactly(0L, 19_000L, 90_000L, 0L);
+        assertThat(received()).containsExactly(0L, 19_000L, 171_000 - amount, 0L);
     }
 
     @Test
@@ -170,6 +171,21 @@ class ReturnedSplitsTest {
         accounts.pay();
 
         assertThat(received()).containsExactly(0L, 9_000L, 81_000L, 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 40_000, 81_000})
+    void aCorrectionOfReturnedMoneyIsBorneByTheAddressThatReturnedIt(long amount) throws Exception {
+        accounts.hold(address(CUSTOMER), true);
+        earnAndPay(90_000);
+        accounts.hold("alice", true);
+        accounts.pay();
+        deduct(amount);
+        accounts.hold(address(CUSTOMER), false);
+
+        earnAndPay(100_000);
+
+        assertThat(received()).containsExactly(171_000 - amount, 19_000L, 0L, 0L);
     }
 
     /** Pays the host 9,000, and lets the customer's 81,000 return to the account. */

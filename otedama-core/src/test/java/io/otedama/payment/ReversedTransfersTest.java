@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import static io.otedama.payment.NamedAccounts.address;
+import static io.otedama.payment.NamedAccounts.split;
 import static io.otedama.payment.NamedAccounts.to;
 import static io.otedama.payment.PayoutRig.BITS;
 import static io.otedama.payment.PayoutRig.SUBSIDY;
@@ -96,6 +97,24 @@ class ReversedTransfersTest {
         assertThat(reverse().reversed()).isEqualTo(SUBSIDY);
         assertThat(accounts.payable("alice")).isZero();
         assertThat(accounts.payable(address(1))).isZero();
+    }
+
+    @Test
+    void aReversalOfReturnedMoneyDoesNotSkewTheSplitOfLaterEarnings() throws Exception {
+        accounts.payTo("alice", split(1, 9_000, 2));
+        rig.clock.advance(NamedAccounts.DELAY);
+        accounts.hold(address(1), true);
+        accounts.pay();
+        block(Status.LOST);
+        accounts.apply(new CorrectionAction(new Correction(address(1), "alice", null, "lost")));
+        assertThat(reverse().alreadyPaid()).isEqualTo(SUBSIDY / 10);
+        accounts.hold(address(1), false);
+
+        rig.credit("alice", 1_000_000);
+        accounts.pay();
+
+        assertThat(rig.received(1)).isEqualTo(900_000);
+        assertThat(rig.received(2)).isEqualTo(SUBSIDY / 10 + 100_000);
     }
 
     private Reversal.Report reverse() {
