@@ -20,15 +20,18 @@ import java.util.stream.Collectors;
  * What a named account has transferred to each address under one split. A charge or a return may concern only some of the
  * addresses; the next transfers use these totals to restore the proportions. Immutable.
  *
+ * <p>Only an address's deviation from its part matters. The totals therefore start at a large baseline in exact proportion,
+ * so that an address also falls short when it returns money that it was given under an earlier split.
+ *
  * @param splitId see {@link TransferRecord#splitId()}
- * @param amounts base units by address, net of returns
+ * @param amounts base units by address, including the baseline and net of returns
  * @param returned base units that each address has returned since the latest transfer
  */
 public record SplitTotals(long splitId, Map<String, Long> amounts, Map<String, Long> returned) {
     public static final SplitTotals NONE = new SplitTotals(TransferRecord.NO_SPLIT, Map.of(), Map.of());
 
-    /** Leaves half of a {@code long} for later transfers, whatever an address with a tiny part has inherited. */
-    private static final long MAX_PER_BASIS_POINT = Long.MAX_VALUE / 2 / Payout.WHOLE;
+    /** Leaves three quarters of a {@code long} for transfers. */
+    private static final long BASELINE_PER_BASIS_POINT = Long.MAX_VALUE / 4 / Payout.WHOLE;
 
     /** Copies the maps. */
     public SplitTotals {
@@ -91,40 +94,28 @@ public record SplitTotals(long splitId, Map<String, Long> amounts, Map<String, L
 
     /** Adds a transfer from the given account. */
     SplitTotals plus(TransferRecord transfer, Account source) {
-        if (transfer.splitId() == TransferRecord.NO_SPLIT) {
+        long id = transfer.splitId();
+        if (id == TransferRecord.NO_SPLIT) {
             return NONE;
         }
-        if (returnedFromOtherThan(transfer.splitId()) > 0) {
-            return source.payouts().values().stream()
-                    .map(Payout::payTo)
-                    .filter(parts -> idOf(parts) == transfer.splitId())
-                    .findFirst()
-                    .map(parts -> completedBy(transfer, parts))
-                    .orElse(NONE);
+        Map<String, Long> sums = new TreeMap<>(id == splitId ? amounts : baseline(source, id));
+        // A transfer that completes an earlier split is out of proportion on purpose, and must not be evened out.
+        if (returnedFromOtherThan(id) == 0) {
+            transfer.amounts().forEach((address, amount) -> sums.merge(address, amount, Math::addExact));
         }
-        Map<String, Long> sums = new TreeMap<>(under(transfer.splitId()));
-        transfer.amounts().forEach((address, amount) -> sums.merge(address, amount, Math::addExact));
-        return new SplitTotals(transfer.splitId(), sums, Map.of());
+        return new SplitTotals(id, sums, Map.of());
     }
 
-    /**
-     * Returns totals that are in proportion and cover a transfer of returned money. That transfer is out of
-     * proportion on purpose and must not be evened out, but an address that returns its amount must fall short by it.
-     */
-    private static SplitTotals completedBy(TransferRecord transfer, List<Payout.Part> parts) {
-        Map<String, Long> transferred = transfer.amounts();
-        long perBasisPoint = parts.stream()
-                .mapToLong(part -> transferred.getOrDefault(part.address(), 0L) / part.basisPoints() + 1)
-                .max()
-                .orElseThrow();
-        long unit = Math.min(perBasisPoint, MAX_PER_BASIS_POINT);
-        return new SplitTotals(
-                transfer.splitId(),
-                parts.stream().collect(Collectors.toMap(Payout.Part::address, part -> unit * part.basisPoints())),
-                Map.of());
+    private static Map<String, Long> baseline(Account source, long id) {
+        return source.payouts().values().stream()
+                .map(Payout::payTo)
+                .filter(parts -> idOf(parts) == id)
+                .limit(1)
+                .flatMap(List::stream)
+                .collect(Collectors.toMap(Payout.Part::address, part -> part.basisPoints() * BASELINE_PER_BASIS_POINT));
     }
 
-    /** Deducts a return. It exceeds the address's total if the money was transferred under an earlier split. */
+    /** Deducts a return, unless the address is not part of this split. */
     SplitTotals minus(String address, long amount) {
         long deducted = Math.min(amount, amounts.getOrDefault(address, 0L));
         if (deducted == 0) {

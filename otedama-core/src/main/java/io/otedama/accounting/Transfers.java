@@ -92,7 +92,8 @@ public final class Transfers {
         overpayment
                 .amounts()
                 .keySet()
-                .forEach(name -> totals.computeIfPresent(accounts.find(name), (account, sums) -> sums.withSplit(SplitTotals.NONE)));
+                .forEach(name -> totals.computeIfPresent(
+                        accounts.find(name), (account, sums) -> sums.withSplit(SplitTotals.NONE)));
     }
 
     /** Call after a correction or a reversal has debited an account, which may have taken money that had returned. */
