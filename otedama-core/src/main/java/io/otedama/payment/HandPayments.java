@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.accounting.Accounting;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
@@ -146,7 +147,7 @@ public final class HandPayments {
     private List<Output> outputs(Map<String, Integer> accounts, Map<String, Long> paid) {
         Map<Integer, Long> owed = new HashMap<>(ledger.payable());
         List<Output> outputs = new ArrayList<>();
-        List<String> errors = new ArrayList<>();
+        Map<String, String> errors = new LinkedHashMap<>();
         accounts.forEach((name, account) -> {
             long amount = Objects.requireNonNull(paid.get(name));
             long remaining = owed.getOrDefault(account, 0L);
@@ -154,17 +155,35 @@ public final class HandPayments {
                 owed.put(account, remaining - amount); // Two spellings of an address may be the same account.
                 outputs.add(new Output(account, amount, amount));
             } else if (account < 0) {
-                errors.add("there is no account " + name);
+                errors.put(name, "there is no account " + name);
             } else {
-                errors.add(name + " is owed " + CoinUnit.of(ledger.network()).format(remaining) + ", not "
-                        + CoinUnit.of(ledger.network()).format(amount));
+                errors.put(
+                        name,
+                        name + " is owed " + CoinUnit.of(ledger.network()).format(remaining) + ", not "
+                                + CoinUnit.of(ledger.network()).format(amount));
             }
         });
         if (!errors.isEmpty()) {
-            throw new PoolException("nothing was booked: " + String.join("; ", errors)
-                    + ". Run `payout plan` to see the balances; add --coin for a merge-mined coin");
+            throw new PoolException("nothing was booked: " + String.join("; ", errors.values())
+                    + ". Run `payout plan` to see the balances; add --coin for a merge-mined coin"
+                    + namedAccountAdvice(errors.keySet()));
         }
         return outputs;
+    }
+
+    /** The plan shows a payout address with money that is still in a named account, and must be booked there. */
+    private String namedAccountAdvice(Set<String> rejected) {
+        Set<String> addresses = rejected.stream()
+                .map(name -> WorkerNames.canonical(name, ledger.network()))
+                .collect(Collectors.toSet());
+        String ticker = ledger.network().rules().ticker();
+        return ledger.query(Accounting::customers).all().stream()
+                .filter(account -> account.settings().payout(ticker).payTo().stream()
+                        .anyMatch(part -> addresses.contains(part.address())))
+                .findFirst()
+                .map(account -> ". An address's row there includes what named accounts have yet to transfer to it."
+                        + " Book that part under the account's name, such as " + account.name() + "=AMOUNT")
+                .orElse("");
     }
 
     /**

@@ -290,8 +290,8 @@ final class UnbookedTransactions {
                 + ", which the journal lacks, and has no record of whom it paid. If it paid miners,"
                 + " repeat any corrections that a restore has lost, and book their amounts with `payout paid "
                 + send.txid()
-                + "`, up to the balances that `payout plan` shows, and under the name of a named account. Then, or if it paid none, run `payout"
-                + " ignore " + send.txid() + "`";
+                + "`, up to the balances that `payout plan` shows. Book a named account's money under its name, not its"
+                + " address. Then, or if it paid none, run `payout ignore " + send.txid() + "`";
     }
 
     /**

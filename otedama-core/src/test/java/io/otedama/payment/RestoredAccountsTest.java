@@ -493,8 +493,12 @@ class RestoredAccountsTest {
         rig.wallet.payeesUnknown.add(txid);
         restore();
 
-        assertThat(rig.round().reason()).contains("under the name");
-        new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock).book(txid, Map.of("alice", 50_000L));
+        assertThat(rig.round().reason()).contains("under its name");
+        HandPayments byHand = new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock);
+        String listed =
+                accounts.get("alice").payout(NamedAccounts.COIN).payTo().get(0).address();
+        assertThatThrownBy(() -> byHand.book(txid, Map.of(listed, 50_000L))).hasMessageContaining("alice=AMOUNT");
+        byHand.book(txid, Map.of("alice", 50_000L));
         rig.runCommand(run -> run.ignoreSends(List.of(txid), "booked by hand"));
         resumeAndPay();
 

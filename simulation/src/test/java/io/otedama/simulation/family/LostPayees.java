@@ -1,6 +1,5 @@
 package io.otedama.simulation.family;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.OfflineLedger;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.PayoutRun;
@@ -12,7 +11,6 @@ import io.otedama.simulation.world.World;
 import io.otedama.spi.PaymentOutput;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,19 +86,15 @@ final class LostPayees implements Feature {
 
     /** A payment can exceed a restored balance, which lacks what was earned after the backup. */
     private List<String> bookableAmounts(Transaction payment) {
-        Map<String, Long> owed = new HashMap<>();
-        for (JsonNode account : ManualPayer.plan(world).path("accounts")) {
-            owed.put(account.path("address").asText(), account.path("payable").asLong());
-        }
         Map<String, Long> amounts = new LinkedHashMap<>();
         for (PaymentOutput payee : payment.payees()) {
             String address = Transaction.addressOf(payee.script());
-            long own = Math.min(payee.amount(), owed.getOrDefault(address, 0L));
+            long own = Math.min(payee.amount(), payable(address));
             amounts.put(address, own);
             records.attribute(payment.id().toString(), address, payee.amount() - own)
                     .forEach((name, amount) -> amounts.merge(name, amount, Long::sum));
         }
-        amounts.replaceAll((account, amount) -> Math.min(amount, owed.computeIfAbsent(account, this::payable)));
+        amounts.replaceAll((account, amount) -> Math.min(amount, payable(account)));
         return amounts.entrySet().stream()
                 .filter(amount -> amount.getValue() > 0)
                 .map(amount -> amount.getKey() + "=" + coins(amount.getValue()))

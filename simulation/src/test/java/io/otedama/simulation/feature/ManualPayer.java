@@ -56,7 +56,7 @@ public final class ManualPayer {
     }
 
     /** Returns the output of {@code payout plan}. */
-    public static JsonNode plan(World world) {
+    private static JsonNode plan(World world) {
         try {
             return JSON.readTree(
                     world.host().command("payout", "plan", "--json").get(0));
