@@ -281,6 +281,15 @@ public final class ClusterHost implements Host {
         awaitConvergence();
     }
 
+    /** Waits in real time until no node is behind the leader, and fails if one stays behind. */
+    public void awaitCatchUp() {
+        change(() -> {
+            if (isUp()) {
+                awaitConvergence();
+            }
+        });
+    }
+
     private List<Node> running() {
         return nodes.stream().filter(Node::isRunning).toList();
     }

@@ -19,12 +19,15 @@ public final class Cluster implements Feature {
 
         boolean removesLostNodes = world.choices().chance("removesLostNodes", 50);
         world.operator().on("^Start it, and open its port", issue -> cluster.startRepairedNode(removesLostNodes));
+        world.operator().on("^Keep the leader running until", issue -> cluster.awaitCatchUp());
         world.operator().waitsOn("^Run `check` with its settings");
     }
 
     private static void excuseIssues(World world, ClusterHost cluster) {
         if (cluster.hasOutage()) {
             world.excuses().allow("^replica: " + ClusterHost.UNRESPONSIVE, 0);
+            // The node reports its lag in real time, which may be many steps after its start
+            world.excuses().allowAlways("^replica: a cluster node is behind");
         }
         if (!world.coins().stream().allMatch(world::isReachable)) {
             // A follower that has just started checks its daemons
