@@ -160,17 +160,26 @@ final class PaymentMaker {
         } catch (PaymentRefusedException e) {
             onRejected(search, batch, e);
         } catch (WalletException e) {
-            if (e.reason() == Reason.INSUFFICIENT_FUNDS && isChangePending(open)) {
-                throw new PaymentsWaitException(
-                        Obstacle.CHANGE_PENDING,
-                        "the wallet's funds are tied up in the change of the last payment; payouts resume when it"
-                                + " confirms");
-            }
-            if (e.reason() != Reason.INSUFFICIENT_FUNDS || !search.shrinkToFunds(batch, wallet.spendable())) {
+            if (e.reason() != Reason.INSUFFICIENT_FUNDS) {
                 throw e;
+            }
+            if (isChangePending(open)) {
+                throw waitForChange(Obstacle.CHANGE_PENDING);
+            }
+            long spendable = wallet.spendable();
+            if (!search.shrinkToFunds(batch, spendable)) {
+                boolean lacksOnlyChange =
+                        !open.isEmpty() && spendable < batch.total() && batch.total() < wallet.funds();
+                throw lacksOnlyChange ? waitForChange(Obstacle.WALLET_BUSY) : e;
             }
         }
         return null;
+    }
+
+    private static PaymentsWaitException waitForChange(Obstacle obstacle) {
+        return new PaymentsWaitException(
+                obstacle,
+                "the wallet's funds are tied up in the change of the last payment; payouts resume when it confirms");
     }
 
     private void onRejected(BatchSearch search, Batch batch, PaymentRefusedException rejection) {

@@ -122,6 +122,9 @@ class PayoutHealthTest {
             assertThat(run.health().status()).isEqualTo(Status.UP);
             return status;
         });
+        assertDegraded("waiting for the wallet", "resume automatically");
+
+        rig.credit(2, 9_500_000); // more than the change
         assertDegraded("insufficient funds", "Fund");
     }
 
