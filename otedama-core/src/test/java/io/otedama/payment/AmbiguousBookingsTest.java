@@ -20,7 +20,6 @@ import io.otedama.operator.CorrectionAction;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JournalCursor;
-import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.RecordView;
 import java.time.Duration;
 import java.util.HashMap;
@@ -42,7 +41,6 @@ class AmbiguousBookingsTest {
 
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
     private final NamedAccounts accounts = new NamedAccounts(rig);
-    private long backup;
 
     @BeforeEach
     void start() throws Exception {
@@ -62,11 +60,11 @@ class AmbiguousBookingsTest {
     void whatAPayoutAddressEarnedItselfIsNotChargedToTheName(boolean nameWasPaidToo) throws Exception {
         accounts.payTo("alice", to(1));
         rig.credit("alice", 50_000);
-        backUp();
+        rig.backUp();
         accounts.hold("alice", !nameWasPaidToo);
         rig.credit(1, 20_000);
         accounts.pay();
-        restore();
+        rig.restore();
 
         assertThatThrownBy(this::book)
                 .hasMessageContaining(address(1) + " received " + (nameWasPaidToo ? "0.00070000" : "0.00020000"))
@@ -85,11 +83,11 @@ class AmbiguousBookingsTest {
         accounts.payTo("alice", to(1));
         rig.credit("alice", 50_000);
         fundReserve();
-        backUp();
+        rig.backUp();
         CorrectionAction refund = new CorrectionAction(new Correction("pool:reserve", address(1), 20_000L, "refund"));
         accounts.apply(refund);
         accounts.pay();
-        restore();
+        rig.restore();
         book(LISTED);
 
         assertThat(accounts.apply(refund).alreadyPaid()).isEqualTo(20_000);
@@ -105,13 +103,13 @@ class AmbiguousBookingsTest {
             accounts.payTo("name" + i, split(i, 9_000, host));
             rig.credit("name" + i, 50_000);
         }
-        backUp();
+        rig.backUp();
         accounts.hold("name1", true);
         for (int i = 1; i <= names; i++) {
             rig.credit("name" + i, 1_000L * i);
         }
         accounts.pay();
-        restore();
+        rig.restore();
 
         assertThatThrownBy(this::book).hasMessageContaining("--charge listed=payTo");
         book(LISTED);
@@ -130,13 +128,13 @@ class AmbiguousBookingsTest {
         accounts.payTo("bob", split(2, 8_000, 3));
         rig.credit("alice", 150_000);
         rig.credit("bob", 60_000);
-        backUp();
+        rig.backUp();
         if (!isPaidFirst) {
             accounts.payTo("bob", changed);
             rig.clock.advance(DELAY);
         }
         accounts.pay();
-        restore();
+        rig.restore();
         accounts.payTo("bob", changed);
 
         book(LISTED);
@@ -151,10 +149,10 @@ class AmbiguousBookingsTest {
         rig.credit(1, 30_000);
         accounts.pay();
         rig.credit("alice", 50_000);
-        backUp();
+        rig.backUp();
         rig.credit("alice", 20_000);
         accounts.pay();
-        restore();
+        rig.restore();
 
         assertThatThrownBy(() -> book(LISTED))
                 .hasMessageContaining("has earnings of its own")
@@ -170,11 +168,11 @@ class AmbiguousBookingsTest {
         accounts.payTo("bob", to(2));
         rig.credit("alice", 50_000);
         rig.credit("bob", 30_000);
-        backUp();
+        rig.backUp();
         accounts.payTo("bob", to(1));
         rig.clock.advance(NamedAccounts.DELAY);
         accounts.pay();
-        restore();
+        rig.restore();
 
         assertThatThrownBy(this::book).hasMessageContaining("First repeat the changes of payout addresses");
         accounts.payTo("bob", to(1));
@@ -196,10 +194,10 @@ class AmbiguousBookingsTest {
 
     private void overpayAnAddress() throws Exception {
         fundReserve();
-        backUp();
+        rig.backUp();
         rig.credit(1, 50_000);
         accounts.pay();
-        restore();
+        rig.restore();
         book();
     }
 
@@ -247,12 +245,12 @@ class AmbiguousBookingsTest {
     /** Books one payment to each of bob's later addresses, and lets the transfer of his rebate be offset against them. */
     private void offsetARebateLate(Payout payout) throws Exception {
         fundReserve();
-        backUp();
+        rig.backUp();
         for (int miner = 1; miner <= payout.payTo().size(); miner++) {
             rig.credit(miner, 50_000);
             accounts.pay();
         }
-        restore();
+        rig.restore();
         book();
         accounts.put(Account.named("bob"));
         accounts.apply(rebate(false));
@@ -349,18 +347,6 @@ class AmbiguousBookingsTest {
     private void fundReserve() throws Exception {
         rig.publish(
                 new CorrectionRecord().encode(PayoutRig.bytes(), 0, 40_000, "pool:rounding", "pool:reserve", "funds"));
-    }
-
-    private void backUp() {
-        backup = rig.journal.durableSequence();
-        rig.clock.advance(Duration.ofMinutes(1));
-    }
-
-    private void restore() throws Exception {
-        rig.clock.advance(Duration.ofMinutes(1));
-        rig.restoreBackup(backup);
-        rig.bootWithNewestRules();
-        rig.publish(PaymentNoteRecord.restored(rig.clock.epochMillis()));
     }
 
     private void book(Charge... charges) {

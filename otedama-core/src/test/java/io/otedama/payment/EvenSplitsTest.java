@@ -7,8 +7,6 @@ import static io.otedama.payment.NamedAccounts.to;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.payment.PayoutStatus.State;
-import io.otedama.spi.PaymentNoteRecord;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -23,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EvenSplitsTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
     private final NamedAccounts accounts = new NamedAccounts(rig);
-    private long backup;
 
     @BeforeEach
     void start() throws Exception {
@@ -39,18 +36,6 @@ class EvenSplitsTest {
         }
     }
 
-    private void backUp() {
-        backup = rig.journal.durableSequence();
-        rig.clock.advance(Duration.ofMinutes(1));
-    }
-
-    private void restore() throws Exception {
-        rig.clock.advance(Duration.ofMinutes(1));
-        rig.restoreBackup(backup);
-        rig.bootWithNewestRules();
-        rig.publish(PaymentNoteRecord.restored(rig.clock.epochMillis()));
-    }
-
     private void bookAndResume() {
         assertThat(rig.runCommand(run -> run.bookSends(List.of(), List.of(new Charge(Charge.LISTED, Charge.PAY_TO))))
                         .state())
@@ -60,7 +45,7 @@ class EvenSplitsTest {
 
     private void payOnlyTheFirstAddress() throws Exception {
         rig.credit("alice", 100_000);
-        backUp();
+        rig.backUp();
         accounts.hold(address(2), true);
         accounts.pay();
         assertReceived(50_000, 0);
@@ -73,7 +58,7 @@ class EvenSplitsTest {
     @Test
     void theRestOfABookedSplitGoesToTheUnpaidAddress() throws Exception {
         payOnlyTheFirstAddress();
-        restore();
+        rig.restore();
         bookAndResume();
         accounts.pay();
         assertReceived(50_000, 50_000);
@@ -86,7 +71,7 @@ class EvenSplitsTest {
     @Test
     void aChangeOfPartsStartsAfresh() throws Exception {
         payOnlyTheFirstAddress();
-        restore();
+        rig.restore();
         bookAndResume();
         accounts.payTo("alice", split(1, 2_000, 2));
         rig.clock.advance(DELAY);
@@ -99,9 +84,9 @@ class EvenSplitsTest {
     void aPaymentUnderEarlierAddressesIsNotEvenedOut() throws Exception {
         accounts.payTo("bob", to(3));
         rig.credit("bob", 100_000);
-        backUp();
+        rig.backUp();
         accounts.pay();
-        restore();
+        rig.restore();
         accounts.payTo("bob", split(3, 5_000, 4));
         bookAndResume();
         rig.clock.advance(DELAY);
@@ -114,10 +99,10 @@ class EvenSplitsTest {
     @Test
     void aBookingBeyondTheBalanceLeavesNothingToEvenOut() throws Exception {
         rig.credit("alice", 60_000);
-        backUp();
+        rig.backUp();
         rig.credit("alice", 40_000);
         accounts.pay();
-        restore();
+        rig.restore();
         bookAndResume();
         rig.credit("alice", 40_000 + 20_000); // The first amount is offset as a repeat.
         accounts.pay();

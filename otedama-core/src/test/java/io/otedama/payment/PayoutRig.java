@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.spi.PaymentNoteRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.accounting.Accounting;
@@ -75,6 +76,9 @@ final class PayoutRig implements AutoCloseable {
     private long credited;
     SharePipeline pipeline;
     PayoutRun run;
+
+    /** The last record of the latest backup. */
+    long backup;
 
     PayoutRig(PaymentPolicy policy) {
         this(policy, PaymentLedger.TIMEOUT_MS);
@@ -182,6 +186,20 @@ final class PayoutRig implements AutoCloseable {
     void restoreBackup(long lastSequence) {
         restoreCopy(lastSequence);
         journal.restoredSequence = lastSequence;
+    }
+
+    /** Takes the backup that {@link #restore} returns to. */
+    void backUp() {
+        backup = journal.durableSequence();
+        clock.advance(Duration.ofMinutes(1));
+    }
+
+    /** Restores the last backup, and journals the restore as a start of the pool does. */
+    void restore() throws Exception {
+        clock.advance(Duration.ofMinutes(1));
+        restoreBackup(backup);
+        bootWithNewestRules();
+        publish(PaymentNoteRecord.restored(clock.epochMillis()));
     }
 
     void credit(int miner, long amount) throws Exception {

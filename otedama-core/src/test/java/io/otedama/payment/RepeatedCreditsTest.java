@@ -56,7 +56,6 @@ class RepeatedCreditsTest {
 
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
     private final long firstDay = TimeUnit.MILLISECONDS.toDays(rig.clock.epochMillis());
-    private long backup;
     private int height = 1;
     private byte hashes;
 
@@ -88,11 +87,6 @@ class RepeatedCreditsTest {
         return Sha256d.of(new byte[] {++hashes});
     }
 
-    private void backUp() {
-        backup = rig.journal.durableSequence();
-        rig.clock.advance(Duration.ofMinutes(1));
-    }
-
     private void confirm() {
         rig.wallet.mine(3);
         height += 3;
@@ -108,9 +102,9 @@ class RepeatedCreditsTest {
     private void restore(boolean isMarked) throws Exception {
         rig.clock.advance(Duration.ofMinutes(1));
         if (isMarked) {
-            rig.restoreBackup(backup);
+            rig.restoreBackup(rig.backup);
         } else {
-            rig.restoreCopy(backup);
+            rig.restoreCopy(rig.backup);
         }
         rig.bootWithNewestRules();
     }
@@ -138,7 +132,7 @@ class RepeatedCreditsTest {
     void aRepeatedCorrectionIsPaidOnce(boolean hasAccount, boolean isMarked, boolean isRecordedFirst) throws Exception {
         rig.login(hasAccount ? 1 : 2);
         confirm();
-        backUp();
+        rig.backUp();
         rig.credit(1, 50_000);
         pay();
         long fees = fees();
@@ -165,7 +159,7 @@ class RepeatedCreditsTest {
     /** A ledger without miners does not query the wallet until it has one. */
     @Test
     void anUnmarkedCopyWithoutMinersHoldsTheRepeatedCorrection() throws Exception {
-        backUp();
+        rig.backUp();
         rig.credit(1, 50_000);
         pay();
         restore(false);
@@ -184,11 +178,11 @@ class RepeatedCreditsTest {
     @Test
     void commandOnUnmarkedCopyDoesNotMistakeLostPaymentForWithdrawal() throws Exception {
         rig.credit(2, 5_000);
-        backUp();
+        rig.backUp();
         rig.credit(1, 50_000);
         pay();
         rig.clock.advance(Duration.ofMinutes(1));
-        rig.restoreCopy(backup);
+        rig.restoreCopy(rig.backup);
 
         recordAllSends();
         rig.credit(1, 50_000);
@@ -271,7 +265,7 @@ class RepeatedCreditsTest {
     void repeatedCorrectionIsOffsetIncludingFeePaidByPayee() throws Exception {
         rig.policy = rig.policy.withFee(rig.policy.feeRate(), FeePayer.OUTPUTS, rig.policy.maxFee());
         rig.reboot();
-        backUp();
+        rig.backUp();
         rig.credit(1, 50_000);
         pay();
         restore(true);
@@ -285,7 +279,7 @@ class RepeatedCreditsTest {
 
     @Test
     void anAdditionalCorrectionIsPaidInFull() throws Exception {
-        backUp();
+        rig.backUp();
         rig.credit(1, 50_000);
         pay();
         restore(true);
@@ -300,7 +294,7 @@ class RepeatedCreditsTest {
 
     @Test
     void anOffsetCreditIsOwedAgainIfThePaymentIsCancelled() throws Exception {
-        backUp();
+        rig.backUp();
         rig.credit(1, 50_000);
         rig.dueRound();
         restore(true);
@@ -320,7 +314,7 @@ class RepeatedCreditsTest {
     @Test
     void aWithdrawalHoldsPayoutsOnlyUntilTheRestoreIsReconciled() throws Exception {
         rig.credit(1, 50_000);
-        backUp();
+        rig.backUp();
         Hash256 withdrawal = rig.sendExternally(9, 7_000);
         restore(true);
         rig.publish(PaymentNoteRecord.restored(now()));
@@ -329,7 +323,7 @@ class RepeatedCreditsTest {
 
         assertThat(rig.dueRound().reason()).contains("restored", withdrawal.toString(), "payout ignore");
         rig.runCommand(run -> run.ignoreSends(List.of(withdrawal), "mine"));
-        rig.journal.restoredSequence = backup;
+        rig.journal.restoredSequence = rig.backup;
         rig.sendExternally(8, 7_000);
         pay();
 
@@ -339,7 +333,7 @@ class RepeatedCreditsTest {
     /** Assignments are rejected until then, and a careful operator makes them with payouts on hold. */
     @Test
     void recordingSendsReconcilesRestoreDuringOperatorHold() throws Exception {
-        backUp();
+        rig.backUp();
         rig.credit(1, 50_000);
         pay();
         restore(true);
@@ -356,7 +350,7 @@ class RepeatedCreditsTest {
         rig.credit(1, 5_000);
         rig.sendExternally(9, 7_000);
         pay();
-        backUp();
+        rig.backUp();
         restore(true);
 
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
@@ -385,7 +379,7 @@ class RepeatedCreditsTest {
         Hash256 block = newHash();
         publishBlock(block, 1, BlockRecord.Status.FOUND);
         publishBlock(block, 1, BlockRecord.Status.ORPHANED);
-        backUp();
+        rig.backUp();
         publishBlock(block, 1, BlockRecord.Status.MATURE);
         pay();
         restore(true);
@@ -460,7 +454,7 @@ class RepeatedCreditsTest {
             throws Exception {
         useUpstream("daily");
         mine(1, 2);
-        backUp();
+        rig.backUp();
         mine(1, 2);
         Hash256 txid = receive(4 * SHARE, false);
         rig.dueRound();
@@ -485,7 +479,7 @@ class RepeatedCreditsTest {
         useUpstream("daily");
         mine(1, 4);
         Hash256 txid = receive(3 * SHARE, false);
-        backUp();
+        rig.backUp();
         rig.publish(assignment(txid));
         pay();
         restore(false);
@@ -531,7 +525,7 @@ class RepeatedCreditsTest {
             throws Exception {
         useUpstream(pays);
         mine(1, 20);
-        backUp();
+        rig.backUp();
         mine(2, lostShares);
         Hash256 txid = receive((20 + lostShares) * SHARE, pays.equals("blocks"));
         pay();
@@ -556,7 +550,7 @@ class RepeatedCreditsTest {
         mine(2, 1);
         rig.clock.advance(Duration.ofDays(1));
         upstreamJob();
-        backUp();
+        rig.backUp();
         rig.credit(3, 2 * SHARE); // This overpayment is unrelated to the receipt.
         receive(5 * SHARE, false);
         pay();
@@ -572,7 +566,7 @@ class RepeatedCreditsTest {
     void aReceiptThatIsNewerThanThePaymentIsPaidInFull() throws Exception {
         useUpstream("daily");
         mine(1, 2);
-        backUp();
+        rig.backUp();
         rig.credit(1, SHARE);
         pay();
         restore(true);
@@ -589,7 +583,7 @@ class RepeatedCreditsTest {
         useUpstream("daily");
         mine(1, 4);
         Hash256 txid = receive(SHARE, false);
-        backUp();
+        rig.backUp();
         rig.credit(1, SHARE);
         pay();
         restore(true);

@@ -61,20 +61,6 @@ class RestoredAccountsTest {
         }
     }
 
-    private long backup;
-
-    private void backUp() {
-        backup = rig.journal.durableSequence();
-        rig.clock.advance(Duration.ofMinutes(1));
-    }
-
-    /** Restores the backup, and journals the restore as a start of the pool does. */
-    private void restore() throws Exception {
-        rig.clock.advance(Duration.ofMinutes(1));
-        rig.restoreBackup(backup);
-        rig.bootWithNewestRules();
-        rig.publish(PaymentNoteRecord.restored(rig.clock.epochMillis()));
-    }
 
     private void book(Charge... charges) {
         assertThat(rig.runCommand(run -> run.bookSends(List.of(), List.of(charges)))
@@ -98,7 +84,7 @@ class RestoredAccountsTest {
     private void payAliceAtANewAddress() throws Exception {
         accounts.payTo("alice", to(1));
         rig.credit("alice", 50_000);
-        backUp();
+        rig.backUp();
         accounts.payTo("alice", to(2));
         rig.clock.advance(DELAY);
         accounts.pay();
@@ -108,7 +94,7 @@ class RestoredAccountsTest {
     @Test
     void aPaymentToAChangedAddressNeedsACharge() throws Exception {
         payAliceAtANewAddress();
-        restore();
+        rig.restore();
 
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
         assertThatThrownBy(this::book)
@@ -124,7 +110,7 @@ class RestoredAccountsTest {
     @Test
     void aChangeThatIsRepeatedFirstNeedsNoCharge() throws Exception {
         payAliceAtANewAddress();
-        restore();
+        rig.restore();
         accounts.payTo("alice", to(2));
         book();
         resumeAndPay();
@@ -137,7 +123,7 @@ class RestoredAccountsTest {
     void aCopyThatIsNotMarkedAsRestoredHoldsPayoutsToo(boolean walletKnowsOrigins) throws Exception {
         rig.wallet.reportsOrigins = walletKnowsOrigins;
         payAliceAtANewAddress();
-        rig.restoreCopy(backup);
+        rig.restoreCopy(rig.backup);
 
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
         book(new Charge(address(2), "alice"));
@@ -188,9 +174,9 @@ class RestoredAccountsTest {
         rig.credit("alice", 50_000);
         rig.credit(1, 3_000);
         rig.credit(3, 20_000);
-        backUp();
+        rig.backUp();
         accounts.pay();
-        restore();
+        rig.restore();
         book();
         resumeAndPay();
 
@@ -204,9 +190,9 @@ class RestoredAccountsTest {
         accounts.payTo("bob", to(1));
         rig.credit("alice", 50_000);
         rig.credit("bob", 30_000);
-        backUp();
+        rig.backUp();
         accounts.pay();
-        restore();
+        rig.restore();
     }
 
     @Test
@@ -255,10 +241,10 @@ class RestoredAccountsTest {
     void aMinerWhoJoinedAfterTheBackupIsChargedToThePool() throws Exception {
         accounts.payTo("alice", to(1));
         rig.credit("alice", 50_000);
-        backUp();
+        rig.backUp();
         rig.credit(2, 20_000);
         accounts.pay();
-        restore();
+        rig.restore();
         book(new Charge(Charge.OTHERS, Charge.POOL));
         rig.credit(2, 20_000);
         resumeAndPay();
@@ -270,10 +256,10 @@ class RestoredAccountsTest {
     void earningsSinceTheRestoreStayOwedAndRepeatedCreditsAreOffset() throws Exception {
         accounts.payTo("alice", to(1));
         rig.credit("alice", 50_000);
-        backUp();
+        rig.backUp();
         rig.credit("alice", 20_000);
         accounts.pay();
-        restore();
+        rig.restore();
         rig.publish(new CorrectionRecord()
                 .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 15_000, "pool:fee", "alice", "new")
                 .asAdditional());
@@ -329,10 +315,10 @@ class RestoredAccountsTest {
     @Test
     void aBlockThatIsImmatureInTheBackupMustMatureFirst() throws Exception {
         findBlock();
-        backUp();
+        rig.backUp();
         block(BlockRecord.Status.MATURE);
         accounts.pay();
-        restore();
+        rig.restore();
 
         assertThatThrownBy(this::book).hasMessageContaining("not mature");
         block(BlockRecord.Status.MATURE);
@@ -346,11 +332,11 @@ class RestoredAccountsTest {
     void aBlockThatIsAnOrphanInTheBackupIsNotPaidAgainWhenItReturns() throws Exception {
         findBlock();
         block(BlockRecord.Status.ORPHANED);
-        backUp();
+        rig.backUp();
         block(BlockRecord.Status.IN_CHAIN);
         block(BlockRecord.Status.MATURE);
         accounts.pay();
-        restore();
+        rig.restore();
         book(new Charge(Charge.LISTED, Charge.PAY_TO));
         block(BlockRecord.Status.IN_CHAIN);
         block(BlockRecord.Status.MATURE);
@@ -422,7 +408,7 @@ class RestoredAccountsTest {
     @ValueSource(booleans = {true, false})
     void aBackupThatPredatesTheAccount(boolean adoptsABalance) throws Exception {
         rig.credit(adoptsABalance ? "alice" : "pool:reserve", 50_000);
-        backUp();
+        rig.backUp();
         for (int attempt = 1; attempt <= 2; attempt++) {
             accounts.payTo("alice", to(1));
             if (!adoptsABalance) {
@@ -431,7 +417,7 @@ class RestoredAccountsTest {
             resumeAndPay();
             assertReceived(50_000);
             if (attempt == 1) {
-                restore();
+                rig.restore();
                 book();
             }
         }
@@ -442,10 +428,10 @@ class RestoredAccountsTest {
     void aBackupThatPredatesThePayoutAddressCannotBeSettledBeforeTheBooking() throws Exception {
         accounts.put(Account.named("alice"));
         rig.credit("alice", 50_000);
-        backUp();
+        rig.backUp();
         accounts.payTo("alice", to(1));
         resumeAndPay();
-        restore();
+        rig.restore();
 
         assertThatThrownBy(() -> accounts.apply(new SettlementAction("alice", 50_000)))
                 .hasMessageContaining("payout book");
@@ -459,10 +445,10 @@ class RestoredAccountsTest {
         accounts.put(Account.named("bob"));
         rig.credit("bob", 50_000);
         assertThat(settle(10_000)).isEqualTo(10_000);
-        backUp();
+        rig.backUp();
         assertThat(List.of(settle(30_000), settle(20_000), settle(30_000))).containsExactly(20_000L, 0L, 0L);
         assertThatThrownBy(() -> settle(50_001)).hasMessageContaining("at most 50000");
-        restore();
+        rig.restore();
         rig.round();
 
         assertThat(List.of(settle(10_000), settle(30_000), settle(30_000))).containsExactly(0L, 20_000L, 0L);
@@ -473,9 +459,9 @@ class RestoredAccountsTest {
     void aLostSettlementCanBeRepeatedUntilTransfersResume() throws Exception {
         accounts.put(Account.named("bob"));
         rig.credit("bob", 50_000);
-        backUp();
+        rig.backUp();
         settle(30_000);
-        restore();
+        rig.restore();
         accounts.payTo("bob", to(1));
         rig.round();
 
@@ -491,7 +477,7 @@ class RestoredAccountsTest {
         payAliceAtANewAddress();
         Hash256 txid = rig.wallet.transactions().get(0).txid();
         rig.wallet.payeesUnknown.add(txid);
-        restore();
+        rig.restore();
 
         assertThat(rig.round().reason()).contains("under its name");
         HandPayments byHand = new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock);
@@ -515,11 +501,11 @@ class RestoredAccountsTest {
         accounts.payTo("alice", to(1));
         rig.credit("alice", 50_000);
         rig.credit(2, 20_000);
-        backUp();
+        rig.backUp();
         if (hasStarted) {
-            restore();
+            rig.restore();
         } else {
-            rig.restoreBackup(backup);
+            rig.restoreBackup(rig.backup);
         }
         accounts.pay();
         rig.reboot();
@@ -536,8 +522,8 @@ class RestoredAccountsTest {
     void resumingAStoppedPoolIsNotUndoneByItsStart() throws Exception {
         accounts.payTo("alice", to(1));
         rig.credit("alice", 50_000);
-        backUp();
-        rig.restoreBackup(backup);
+        rig.backUp();
+        rig.restoreBackup(rig.backup);
         accounts.resume();
 
         assertThat(rig.<Boolean>query(accounting -> accounting.restoreStatus().needsNote()))
@@ -555,11 +541,11 @@ class RestoredAccountsTest {
         rig.credit("alice", 50_000);
         rig.publish(TransferRecord.of(rig.clock.epochMillis(), "alice", 1, Map.of(address(1), 50_000L)));
         rig.credit("alice", 5_000);
-        backUp();
+        rig.backUp();
         if (wasPaid) {
             accounts.pay();
         }
-        restore();
+        rig.restore();
         book();
         accounts.pay();
         assertReceived(wasPaid ? 50_000 : 0);

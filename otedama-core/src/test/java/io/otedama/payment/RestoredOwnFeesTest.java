@@ -14,7 +14,6 @@ import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.JobRecord;
-import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WorkerRecord;
@@ -42,7 +41,6 @@ class RestoredOwnFeesTest {
 
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
     private final NamedAccounts accounts = new NamedAccounts(rig);
-    private long backup;
     private int height = 1;
     private byte hashes;
 
@@ -72,12 +70,12 @@ class RestoredOwnFeesTest {
         publishBlock(block, BlockRecord.Status.FOUND);
         publishBlock(block, BlockRecord.Status.IN_CHAIN);
         confirm();
-        backUp();
+        rig.backUp();
         setFee(newFee);
         publishBlock(block, BlockRecord.Status.MATURE);
         pay();
 
-        restore();
+        rig.restore();
         setFee(newFee);
         publishBlock(block, BlockRecord.Status.MATURE);
         bookAndPay();
@@ -90,11 +88,11 @@ class RestoredOwnFeesTest {
     void uncreditedSharesKeepTheirFeeAndLaterOnesStayOwed(String scheme, int newFee) throws Exception {
         useScheme(scheme, "reserve=1000000");
         share(0);
-        backUp();
+        rig.backUp();
         setFee(newFee);
         pay();
 
-        restore();
+        rig.restore();
         setFee(newFee);
         rig.job(++height);
         share(0);
@@ -111,7 +109,7 @@ class RestoredOwnFeesTest {
         useScheme("prop", "");
         useUpstream();
         share(ShareRecord.upstreamFlags(1, false));
-        backUp();
+        rig.backUp();
         setFee(newFee);
         rig.clock.advance(Duration.ofDays(1));
         Hash256 txid = newHash();
@@ -119,7 +117,7 @@ class RestoredOwnFeesTest {
         confirm();
         pay();
 
-        restore();
+        rig.restore();
         rig.round();
         setFee(newFee);
         bookAndPay();
@@ -177,18 +175,6 @@ class RestoredOwnFeesTest {
     private void pay() {
         accounts.pay();
         height += 3;
-    }
-
-    private void backUp() {
-        backup = rig.journal.durableSequence();
-        rig.clock.advance(Duration.ofMinutes(1));
-    }
-
-    private void restore() throws Exception {
-        rig.clock.advance(Duration.ofMinutes(1));
-        rig.restoreBackup(backup);
-        rig.bootWithNewestRules();
-        rig.publish(PaymentNoteRecord.restored(now()));
     }
 
     private void bookAndPay() {

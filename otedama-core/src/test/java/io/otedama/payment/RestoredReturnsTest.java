@@ -10,9 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.account.Payout;
 import io.otedama.error.JournalException;
 import io.otedama.payment.PayoutStatus.State;
-import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.RecordType;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +31,6 @@ class RestoredReturnsTest {
 
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY.withThreshold(LARGE / 2));
     private final NamedAccounts accounts = new NamedAccounts(rig);
-    private long backup;
 
     @BeforeEach
     void start() throws Exception {
@@ -53,8 +50,7 @@ class RestoredReturnsTest {
         rig.credit("alice", LARGE);
         assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
         assertThat(accounts.payable("alice")).isZero();
-        backup = rig.journal.durableSequence();
-        rig.clock.advance(Duration.ofMinutes(1));
+        rig.backUp();
         rig.wallet.fund(4 * LARGE);
     }
 
@@ -63,13 +59,6 @@ class RestoredReturnsTest {
         rig.round();
         rig.clock.advance(DELAY);
         accounts.pay();
-    }
-
-    private void restore() throws Exception {
-        rig.clock.advance(Duration.ofMinutes(1));
-        rig.restoreBackup(backup);
-        rig.bootWithNewestRules();
-        rig.publish(PaymentNoteRecord.restored(rig.clock.epochMillis()));
     }
 
     private void book(Charge charge) {
@@ -94,7 +83,7 @@ class RestoredReturnsTest {
     void aPaymentToTheNewAddressTakesTheTransferAtTheOldOne(boolean isChangeRepeated) throws Exception {
         backUpAnUnpaidTransfer(to(1));
         changeAndPay(to(2));
-        restore();
+        rig.restore();
         if (isChangeRepeated) {
             accounts.payTo("alice", to(2));
         }
@@ -109,7 +98,7 @@ class RestoredReturnsTest {
     void aPaymentUnderNewPartsTakesWhatTheOtherAddressDidNotReceive() throws Exception {
         backUpAnUnpaidTransfer(split(1, 5_000, 2));
         changeAndPay(split(1, 2_000, 2));
-        restore();
+        rig.restore();
         accounts.payTo("alice", split(1, 2_000, 2));
         book(LISTED);
         resumeAndPay();
@@ -124,7 +113,7 @@ class RestoredReturnsTest {
         backUpAnUnpaidTransfer(split(1, 5_000, 2));
         rig.credit("alice", LARGE);
         accounts.pay();
-        restore();
+        rig.restore();
         book(LISTED);
         accounts.hold(address(1), false);
         resumeAndPay();
@@ -137,7 +126,7 @@ class RestoredReturnsTest {
     void aBookingThatIsInterruptedAtAnyRecordCanBeRepeated(RecordType failing) throws Exception {
         backUpAnUnpaidTransfer(to(1));
         changeAndPay(to(2));
-        restore();
+        rig.restore();
         accounts.payTo("alice", to(2));
         rig.payThrough(record -> record.type() == failing
                 ? CompletableFuture.failedFuture(new JournalException("the disk is full"))
