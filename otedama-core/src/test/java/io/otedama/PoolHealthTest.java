@@ -99,7 +99,7 @@ class PoolHealthTest {
     }
 
     @Test
-    void clockIsUpWhileInSyncWithNode() {
+    void clockIsDegradedByALastingSkewButNotByLateTemplates() {
         BlockTemplate template = node.template(1, node.network().genesis());
         VirtualClock clock = new VirtualClock(template.curTime());
         WorkWatch watch = new WorkWatch(new JobTable(), clock);
@@ -107,8 +107,12 @@ class PoolHealthTest {
         assertThat(watch.clock().status()).isEqualTo(Status.UP);
         clock.advance(Duration.ofSeconds(WorkWatch.MAX_SKEW_SECONDS + 1));
         watch.onTemplate(template);
+        watch.onTemplate(template);
+        clock.advance(Duration.ofSeconds(WorkWatch.MAX_SKEW_SECONDS + 1));
+        assertThat(watch.clock().status()).as("after late templates").isEqualTo(Status.UP);
+        watch.onTemplate(template);
         assertThat(watch.clock().status()).isEqualTo(Status.DEGRADED);
-        assertThat(watch.clock().facts()).containsEntry("skewSeconds", "" + (WorkWatch.MAX_SKEW_SECONDS + 1));
+        assertThat(watch.clock().facts()).containsEntry("skewSeconds", "" + 2 * (WorkWatch.MAX_SKEW_SECONDS + 1));
         assertThat(watch.templateAgeSeconds()).isZero();
     }
 

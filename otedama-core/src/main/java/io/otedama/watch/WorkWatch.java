@@ -38,6 +38,9 @@ public final class WorkWatch {
     private volatile @Nullable TemplateArrival lastArrival;
     private volatile @Nullable Long skewSeconds;
 
+    /** Since when every template has shown the pool's clock too far ahead; null if the latest has not. */
+    private volatile @Nullable Long aheadSinceNs;
+
     public WorkWatch(JobTable jobs, PoolClock clock) {
         this.jobs = jobs;
         this.clock = clock;
@@ -60,7 +63,21 @@ public final class WorkWatch {
         lastArrival = new TemplateArrival(now, template.previousBlock(), since);
         // Otherwise the chain's minimum time set curTime, not the node's clock.
         if (template.curTime() > template.minTime()) {
-            skewSeconds = clock.epochMillis() / 1000 - template.curTime();
+            onSkew(clock.epochMillis() / 1000 - template.curTime(), now);
+        }
+    }
+
+    /** A template that arrives late looks as if the pool's clock had jumped ahead, so a later one must confirm a jump. */
+    private void onSkew(long seconds, long nowNs) {
+        if (seconds <= MAX_SKEW_SECONDS) {
+            aheadSinceNs = null;
+        } else if (aheadSinceNs == null) {
+            aheadSinceNs = nowNs;
+        }
+        if (skewSeconds == null
+                || aheadSinceNs == null
+                || TimeUnit.NANOSECONDS.toSeconds(nowNs - aheadSinceNs) >= MAX_SKEW_SECONDS) {
+            skewSeconds = seconds;
         }
     }
 
