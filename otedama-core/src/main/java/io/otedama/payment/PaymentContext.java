@@ -36,6 +36,9 @@ final class PaymentContext {
         FINAL
     }
 
+    /** A hash that no block has. It is not zero, which daemons use for the parent of the genesis block. */
+    private static final Hash256 NO_BLOCK = Hash256.ofDisplay("f".repeat(2 * Hash256.BYTES));
+
     private final Wallet wallet;
     private final @Nullable ChainView chain;
     private final PaymentLedger ledger;
@@ -111,6 +114,11 @@ final class PaymentContext {
         return nodes == null
                 ? wallet.isOrphaned(block, height)
                 : nodes.find(block, height).state() == State.STALE;
+    }
+
+    /** Returns whether the wallet's chain has reached this height. */
+    boolean hasBlockAt(int height) {
+        return wallet.isOrphaned(NO_BLOCK, height);
     }
 
     static String explainOtherBranch(@Nullable Hash256 block) {

@@ -164,14 +164,23 @@ final class UnbookedTransactions {
         }
     }
 
-    /** Returns an upper bound on the height of every block found so far, including one that is not journaled yet. */
+    /**
+     * Returns an upper bound on the height of every block found so far, including one that is not journaled yet. It must
+     * not cover a block that has yet to be mined, whose reward would be offset as if it had been paid.
+     */
     private int newestHeight() {
         KnownBlock newestBlock = ledger.newestBlock();
         ChainView chain = context.chain();
         int confirmations = chain == null || newestBlock.hash() == null
                 ? 0
                 : chain.find(newestBlock.hash()).confirmations();
-        return Math.max(ledger.highestFoundHeight(), newestBlock.height() + Math.max(1, confirmations));
+        int height = newestBlock.height();
+        if (confirmations > 0) {
+            height += confirmations - 1;
+        } else if (context.hasBlockAt(height + 1)) { // The journal's last job may have found it.
+            height++;
+        }
+        return Math.max(ledger.highestFoundHeight(), height);
     }
 
     /** Returns when a transaction from the last {@link #find} was first seen. */

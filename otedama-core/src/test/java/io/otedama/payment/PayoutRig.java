@@ -1,6 +1,5 @@
 package io.otedama.payment;
 
-import io.otedama.spi.PaymentNoteRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.accounting.Accounting;
@@ -27,6 +26,7 @@ import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan.FeePayer;
@@ -80,6 +80,9 @@ final class PayoutRig implements AutoCloseable {
     /** The last record of the latest backup. */
     long backup;
 
+    /** False leaves only the wallet to ask after the next restart, as in a command on a stopped pool. */
+    boolean hasNodes = true;
+
     PayoutRig(PaymentPolicy policy) {
         this(policy, PaymentLedger.TIMEOUT_MS);
     }
@@ -116,7 +119,7 @@ final class PayoutRig implements AutoCloseable {
         run = new PayoutRun(
                 new PaymentContext(
                         wallet,
-                        new CurrentChain(),
+                        hasNodes ? new CurrentChain() : null,
                         new PaymentLedger(
                                 pipeline,
                                 () -> Optional.of(snapshot).filter(state -> state.length > 0),

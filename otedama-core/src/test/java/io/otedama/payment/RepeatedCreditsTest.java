@@ -393,6 +393,44 @@ class RepeatedCreditsTest {
         assertThat(rig.received(1)).isEqualTo(2 * SHARE);
     }
 
+    /** The wallet's clock is ahead, so nothing dates the unconfirmed payment. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theBlockThatFollowsABookingIsOwedInFull(boolean hasNodes) throws Exception {
+        rig.hasNodes = hasNodes;
+        rig.login(1);
+        confirm();
+        rig.job(height);
+        rig.backUp();
+        rig.credit(1, SHARE);
+        rig.wallet.now = () -> now() + Duration.ofDays(1).toMillis();
+        rig.dueRound();
+        restore(true);
+        recordAllSends();
+
+        publishBlock(newHash(), height, BlockRecord.Status.MATURE);
+
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(SHARE);
+    }
+
+    /** The backup has the block's file but not its record, which only the next start writes. */
+    @Test
+    void aBlockThatIsJournaledAfterAnOfflineBookingIsPaidOnce() throws Exception {
+        rig.hasNodes = false;
+        rig.login(1);
+        rig.backUp();
+        Hash256 block = newHash();
+        rig.wallet.blocks.put(1, block);
+        publishBlock(block, 1, BlockRecord.Status.MATURE);
+        rig.dueRound();
+        restore(true);
+        recordAllSends();
+
+        publishBlock(block, 1, BlockRecord.Status.MATURE);
+
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
+    }
+
     private void publishBlock(Hash256 hash, int at, BlockRecord.Status status) throws Exception {
         rig.publish(new BlockRecord().encode(PayoutRig.bytes(), now(), status, at, hash, 1, 1, 0, SHARE, 0));
     }

@@ -115,6 +115,9 @@ public final class FakeWallet implements Wallet {
     /** Whether it reports the block heights of its transactions. */
     public boolean reportsHeights;
 
+    /** The blocks that {@link #isOrphaned(Hash256, int)} knows, by height. */
+    public final Map<Integer, Hash256> blocks = new HashMap<>();
+
     /** Runs for each transaction that is read while scanning back to a known one, to simulate a long history. */
     public Runnable onRead = () -> {};
 
@@ -564,6 +567,11 @@ public final class FakeWallet implements Wallet {
     @Override
     public synchronized Optional<String> lag(@Nullable Hash256 newest, int at) {
         return Optional.ofNullable(lag);
+    }
+
+    @Override
+    public synchronized boolean isOrphaned(Hash256 hash, int at) {
+        return !blocks.getOrDefault(at, hash).equals(hash);
     }
 
     private void addToMempool(FakeTransaction t) {
