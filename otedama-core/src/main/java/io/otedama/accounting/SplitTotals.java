@@ -81,6 +81,18 @@ public record SplitTotals(long splitId, Map<String, Long> amounts, Map<String, L
         return retained;
     }
 
+    /** Returns each address's part of the split in basis points, which the baseline preserves. */
+    public Map<String, Integer> parts() {
+        List<String> addresses = List.copyOf(amounts.keySet());
+        long[] basisPoints = Apportionment.divide(
+                Payout.WHOLE, addresses.stream().mapToLong(this::beforeReturns).toArray());
+        Map<String, Integer> parts = new TreeMap<>();
+        for (int i = 0; i < basisPoints.length; i++) {
+            parts.put(addresses.get(i), (int) basisPoints[i]);
+        }
+        return parts;
+    }
+
     private long receivedAlongside(String address, String returning) {
         return BigInteger.valueOf(returned.getOrDefault(returning, 0L))
                 .multiply(BigInteger.valueOf(beforeReturns(address)))

@@ -4,6 +4,8 @@ import io.otedama.account.Payout;
 import io.otedama.accounting.SplitTotals;
 import io.otedama.internal.Apportionment;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ record Split(List<Payout.Part> parts) {
     Map<String, Long> divide(long amount, SplitTotals earlier) {
         long id = SplitTotals.idOf(parts);
         long returned = Math.min(amount, earlier.returnedFromOtherThan(id));
-        long[] ofReturned = returned > 0 ? evenOut(returned, inherit(earlier.retained())) : new long[parts.size()];
+        long[] ofReturned = returned > 0 ? evenOut(returned, inherit(earlier)) : new long[parts.size()];
         long[] ofRest = evenOut(amount - returned, inOrderOfParts(earlier.under(id)));
         Map<String, Long> amounts = new LinkedHashMap<>();
         for (int i = 0; i < parts.size(); i++) {
@@ -46,19 +48,40 @@ record Split(List<Payout.Part> parts) {
                         .toArray());
     }
 
-    /** Maps the amounts of an earlier split to this one. New addresses take over those of the addresses that they replace. */
-    private long[] inherit(Map<String, Long> earlier) {
-        long[] given = inOrderOfParts(earlier);
-        long ofRemoved = earlier.values().stream().mapToLong(Long::longValue).sum()
-                - Arrays.stream(given).sum();
-        long[] newParts = parts.stream()
-                .mapToLong(part -> earlier.containsKey(part.address()) ? 0 : part.basisPoints())
-                .toArray();
-        if (ofRemoved > 0 && Arrays.stream(newParts).sum() > 0) {
-            long[] inherited = Apportionment.divide(ofRemoved, newParts);
-            Arrays.setAll(given, i -> given[i] + inherited[i]);
-        }
+    /** Maps what the addresses of an earlier split have retained to this one. Successors take over from removed addresses. */
+    private long[] inherit(SplitTotals earlier) {
+        Map<String, Long> retained = earlier.retained();
+        long[] given = inOrderOfParts(retained);
+        Map<String, Integer> removed = new HashMap<>(earlier.parts());
+        parts.forEach(part -> removed.remove(part.address()));
+        List<Payout.Part> added = parts.stream()
+                .filter(part -> !retained.containsKey(part.address()))
+                .toList();
+        removed.forEach((address, basisPoints) -> {
+            List<Payout.Part> successors = successors(basisPoints, added, removed.values());
+            long amount = retained.getOrDefault(address, 0L);
+            if (amount > 0 && !successors.isEmpty()) {
+                long[] inherited = Apportionment.divide(
+                        amount,
+                        parts.stream()
+                                .mapToLong(part -> successors.contains(part) ? part.basisPoints() : 0)
+                                .toArray());
+                Arrays.setAll(given, i -> given[i] + inherited[i]);
+            }
+        });
         return given;
+    }
+
+    /** Returns the added addresses that have a removed one's part, or else those that have no removed address's part. */
+    private static List<Payout.Part> successors(
+            int basisPoints, List<Payout.Part> added, Collection<Integer> removedParts) {
+        List<Payout.Part> withSamePart =
+                added.stream().filter(part -> part.basisPoints() == basisPoints).toList();
+        return withSamePart.isEmpty()
+                ? added.stream()
+                        .filter(part -> !removedParts.contains(part.basisPoints()))
+                        .toList()
+                : withSamePart;
     }
 
     private long[] inOrderOfParts(Map<String, Long> byAddress) {

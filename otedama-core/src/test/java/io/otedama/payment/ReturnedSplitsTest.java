@@ -88,6 +88,19 @@ class ReturnedSplitsTest {
         assertThat(received()).containsExactly(171_000L, 9_000L, 0L, 10_000L);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {CUSTOMER, HOST})
+    void addressesThatAreReplacedTogetherAreMatchedByTheirParts(int unpaid) throws Exception {
+        accounts.hold(address(unpaid), true);
+        earnAndPay(90_000);
+        changeTo(split(NEW_CUSTOMER, 9_000, NEW_HOST));
+
+        earnAndPay(100_000);
+
+        assertThat(rig.received(CUSTOMER) + rig.received(NEW_CUSTOMER)).isEqualTo(171_000);
+        assertThat(rig.received(HOST) + rig.received(NEW_HOST)).isEqualTo(19_000);
+    }
+
     @Test
     void newPartsApplyToLaterEarningsButNotToMoneyThatWasPaid() throws Exception {
         accounts.hold(address(HOST), true);

@@ -10,25 +10,44 @@ import io.otedama.chain.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Timeout;
 
-/** A host and an agent get their parts of a split, whatever is put on hold and however often the customer moves. */
+/** A host and an agent get their parts of a split, whatever is put on hold and however often anybody moves. */
 @Timeout(120)
 class SplitProportionsTest {
-    private static final int HOST = 1;
-    private static final int AGENT = 2;
-    private static final int FIRST_CUSTOMER = 3;
     private static final int STEPS = 40;
 
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY.withDust(546));
     private final NamedAccounts accounts = new NamedAccounts(rig);
     private final List<String> history = new ArrayList<>();
-    private int customer = FIRST_CUSTOMER;
+    private final List<Party> parties = List.of(new Party(7_000), new Party(2_000), new Party(1_000));
+    private int lastAddress;
     private long earned;
+
+    private final class Party {
+        private final int basisPoints;
+        private final List<Integer> addresses = new ArrayList<>();
+
+        Party(int basisPoints) {
+            this.basisPoints = basisPoints;
+        }
+
+        void move() {
+            history.add("move " + basisPoints);
+            addresses.add(++lastAddress);
+        }
+
+        String currentAddress() {
+            return address(addresses.get(addresses.size() - 1));
+        }
+
+        long received() {
+            return addresses.stream().mapToLong(rig::received).sum();
+        }
+    }
 
     @AfterEach
     void close() {
@@ -42,33 +61,34 @@ class SplitProportionsTest {
         Random random = new Random(SeededRandom.seedFor(getClass()) + repetition.getCurrentRepetition());
         rig.bootWithNewestRules();
         rig.wallet.fund(10_000_000); // for transaction fees
+        parties.forEach(Party::move);
         setAddresses();
         for (int i = 0; i < STEPS; i++) {
             step(random);
         }
 
-        List.of("alice", address(HOST), address(AGENT), address(customer)).forEach(name -> accounts.hold(name, false));
+        accounts.hold("alice", false);
+        parties.forEach(party -> accounts.hold(party.currentAddress(), false));
         rig.clock.advance(DELAY);
         earn(1_000_000);
         accounts.pay();
 
-        long toCustomer = IntStream.rangeClosed(FIRST_CUSTOMER, customer)
-                .mapToLong(rig::received)
-                .sum();
-        assertThat(toCustomer + rig.received(HOST) + rig.received(AGENT)).isEqualTo(earned);
-        // Each step may round by one base unit.
-        assertThat(rig.received(HOST)).as("%s", history).isCloseTo(earned / 5, within((long) STEPS));
-        assertThat(rig.received(AGENT)).as("%s", history).isCloseTo(earned / 10, within((long) STEPS));
+        assertThat(parties.stream().mapToLong(Party::received).sum()).isEqualTo(earned);
+        for (Party party : parties) {
+            // Each step may round by one base unit.
+            assertThat(party.received())
+                    .as("%s", history)
+                    .isCloseTo(earned * party.basisPoints / Payout.WHOLE, within((long) STEPS));
+        }
     }
 
     private void step(Random random) throws Exception {
+        Party party = parties.get(random.nextInt(parties.size()));
         switch (random.nextInt(6)) {
             case 0 -> earn(10_000 + random.nextInt(1_000_000));
-            case 1 -> toggleHold(List.of("alice", address(HOST), address(AGENT)).get(random.nextInt(3)));
-            case 2 -> toggleHold(address(customer));
+            case 1, 2 -> toggleHold(random.nextInt(6) == 0 ? "alice" : party.currentAddress());
             case 3 -> {
-                history.add("move");
-                customer++;
+                party.move();
                 setAddresses();
             }
             case 4 -> {
@@ -95,8 +115,9 @@ class SplitProportionsTest {
     }
 
     private void setAddresses() {
-        accounts.payTo(
-                "alice",
-                Payout.to(address(customer), 7_000).and(address(HOST), 2_000).and(address(AGENT), 1_000));
+        List<Payout.Part> parts = parties.stream()
+                .map(party -> new Payout.Part(party.currentAddress(), party.basisPoints))
+                .toList();
+        accounts.payTo("alice", new Payout(parts, null));
     }
 }
