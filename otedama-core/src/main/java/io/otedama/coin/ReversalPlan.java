@@ -1,6 +1,8 @@
 package io.otedama.coin;
 
 import io.otedama.chain.Hash256;
+import io.otedama.payment.WaitingTransfer;
+import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import io.otedama.spi.ReversalRecord.Credit;
@@ -12,8 +14,12 @@ import java.util.List;
  *
  * @param credits the credits that the block made payable
  * @param coinbase the payments that its coinbase made
+ * @param returns the unpaid transfers that hold some of those credits
  */
-public record ReversalPlan(Hash256 block, List<Credit> credits, List<CoinbasePayment> coinbase) {
+public record ReversalPlan(
+        Hash256 block, List<Credit> credits, List<CoinbasePayment> coinbase, List<WaitingTransfer> returns) {
+    private static final String RETURN_REASON = "unpaid transfer returned: a lost block is being reversed";
+
     public boolean isEmpty() {
         return credits.isEmpty() && coinbase.isEmpty();
     }
@@ -21,6 +27,13 @@ public record ReversalPlan(Hash256 block, List<Credit> credits, List<CoinbasePay
     /** Returns whether the plan needs records that only a ledger which tracks restores supports. */
     public boolean needsNewerFormat() {
         return credits.size() > ReversalRecord.MAX_CREDITS || !coinbase.isEmpty();
+    }
+
+    /** Returns the records to write before {@link #records}, so that named accounts have the money to be taken back. */
+    public List<CorrectionRecord> returnRecords(long epochMillis) {
+        return returns.stream()
+                .map(transfer -> transfer.returnRecord(epochMillis, RETURN_REASON))
+                .toList();
     }
 
     /** Returns the records to write, in order. The block counts as reversed only once the last one is applied. */

@@ -8,6 +8,7 @@ import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.WaitingTransfer;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
@@ -17,17 +18,19 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import io.otedama.spi.ReversalRecord.Credit;
 import io.otedama.spi.StoredEntry;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Computes, by replaying the journal, how much of each credit for a lost block is still unpaid. Payments settle the
  * oldest credits first, so a miner who was paid for the block keeps everything earned since. What a named account has
- * transferred or settled counts as paid. Not thread-safe.
+ * settled counts as paid, and so do its transfers once a payment includes them. Not thread-safe.
  */
 public final class UnpaidCredits implements OfflineReplay.Observer {
     private final Hash256 block;
@@ -64,12 +67,29 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
                         + " taken over the payments of its coinbase");
             }
             credits.requireNoPendingPayment(accounting);
-            List<Credit> unreversed = credits.credited.entrySet().stream()
-                    .filter(credit -> !accounting.isReversed(block, credit.getKey()))
-                    .map(credit -> credits.unpaid(accounting, credit.getKey(), credit.getValue()))
-                    .toList();
-            return new ReversalPlan(block, unreversed, accounting.isReversed(block) ? List.of() : credits.coinbase);
+            return credits.plan(accounting);
         }
+    }
+
+    private ReversalPlan plan(Accounting accounting) {
+        Map<String, List<WaitingTransfer>> waitingBySource = WaitingTransfer.all(accounting).stream()
+                .collect(Collectors.groupingBy(transfer -> transfer.source().name()));
+        List<Credit> unreversed = new ArrayList<>();
+        List<WaitingTransfer> returns = new ArrayList<>();
+        credited.forEach((account, amount) -> {
+            if (!accounting.isReversed(block, account)) {
+                List<WaitingTransfer> waiting =
+                        waitingBySource.getOrDefault(accounting.accounts().name(account), List.of());
+                long returnable =
+                        waiting.stream().mapToLong(WaitingTransfer::amount).sum();
+                Credit credit = unpaid(accounting, account, amount, returnable);
+                unreversed.add(credit);
+                if (credit.unpaid() > unpaid(accounting, account, amount, 0).unpaid()) {
+                    returns.addAll(waiting);
+                }
+            }
+        });
+        return new ReversalPlan(block, unreversed, accounting.isReversed(block) ? List.of() : coinbase, returns);
     }
 
     /**
@@ -162,7 +182,8 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
         });
     }
 
-    private Credit unpaid(Accounting accounting, int account, long credit) {
+    /** @param returned what comes back from the account's unpaid transfers before the reversal */
+    private Credit unpaid(Accounting accounting, int account, long credit, long returned) {
         int owner = accounting.ledger().owner(account);
         if (owner < AccountTable.FIRST_MINER) {
             return new Credit(account, credit, credit);
@@ -174,7 +195,7 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
         long transferredIn = accounting.transfers().unpaid().at(owner).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
-        long own = Math.min(outstanding, payable) - transferredIn;
+        long own = Math.min(outstanding, payable) + returned - transferredIn;
         return new Credit(account, credit, Math.max(0, Math.min(credit, own)));
     }
 }

@@ -26,6 +26,7 @@ public record ReversalAction(Reversal reversal) implements OperatorAction<Revers
         if (plan.needsNewerFormat()) {
             JournalFormat.require(ledger.gate().ask(Accounting::tracksRestores), "reversals of such a block");
         }
+        ledger.writeAll(plan.returnRecords(ledger.clock().epochMillis()));
         long last = 0;
         for (ReversalRecord record : plan.records(ledger.clock().epochMillis(), reversal.reason())) {
             last = ledger.write(record);

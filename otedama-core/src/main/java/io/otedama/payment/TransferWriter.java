@@ -7,7 +7,6 @@ import io.otedama.accounting.SplitTotals;
 import io.otedama.chain.CoinUnit;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
-import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PaymentLedger.WriteResult;
 import io.otedama.payment.PayoutPlan.Batch;
@@ -16,7 +15,6 @@ import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WalletSend;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -119,12 +117,7 @@ final class TransferWriter {
     }
 
     private CorrectionRecord returnOf(WaitingTransfer transfer) {
-        String from = transfer.address();
-        String to = transfer.source().name();
-        ByteBuffer bytes = LittleEndian.bytes(64 + from.length() + to.length() + RETURN_REASON.length());
-        return new CorrectionRecord()
-                .encode(bytes, ledger.clock().epochMillis(), transfer.amount(), from, to, RETURN_REASON)
-                .asReturn();
+        return transfer.returnRecord(ledger.clock().epochMillis(), RETURN_REASON);
     }
 
     /**

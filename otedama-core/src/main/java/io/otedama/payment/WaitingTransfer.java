@@ -3,8 +3,11 @@ package io.otedama.payment;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.annotation.Internal;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.spi.CorrectionRecord;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +24,7 @@ import java.util.Objects;
 @Internal
 public record WaitingTransfer(RegisteredAccount source, String address, long amount) {
     /** Reads the ledger, on its thread. */
-    static List<WaitingTransfer> all(Accounting accounting) {
+    public static List<WaitingTransfer> all(Accounting accounting) {
         return at(accounting, accounting.transfers().unpaid().addresses());
     }
 
@@ -42,6 +45,15 @@ public record WaitingTransfer(RegisteredAccount source, String address, long amo
             }
         }
         return found;
+    }
+
+    /** Creates the record that returns this money to its source. The ledger rejects it once a payment has the money. */
+    public CorrectionRecord returnRecord(long epochMillis, String reason) {
+        ByteBuffer bytes =
+                LittleEndian.bytes(64 + address.length() + source.name().length() + reason.length());
+        return new CorrectionRecord()
+                .encode(bytes, epochMillis, amount, address, source.name(), reason)
+                .asReturn();
     }
 
     /** Returns whether the source is on hold, is in its address delay, or no longer lists the address. */

@@ -26,13 +26,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A block is lost after the named account that found it has transferred its credit. */
 @Timeout(60)
 class ReversedTransfersTest {
     private static final Hash256 BLOCK = Sha256d.of(new byte[] {42});
 
-    private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
+    private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY.withDust(546));
     private final NamedAccounts accounts = new NamedAccounts(rig);
 
     @BeforeEach
@@ -80,8 +82,9 @@ class ReversedTransfersTest {
         assertThat(reverse().reversed()).isEqualTo(SUBSIDY);
     }
 
-    @Test
-    void aTransferThatWasReturnedAfterItsPaymentFailedIsTakenBack() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTransferWhosePaymentWasCancelledIsTakenBack(boolean isReturnedFirst) throws Exception {
         accounts.pay();
         Hash256 txid = rig.wallet.transactions().get(0).txid();
         rig.wallet.reorgOut(txid, true);
@@ -92,7 +95,9 @@ class ReversedTransfersTest {
         assertThatThrownBy(this::reverse).hasMessageContaining("payout cancel 1");
 
         rig.runCommand(run -> run.cancel(1));
-        accounts.apply(new CorrectionAction(new Correction(address(1), "alice", null, "lost")));
+        if (isReturnedFirst) {
+            accounts.apply(new CorrectionAction(new Correction(address(1), "alice", null, "lost")));
+        }
 
         assertThat(reverse().reversed()).isEqualTo(SUBSIDY);
         assertThat(accounts.payable("alice")).isZero();
@@ -106,7 +111,6 @@ class ReversedTransfersTest {
         accounts.hold(address(1), true);
         accounts.pay();
         block(Status.LOST);
-        accounts.apply(new CorrectionAction(new Correction(address(1), "alice", null, "lost")));
         assertThat(reverse().alreadyPaid()).isEqualTo(SUBSIDY / 10);
         accounts.hold(address(1), false);
 
@@ -115,6 +119,38 @@ class ReversedTransfersTest {
 
         assertThat(rig.received(1)).isEqualTo(900_000);
         assertThat(rig.received(2)).isEqualTo(SUBSIDY / 10 + 100_000);
+    }
+
+    @Test
+    void otherMoneyAtTheSameAddressStaysOwed() throws Exception {
+        accounts.hold(address(1), true);
+        accounts.payTo("bob", to(1));
+        rig.credit("alice", 20_000);
+        rig.credit("bob", 30_000);
+        rig.credit(1, 40_000);
+        accounts.pay();
+        block(Status.LOST);
+
+        assertThat(reverse().reversed()).isEqualTo(SUBSIDY);
+        accounts.hold(address(1), false);
+        accounts.pay();
+        assertThat(rig.received(1)).isEqualTo(90_000);
+
+        block(Status.MATURE);
+        accounts.pay();
+        assertThat(rig.received(1)).isEqualTo(90_000 + SUBSIDY);
+    }
+
+    @Test
+    void aTransferOfLaterEarningsStaysAtItsAddress() throws Exception {
+        accounts.pay();
+        accounts.hold(address(1), true);
+        rig.credit("alice", 20_000);
+        accounts.pay();
+        block(Status.LOST);
+
+        assertThat(reverse().alreadyPaid()).isEqualTo(SUBSIDY);
+        assertThat(accounts.payable(address(1))).isEqualTo(20_000);
     }
 
     private Reversal.Report reverse() {
