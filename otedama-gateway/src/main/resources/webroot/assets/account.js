@@ -35,7 +35,9 @@ function pendingChange(account, coin, coins, refresh) {
   const change = forCoin(account.addressChanges, coin);
   return change && addressChangeAlert(change, coin, h("p", { class: "toolbar" }, actionButton("Undo the change", "undo-change", () => ({
     title: "Undo the " + sanitize(coin.ticker) + " address change",
-    text: "Restores the previous addresses, which ends the delay.",
+    text: change.reversible
+      ? "Restores the previous addresses, which ends the delay."
+      : "Restores the addresses from the backup, which may be outdated. The delay starts again.",
     ...withAccountPreview(coins, () => ({ name, version, payouts: { [coin.ticker.toUpperCase()]: { payTo: change.previous } } }), refresh),
   }))));
 }

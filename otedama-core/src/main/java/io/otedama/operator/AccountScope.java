@@ -31,6 +31,15 @@ public record AccountScope(List<Coin> coins, Duration addressDelay, Consumer<Poo
         String ticker() {
             return chain.rules().ticker();
         }
+
+        boolean isSuspendedAfterRestore() {
+            return gate.ask(accounting -> accounting.transfers().isSuspended(accounting.restoreStatus()));
+        }
+    }
+
+    /** Returns whether any coin's transfers wait for the operator to repeat the changes that a backup lacks. */
+    boolean isSuspendedAfterRestore() {
+        return coins.stream().anyMatch(Coin::isSuspendedAfterRestore);
     }
 
     Optional<Coin> coin(String ticker) {

@@ -17,15 +17,20 @@ final class AddressDelays {
     /**
      * Returns the address changes that are pending once {@code next} replaces {@code stored}. Every change restarts the
      * delay, except a return to the addresses that were last in effect.
+     *
+     * @param isRestored whether {@code stored} may be older than what was last in effect. A delay that is still running
+     *     shows that it is not, because no later change can have taken effect yet
      */
-    static Map<String, AddressChange> after(RegisteredAccount stored, Account next, long nowMillis, Duration delay) {
+    static Map<String, AddressChange> after(
+            RegisteredAccount stored, Account next, long nowMillis, Duration delay, boolean isRestored) {
         Map<String, AddressChange> pending = new HashMap<>(stored.pendingChanges(nowMillis));
         for (String ticker : changedCoins(stored.settings(), next)) {
             AddressChange running = pending.remove(ticker);
             List<Payout.Part> effective =
                     running == null ? stored.settings().payout(ticker).payTo() : running.previous();
-            if (!next.payout(ticker).payTo().equals(effective)) {
-                pending.put(ticker, new AddressChange(effective, nowMillis + delay.toMillis()));
+            boolean isReversible = running == null ? !isRestored : running.reversible();
+            if (!isReversible || !next.payout(ticker).payTo().equals(effective)) {
+                pending.put(ticker, new AddressChange(effective, nowMillis + delay.toMillis(), isReversible));
             }
         }
         return pending;

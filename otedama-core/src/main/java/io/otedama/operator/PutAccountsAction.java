@@ -136,6 +136,7 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt)
         private final Customers customers;
         private final Set<String> knownNames;
         private final long nowMillis;
+        private final boolean isRestored;
 
         Plan(AccountScope scope, Customers customers, Set<String> knownNames, long nowMillis) {
             this.scope = scope;
@@ -143,6 +144,7 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt)
             this.customers = customers;
             this.knownNames = knownNames;
             this.nowMillis = nowMillis;
+            this.isRestored = scope.isSuspendedAfterRestore();
         }
 
         Result of(Account requested, boolean adopt) {
@@ -167,8 +169,9 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt)
                         "Choose another name. If this customer owns those earnings, adopt the name instead");
             }
             boolean hasHistory = existing != null || adopts;
-            Map<String, AddressChange> changes =
-                    hasHistory ? AddressDelays.after(stored, next, nowMillis, scope.addressDelay()) : Map.of();
+            Map<String, AddressChange> changes = hasHistory
+                    ? AddressDelays.after(stored, next, nowMillis, scope.addressDelay(), isRestored)
+                    : Map.of();
             return new Result(
                     new RegisteredAccount(
                             next.withVersion(stored.version() + 1), stored.isAddress(), changes, stored.watcherHash()),

@@ -9,14 +9,14 @@ import io.otedama.spi.PaymentNoteRecord;
 public record ResumeTransfersAction() implements OperatorAction<Boolean> {
     @Override
     public Boolean preview(CoinLedger ledger) {
-        return ledger.accountScope().coins().stream().anyMatch(ResumeTransfersAction::isSuspended);
+        return ledger.accountScope().isSuspendedAfterRestore();
     }
 
     @Override
     public Boolean apply(CoinLedger ledger) {
         boolean wasSuspended = false;
         for (AccountScope.Coin coin : ledger.accountScope().coins()) {
-            if (isSuspended(coin)) {
+            if (coin.isSuspendedAfterRestore()) {
                 if (coin.gate().ask(accounting -> accounting.restoreStatus().needsNote())) {
                     // Otherwise the next start would note the restore, and suspend transfers again.
                     coin.gate().write(PaymentNoteRecord.restored(ledger.clock().epochMillis()));
@@ -27,9 +27,5 @@ public record ResumeTransfersAction() implements OperatorAction<Boolean> {
             }
         }
         return wasSuspended;
-    }
-
-    private static boolean isSuspended(AccountScope.Coin coin) {
-        return coin.gate().ask(accounting -> accounting.transfers().isSuspended(accounting.restoreStatus()));
     }
 }

@@ -31,7 +31,8 @@ import java.util.TreeMap;
  * text    schedule
  * text    hash of the watcher secret
  * 4       number of payouts; for each: ticker (text), threshold (8 bytes, or -1 for the pool's), list of addresses
- * 4       number of address changes; for each: ticker (text), end of the delay (8 bytes), list of previous addresses
+ * 4       number of address changes; for each: ticker (text), end of the delay (8 bytes), list of previous addresses,
+ *         1 if it is reversible or else 0 (4 bytes)
  * 4       number of coins whose payout addresses this version changes; for each: ticker (text)
  * </pre>
  */
@@ -108,6 +109,7 @@ public final class AccountRecord extends RecordView {
         new TreeMap<>(account.addressChanges()).forEach((ticker, change) -> {
             out.putText(ticker).putLong(change.effectiveMillis());
             writeParts(out, change.previous());
+            out.putInt(change.reversible() ? 1 : 0);
         });
         return out;
     }
@@ -134,7 +136,7 @@ public final class AccountRecord extends RecordView {
         for (int i = in.getInt(); i > 0; i--) {
             String ticker = in.getText();
             long effectiveMillis = in.getLong();
-            changes.put(ticker, new AddressChange(readParts(in), effectiveMillis));
+            changes.put(ticker, new AddressChange(readParts(in), effectiveMillis, in.getInt() != 0));
         }
         Account settings = new Account(
                 name,

@@ -21,13 +21,11 @@ import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
-import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WorkerRecord;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +58,6 @@ class RestoredAccountsTest {
             accounts.assertReplays();
         }
     }
-
 
     private void book(Charge... charges) {
         assertThat(rig.runCommand(run -> run.bookSends(List.of(), List.of(charges)))
@@ -105,6 +102,49 @@ class RestoredAccountsTest {
 
         assertReceived(0, 50_000);
         rig.assertSettled(2);
+    }
+
+    /** Address 2 is a thief's: either it was never in effect, or it was the customer's until its key was stolen. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void returningToTheAddressesOfTheBackupDoesNotEndTheDelay(boolean wasInEffect) throws Exception {
+        accounts.payTo("alice", to(wasInEffect ? 2 : 1));
+        accounts.payTo("alice", to(2));
+        rig.credit("alice", 50_000);
+        rig.backUp();
+        accounts.payTo("alice", to(1));
+        rig.clock.advance(DELAY);
+        rig.restore();
+        accounts.payTo("alice", to(1));
+        accounts.resume();
+        rig.reboot();
+
+        accounts.payTo("alice", to(3));
+        accounts.payTo("alice", to(2));
+        accounts.pay();
+        assertReceived(0, 0, 0);
+
+        accounts.payTo("alice", to(1));
+        rig.clock.advance(DELAY);
+        accounts.payTo("alice", to(2));
+        accounts.payTo("alice", to(1));
+        accounts.pay();
+        assertReceived(50_000, 0, 0);
+    }
+
+    @Test
+    void aChangeWhoseDelayOutlastsTheRestoreIsUndoneAtOnce() throws Exception {
+        accounts.payTo("alice", to(1));
+        accounts.payTo("alice", to(2));
+        rig.credit("alice", 50_000);
+        rig.backUp();
+        rig.restore();
+
+        accounts.payTo("alice", to(1));
+        accounts.resume();
+        accounts.pay();
+
+        assertReceived(50_000, 0);
     }
 
     @Test
@@ -346,7 +386,7 @@ class RestoredAccountsTest {
     }
 
     @Test
-    void theReversalOfALostBlockCountsTransferredMoneyAsPaid() throws Exception {
+    void theReversalOfALostBlockTakesAnUnpaidTransferButNoLaterEarnings() throws Exception {
         findBlock();
         block(BlockRecord.Status.MATURE);
         accounts.hold(address(1), true);
@@ -357,7 +397,7 @@ class RestoredAccountsTest {
         accounts.apply(new ReversalAction(new Reversal(Sha256d.of(new byte[] {42}), "lost")));
 
         assertThat(accounts.payable("alice")).isEqualTo(7_000);
-        assertThat(accounts.payable(address(1))).isEqualTo(PayoutRig.SUBSIDY);
+        assertThat(accounts.payable(address(1))).isZero();
     }
 
     @ParameterizedTest

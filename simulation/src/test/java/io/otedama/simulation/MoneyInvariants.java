@@ -84,24 +84,10 @@ final class MoneyInvariants {
             int lastDisturbedStep = Math.max(
                     Math.max(lastUnhealthyStep, lastCongestedSteps.getOrDefault(coin, 0)),
                     world.lastReorganisationStep());
-            world.oracle()
-                    .closeLosses(
-                            coin,
-                            miner -> world.step() - World.STEPS_PER_HOUR
-                                    > lastPaymentStep(partyOf(coin, miner), lastDisturbedStep));
+            if (world.step() - World.STEPS_PER_HOUR > lastDisturbedStep) {
+                world.oracle().closeLosses(coin);
+            }
         }
-    }
-
-    /** A reversal leaves transferred money to its address, which the first run after any hold of that address pays. */
-    private long lastPaymentStep(Party party, int lastDisturbedStep) {
-        Destinations destinations = destinations(party.coin);
-        if (party.members.stream().noneMatch(destinations::isNamed)) {
-            return lastDisturbedStep;
-        }
-        long heldUntilStep = party.highest(member ->
-                destinations.isNamed(member) ? 0 : world.accountTerms().deferredUntilStep(member));
-        return Math.max(lastDisturbedStep, heldUntilStep)
-                + world.paymentTerms(party.coin).intervalSteps();
     }
 
     void checkNobodyIsOverpaid() {

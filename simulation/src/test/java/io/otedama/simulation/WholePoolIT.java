@@ -101,6 +101,16 @@ class WholePoolIT {
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator resumes"));
     }
 
+    /** The backup lists a split whose delay a later change has cut off, and the customer returns to it after the restore. */
+    @Test
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void aRestoreDoesNotShortenAnAddressDelay() {
+        Result result = Shrinker.runOrFail(Scenario.of(442184784, "").withHistory(Event.parse("359:restore")));
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("-of-a-thief"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("the operator resumes"));
+    }
+
     /** With a merged-mining commitment, the smallest coinbase has room for only one payee. */
     @Test
     void aSoloPoolKeepsItsFeeWhenTheFindersCoinbaseIsSmall() {

@@ -48,9 +48,9 @@ public record AccountView(
     }
 
     /** A change of payout addresses that has not taken effect yet. */
-    public record Change(List<Payout.Part> previous, long effectiveAt) {
+    public record Change(List<Payout.Part> previous, long effectiveAt, boolean reversible) {
         static Change of(AddressChange change) {
-            return new Change(change.previous(), change.effectiveMillis());
+            return new Change(change.previous(), change.effectiveMillis(), change.reversible());
         }
     }
 

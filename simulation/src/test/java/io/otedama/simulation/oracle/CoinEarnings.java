@@ -126,8 +126,8 @@ final class CoinEarnings {
         }
     }
 
-    void closeLosses(Predicate<String> miners) {
-        losses.forEach(loss -> loss.close(miners));
+    void closeLosses() {
+        losses.forEach(Loss::close);
     }
 
     Bounds earned(String miner) {

@@ -40,6 +40,9 @@ public final class Destinations {
     /** What payments included of each held name's money when its hold began. No later payment may take more. */
     private final Map<String, Long> inPaymentsAtHold = new HashMap<>();
 
+    /** The addresses that a restored pool has for each name, until the application stores that account again. */
+    private final Map<String, Route> restored = new HashMap<>();
+
     private static final class Route {
         private final Map<String, Integer> parts;
         private long effectiveMillis;
@@ -78,9 +81,12 @@ public final class Destinations {
      * Notes that an account has asked for these addresses. Earlier ones count until {@link #confirm}.
      *
      * @param parts basis points by address
-     * @param effectiveMillis the end of the delay. It does not apply to addresses that were in effect before
+     * @param delayEndMillis does not apply to addresses that were in effect before, or that a restored pool already has
      */
-    public void request(String name, Map<String, Integer> parts, long effectiveMillis) {
+    public void request(String name, Map<String, Integer> parts, long delayEndMillis) {
+        Route inBackup = restored.remove(name);
+        long effectiveMillis =
+                inBackup != null && inBackup.parts.equals(parts) ? inBackup.effectiveMillis : delayEndMillis;
         List<Route> earlier = routes.get(name);
         Route newest = earlier.isEmpty() ? null : earlier.get(earlier.size() - 1);
         if (newest != null && newest.parts.equals(parts)) {
@@ -144,8 +150,18 @@ public final class Destinations {
         return Map.copyOf(settled);
     }
 
+    /** Returns the action that restores a backup taken now, which lacks every later restart of a delay. */
+    Runnable backup() {
+        Map<String, Route> inBackup = new HashMap<>();
+        routes.forEach((name, all) -> all.forEach(route -> inBackup.put(name, route)));
+        inBackup.putAll(restored);
+        return () -> onRestore(inBackup);
+    }
+
     /** The backup may lack any hold, until the application repeats it. */
-    void onRestore() {
+    private void onRestore(Map<String, Route> inBackup) {
+        restored.clear();
+        restored.putAll(inBackup);
         holds.clear();
         inPaymentsAtHold.clear();
         routes.keySet()

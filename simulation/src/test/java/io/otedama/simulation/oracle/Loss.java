@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * The mature blocks that one reorganisation has removed. As {@code docs/payouts.md} says, miners keep what was paid of
@@ -42,11 +41,9 @@ final class Loss {
         });
     }
 
-    /** Limits what the given miners keep to what they have been paid since the fork. */
-    void close(Predicate<String> miners) {
-        kept.replaceAll((miner, part) -> !closed.contains(miner) && miners.test(miner) && closed.add(miner)
-                ? Math.min(part, receivedSinceFork(miner))
-                : part);
+    /** Limits what miners keep to what they have been paid since the fork. */
+    void close() {
+        kept.replaceAll((miner, part) -> closed.add(miner) ? Math.min(part, receivedSinceFork(miner)) : part);
     }
 
     private long receivedSinceFork(String miner) {

@@ -94,9 +94,9 @@ public final class Oracle {
         });
     }
 
-    /** Notes that the pool has had the time to deal with every lost block of a chain, and must pay these miners no more of them. */
-    public void closeLosses(ObservedChain chain, Predicate<String> miners) {
-        coins.get(chain).closeLosses(miners);
+    /** Notes that the pool has had the time to deal with every lost block of a chain, and must pay no more of them. */
+    public void closeLosses(ObservedChain chain) {
+        coins.get(chain).closeLosses();
     }
 
     /** Records an acknowledged share for the pool's own chain, with the transaction fees of its job. */
@@ -133,12 +133,12 @@ public final class Oracle {
             int shares = upstream.shareCount();
             rollbacks.add(() -> upstream.forgetAfter(shares));
         }
+        coins.values().forEach(coin -> rollbacks.add(coin.destinations().backup()));
         return () -> {
             newest = newestInBackup;
             newestAtTip = newestInBackup;
             allFees.add(new Fees(fees().pool(), ownFeesInBackup));
             rollbacks.forEach(Runnable::run);
-            coins.values().forEach(coin -> coin.destinations().onRestore());
         };
     }
 

@@ -29,14 +29,14 @@ record AccountJson(
         Map<String, Change> addressChanges) {
 
     /** @param effectiveAt epoch milliseconds */
-    record Change(List<Payout.Part> previous, long effectiveAt) {}
+    record Change(List<Payout.Part> previous, long effectiveAt, boolean reversible) {}
 
     static AccountJson of(RegisteredAccount account, long nowMillis) {
         Account settings = account.settings();
         Map<String, Change> changes = new TreeMap<>();
         account.pendingChanges(nowMillis)
-                .forEach((ticker, change) ->
-                        changes.put(ticker, new Change(change.previous(), change.effectiveMillis())));
+                .forEach((ticker, change) -> changes.put(
+                        ticker, new Change(change.previous(), change.effectiveMillis(), change.reversible())));
         return new AccountJson(
                 settings.name(),
                 settings.version(),
