@@ -84,7 +84,7 @@ final class CancelledPayments {
 
     private void load() {
         if (!isJournalRead) {
-            pending.putAll(context.ledger().cancelledTransactions());
+            pending.putAll(context.ledger().history().cancelledTransactions());
             isJournalRead = true;
         }
         for (WalletTransaction abandoned : context.wallet().abandoned()) {

@@ -103,7 +103,9 @@ public final class HandPayments {
             Hash256 txid, Map<String, Integer> accounts, Map<String, Long> paid, long deductedFee) {
         List<Output> outputs = withFee(outputs(accounts, paid), deductedFee);
         requireNotRecorded(
-                txid, accounts, ledger.transactionsSince(ledger.clock().epochMillis() - DUPLICATE_LOOKBACK.toMillis()));
+                txid,
+                accounts,
+                ledger.history().transactionsSince(ledger.clock().epochMillis() - DUPLICATE_LOOKBACK.toMillis()));
         return outputs;
     }
 

@@ -56,7 +56,7 @@ final class LostBlocks {
             return;
         }
         for (Hash256 block : blocks.stream()
-                .filter(ledger.transactionsSince(0).accounted()::contains)
+                .filter(ledger.history().transactionsSince(0).accounted()::contains)
                 .toList()) {
             if (ledger.lacksDecision(block)) {
                 ledger.recordIgnored(block, "as decided before");

@@ -35,7 +35,7 @@ final class LostCoinbases {
                 || ledger.query(accounting -> accounting.isReissued(block.hash()))) {
             return;
         }
-        Optional<List<CoinbasePayment>> payments = ledger.coinbasePayments(block.hash());
+        Optional<List<CoinbasePayment>> payments = ledger.history().coinbasePayments(block.hash());
         if (payments.isEmpty()) {
             LOG.warn(
                     "The journal records of lost block {} were deleted, so the payments of its coinbase are unknown."

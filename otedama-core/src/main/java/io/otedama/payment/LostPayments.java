@@ -65,7 +65,7 @@ final class LostPayments {
             return sends;
         }
         Set<Hash256> explainedIds = ledger.explainedIds();
-        long journalStartMillis = ledger.journalStartMillis();
+        long journalStartMillis = ledger.history().journalStartMillis();
         return sends.stream()
                 .filter(send -> send.epochMillis() < journalStartMillis
                         || explainedIds.contains(Withdrawals.noteId(send.txid()))
@@ -75,7 +75,8 @@ final class LostPayments {
 
     private boolean isLost(WalletSend send) {
         return isFromBeforeStartup(send)
-                || (context.wallet().origin(send.txid()) == Origin.POOL && ledger.wasDown(send, startMillis));
+                || (context.wallet().origin(send.txid()) == Origin.POOL
+                        && ledger.history().wasDown(send, startMillis));
     }
 
     /** Evicts the cached results for all transactions but these. */

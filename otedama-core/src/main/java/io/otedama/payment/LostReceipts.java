@@ -74,7 +74,7 @@ final class LostReceipts {
     private boolean isAccepted(Hash256 txid) {
         if (!hasReadDecisions) {
             accepted.addAll(ledger.explainedIds());
-            accepted.addAll(ledger.ignoredIds());
+            accepted.addAll(ledger.history().ignoredIds());
             hasReadDecisions = true;
         }
         return accepted.contains(txid);

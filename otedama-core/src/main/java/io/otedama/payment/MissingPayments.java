@@ -48,7 +48,7 @@ final class MissingPayments {
             }
         });
         if (!searched.containsAll(missing)) {
-            Set<Hash256> ignored = ledger.ignoredIds();
+            Set<Hash256> ignored = ledger.history().ignoredIds();
             missing.stream().filter(ignored::contains).forEach(cleared::add);
             searched.addAll(missing);
         }

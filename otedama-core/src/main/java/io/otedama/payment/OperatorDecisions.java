@@ -133,7 +133,7 @@ final class OperatorDecisions {
         List<WalletSend> unrecorded = findUnrecorded();
         List<WalletSend> chosen = choose(unrecorded, txids, handled);
         Charges validated = new Charges(charges, chosen, ledger);
-        try (LaterEarnings laterEarnings = ledger.laterEarnings()) {
+        try (LaterEarnings laterEarnings = ledger.history().laterEarnings()) {
             chosen.forEach(send -> laterEarnings.track(send, sends.firstSeen(send), overpayments.chainHeight(send)));
             for (int i = 0; i < chosen.size(); i++) {
                 // Keep the order, because the next comparison starts at the ledger's last payment.

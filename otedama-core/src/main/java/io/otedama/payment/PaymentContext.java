@@ -129,7 +129,7 @@ final class PaymentContext {
 
     /** Returns why the wallet's history may be incomplete; empty if it is in sync. */
     Optional<String> lag() {
-        KnownBlock newest = ledger.newestBlock();
+        KnownBlock newest = ledger.history().newestBlock();
         return wallet.lag(newest.hash(), newest.height());
     }
 

@@ -79,7 +79,7 @@ final class PaymentMaker {
         Set<Integer> payees = search.accounts();
         isSearchPaused = context.clock().nanoTime() - nextSearchNs < 0 && allRejected.containsAll(payees);
         try {
-            ledger.followingJobs(() -> {
+            ledger.history().followingJobs(() -> {
                 while (search.hasNext()) {
                     payNext(search, search.next());
                 }

@@ -109,7 +109,7 @@ final class UnbookedTransactions {
         removeJournaled(sends, 0);
         sends.forEach(send -> missing.add(send.txid()));
         if (isRestored) { // The backup may also lack the debts that a send paid.
-            sends.removeIf(ledger.isNewerThanBackup().negate().and(this::isOlderThanDebts));
+            sends.removeIf(ledger.history().isNewerThanBackup().negate().and(this::isOlderThanDebts));
         } else {
             sends.removeIf(this::isOlderThanDebts);
             recordWithdrawals(sends, withdrawals.olderThanTheirPayees(lostPayments.excludeLost(sends)));
@@ -169,7 +169,7 @@ final class UnbookedTransactions {
      * not cover a block that has yet to be mined, whose reward would be offset as if it had been paid.
      */
     private int newestHeight() {
-        KnownBlock newestBlock = ledger.newestBlock();
+        KnownBlock newestBlock = ledger.history().newestBlock();
         ChainView chain = context.chain();
         int confirmations = chain == null || newestBlock.hash() == null
                 ? 0
@@ -180,7 +180,7 @@ final class UnbookedTransactions {
         } else if (context.hasBlockAt(height + 1)) { // The journal's last job may have found it.
             height++;
         }
-        return Math.max(ledger.highestFoundHeight(), height);
+        return Math.max(ledger.history().highestFoundHeight(), height);
     }
 
     /** Returns when a transaction from the last {@link #find} was first seen. */
@@ -191,7 +191,7 @@ final class UnbookedTransactions {
     /** Removes the sends that the journal has recorded since the given time. */
     private void removeJournaled(List<WalletSend> sends, long epochMillis) {
         if (sends.stream().anyMatch(send -> !missing.contains(send.txid()))) {
-            KnownTransactions known = ledger.transactionsSince(epochMillis);
+            KnownTransactions known = ledger.history().transactionsSince(epochMillis);
             journaled.addAll(known.accounted());
             partlyRecorded.putAll(known.manual());
             MinerScripts miners = ledger.minerScripts();
@@ -234,7 +234,7 @@ final class UnbookedTransactions {
         checkpointCandidates.add(txid);
         if (!isJournalRead && !checkpoints.contains(txid) && ledger.lastPaymentId() > 0) {
             isJournalRead = true;
-            ledger.lastPaymentTransaction().ifPresent(checkpoints::add);
+            ledger.history().lastPaymentTransaction().ifPresent(checkpoints::add);
         }
         return checkpoints.contains(txid);
     }
@@ -245,7 +245,7 @@ final class UnbookedTransactions {
      */
     private boolean isOlderThanDebts(WalletSend send) {
         if (isOlderThanDebts == null) {
-            isOlderThanDebts = ledger.isOlderThanDebts();
+            isOlderThanDebts = ledger.history().isOlderThanDebts();
         }
         return isOlderThanDebts.test(send);
     }

@@ -45,7 +45,7 @@ final class Withdrawals {
             return;
         }
         Set<Hash256> noted = ledger.explainedIds();
-        Predicate<WalletSend> isOlderThanDebts = ledger.isOlderThanDebts();
+        Predicate<WalletSend> isOlderThanDebts = ledger.history().isOlderThanDebts();
         for (WalletSend send : sends) {
             if (!noted.contains(noteId(send.txid())) && !isOlderThanDebts.test(send)) {
                 ledger.recordIgnored(
@@ -69,7 +69,7 @@ final class Withdrawals {
     }
 
     private List<WalletSend> olderThanTheirPayees(List<WalletSend> sends, MinerScripts miners) {
-        Map<ByteBuffer, Integer> firstPayable = ledger.firstPayableHeights();
+        Map<ByteBuffer, Integer> firstPayable = ledger.history().firstPayableHeights();
         return sends.stream()
                 .filter(send -> send.outputs().stream()
                         .filter(output -> !miners.owners(output).isEmpty())

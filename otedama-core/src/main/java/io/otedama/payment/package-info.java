@@ -19,7 +19,7 @@
  *   PaymentSettlement  tracks open payments   PaymentVersions (RBF), FinalPayments (reorganisations)
  *   BroadcastCheck     guards each broadcast  UnbookedTransactions, Withdrawals, LostPayments, MissingPayments, LostBlocks
  *   OperatorDecisions  book, ignore, cancel   LaterEarnings, CancelledPayments
- *   PaymentContext     shared by all of them  the wallet, the chain, the policy and PaymentLedger
+ *   PaymentContext     shared by all of them  the wallet, the chain, the policy, PaymentLedger and LedgerHistory
  * </pre>
  *
  * <p>{@code BroadcastCheck} blocks every broadcast while the wallet and the journal disagree about who has been paid.

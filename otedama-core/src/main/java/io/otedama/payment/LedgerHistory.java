@@ -1,0 +1,235 @@
+package io.otedama.payment;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.LastJobSearch;
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.BlockBook;
+import io.otedama.payment.PaymentJournal.KnownBlock;
+import io.otedama.payment.PaymentJournal.KnownTransactions;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.ReversalRecord.CoinbasePayment;
+import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.WalletSend;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Answers the payment code's questions about the past of one coin's ledger, by combining its state with searches and
+ * replays of the journal. The journal may be pruned, and has no jobs of a merge-mined coin. Thread-safe; methods block.
+ */
+final class LedgerHistory {
+    /**
+     * The allowed difference between the clocks of wallet and pool, for a wallet that does not report block heights.
+     */
+    private static final Duration CLOCK_SLACK = Duration.ofHours(1);
+
+    /**
+     * The allowed clock difference when a transaction is compared with the time at which the pool first owed anything.
+     */
+    private static final Duration FIRST_DEBT_SLACK = Duration.ofSeconds(30);
+
+    private final PaymentLedger ledger;
+    private final BooksGate pipeline;
+    private final Supplier<Optional<byte[]>> oldestState;
+    private final LastJobSearch lastJob = new LastJobSearch();
+
+    /** @param oldestState loads the oldest ledger state from which a pruned journal can be replayed */
+    LedgerHistory(PaymentLedger ledger, BooksGate pipeline, Supplier<Optional<byte[]>> oldestState) {
+        this.ledger = ledger;
+        this.pipeline = pipeline;
+        this.oldestState = oldestState;
+    }
+
+    /** Matches sends made before this ledger could owe anything, or before its journal begins. Scans the journal. */
+    Predicate<WalletSend> isOlderThanDebts() {
+        long firstMillis = isPruned()
+                ? journal().firstRecordMillis() + CLOCK_SLACK.toMillis()
+                : firstDebtMillis() - FIRST_DEBT_SLACK.toMillis();
+        int firstHeight = hasJobs() ? journal().firstDebtHeight() : firstBlockHeight();
+        boolean hasNoBlock = !hasJobs() && firstHeight == 0;
+        Predicate<WalletSend> byTime = send -> send.epochMillis() < firstMillis;
+        Predicate<WalletSend> byHeight = send -> send.height() > 0 && send.height() < firstHeight;
+        // The first block in a pruned journal may be much later than the journal's start, and later than payments that
+        // a restored backup lacks.
+        Predicate<WalletSend> inBlock = !hasJobs() && isPruned() ? byHeight.and(byTime) : byHeight;
+        return send -> (send.height() == WalletSend.UNTOLD || hasNoBlock) ? byTime.test(send) : inBlock.test(send);
+    }
+
+    private long firstDebtMillis() {
+        long firstDebt = journal().firstDebtMillis();
+        return !hasJobs() && ledger.lastPaymentId() == 0 ? Math.max(firstDebt, ledger.lastPaymentMillis()) : firstDebt;
+    }
+
+    /**
+     * Returns the height before which a merge-mined coin owed nothing. Its jobs are not journaled, so this is derived
+     * from its first block.
+     */
+    private int firstBlockHeight() {
+        if (isPruned()) {
+            return journal().firstTipHeight();
+        }
+        return blocks().mapToInt(BlockBook.Entry::height).min().orElse(0);
+    }
+
+    /** Matches sends made after the backup that this journal was restored from, as far as the clocks show it. */
+    Predicate<WalletSend> isNewerThanBackup() {
+        long backupMillis = journal().backupMillis();
+        return send -> send.epochMillis() / 1_000 >= backupMillis / 1_000; // Wallets report whole seconds.
+    }
+
+    /** Returns the time of the journal's oldest record, rounded down to the whole seconds that wallets report. */
+    long journalStartMillis() {
+        return journal().firstRecordMillis() / 1_000 * 1_000;
+    }
+
+    /**
+     * Whether the journal shows that no pool was running when the wallet made a transaction. Scans the journal.
+     *
+     * @param startMillis when this process started; used if the journal shows no activity after the transaction
+     */
+    boolean wasDown(WalletSend send, long startMillis) {
+        long sentBefore = send.epochMillis() + 1_000; // Wallets report whole seconds.
+        return journal()
+                .firstActivitySince(sentBefore, ledger.lastSequence())
+                .map(RecordType.BOOT::equals)
+                .orElse(send.epochMillis() < startMillis);
+    }
+
+    /** Returns the newest block of the chain that the ledger or the journal mentions, excluding orphans. */
+    KnownBlock newestBlock() {
+        KnownBlock found = blocks().filter(block ->
+                        block.status() == BlockRecord.Status.IN_CHAIN || block.status() == BlockRecord.Status.MATURE)
+                .map(block -> new KnownBlock(block.hash(), block.height()))
+                .reduce(KnownBlock.NONE, KnownBlock::higher);
+        return hasJobs() ? found.higher(newestTip()) : found;
+    }
+
+    /** Runs a task that calls {@link #newestBlock} many times, as the payments of one run do. */
+    void followingJobs(Runnable task) {
+        lastJob.keepingCursor(task);
+    }
+
+    /** Returns the chain tip on which the last job was built. */
+    private KnownBlock newestTip() {
+        return lastJob.upTo(pipeline.journal(), ledger.lastSequence())
+                .map(job -> new KnownBlock(job.tip(), job.tipHeight()))
+                .orElse(KnownBlock.NONE);
+    }
+
+    /** Returns the height of the highest block that the pool found, whatever its status; 0 if there is none. */
+    int highestFoundHeight() {
+        return blocks().mapToInt(BlockBook.Entry::height).max().orElse(0);
+    }
+
+    /**
+     * Returns the transactions journaled since the given time, plus those that the ledger state retains. Merged
+     * accounts are resolved. Scans the journal.
+     */
+    KnownTransactions transactionsSince(long epochMillis) {
+        long last = ledger.lastSequence();
+        KnownTransactions known = journal().transactionsSince(epochMillis, last);
+        return ledger.query(accounting -> {
+            known.accounted().addAll(accounting.payments().explained());
+            accounting.payments().paidByHand().forEach(known::addManual);
+            known.manual().replaceAll((txid, paid) -> {
+                Map<Integer, Long> byOwner = new HashMap<>();
+                paid.forEach(
+                        (account, units) -> byOwner.merge(accounting.ledger().owner(account), units, Math::addExact));
+                return byOwner;
+            });
+            return known;
+        });
+    }
+
+    /** See {@link PaymentJournal#lastPaymentTransaction}. Scans the journal. */
+    Optional<Hash256> lastPaymentTransaction() {
+        long last = ledger.lastSequence();
+        return journal().lastPaymentTransaction(ledger.lastPaymentMillis() - 1, last);
+    }
+
+    /** Replays the journal to find what a mature block's coinbase paid; empty if those records were deleted. */
+    Optional<List<CoinbasePayment>> coinbasePayments(Hash256 block) {
+        JournalSource journal = pipeline.journal();
+        try (Accounting replay = new Accounting(journal)) {
+            if (isPruned()) {
+                oldestState.get().ifPresent(replay::restore);
+            }
+            if (replay.lastSequence() + 1 < journal.firstSequence()
+                    || replay.blocks().hasMatured(block)) {
+                return Optional.empty();
+            }
+            try (JournalCursor cursor = journal.readFrom(replay.lastSequence() + 1)) {
+                while (!replay.blocks().hasMatured(block) && cursor.next()) {
+                    replay.apply(cursor.record());
+                }
+            }
+            return Optional.of(replay.coinbasePayments(block));
+        }
+    }
+
+    /** Starts a replay of the journal, which the caller must close. */
+    LaterEarnings laterEarnings() {
+        return new LaterEarnings(pipeline.journal(), oldestState);
+    }
+
+    /** Returns the ids of ignored transactions and blocks. Scans the journal. */
+    Set<Hash256> ignoredIds() {
+        return journal().ignoredIds();
+    }
+
+    /**
+     * Returns {@link PaymentJournal#cancelledTransactions}. Scans the journal if any payment has ever been cancelled.
+     */
+    Map<Hash256, List<TxOutPoint>> cancelledTransactions() {
+        boolean hasCancelled = ledger.query(accounting -> accounting.payments().lastId()
+                > accounting.payments().confirmed()
+                        + accounting.payments().open().size());
+        return hasCancelled ? journal().cancelledTransactions() : Map.of();
+    }
+
+    /**
+     * Returns {@link PaymentJournal#firstPayableHeights} by output script; empty if the journal is pruned or has no
+     * jobs of this chain.
+     */
+    Map<ByteBuffer, Integer> firstPayableHeights() {
+        Map<ByteBuffer, Integer> byScript = new HashMap<>();
+        if (hasJobs() && !isPruned()) {
+            journal()
+                    .firstPayableHeights()
+                    .forEach((name, height) -> byScript.merge(
+                            ByteBuffer.wrap(PaymentPlanner.script(name, ledger.network())), height, Math::min));
+        }
+        return byScript;
+    }
+
+    /** Streams a copy of the found blocks, so that share processing does not wait for the caller. */
+    private Stream<BlockBook.Entry> blocks() {
+        return ledger.query(accounting -> accounting.blocks().list()).stream();
+    }
+
+    /** Whether the journal's jobs are of this chain. They are not for a merge-mined coin. */
+    private boolean hasJobs() {
+        return pipeline.journal().isPoolPaid();
+    }
+
+    private PaymentJournal journal() {
+        return new PaymentJournal(pipeline.journal());
+    }
+
+    /** Whether the journal's oldest records have been pruned. */
+    private boolean isPruned() {
+        return pipeline.journal().firstSequence() > 1;
+    }
+}
