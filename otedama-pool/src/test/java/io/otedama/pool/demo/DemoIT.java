@@ -10,6 +10,7 @@ import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pool.testkit.QuickDemo;
 import io.otedama.pool.testkit.TestMiner;
 import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.testkit.FakeAddresses;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -92,7 +93,8 @@ class DemoIT {
         try (CommandThread demo = QuickDemo.start(data, "--payout", "pplns", "--blocks", "1")) {
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
         }
-        CommandRun created = CommandRun.of("account", "create", "alice", "--data", data.toString());
+        CommandRun created =
+                CommandRun.of("account", "create", "alice", "--pay-to", FakeAddresses.of(1), "--data", data.toString());
         assertThat(created.exitCode()).as(created.err()).isZero();
 
         try (CommandThread demo = QuickDemo.start(data, "--payout", "pplns", "--miners", "0");

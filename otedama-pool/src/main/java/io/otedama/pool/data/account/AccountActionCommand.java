@@ -6,6 +6,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.offline.AccountSetup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.data.ActionCommand;
+import io.otedama.pool.demo.DemoDaemon;
 import io.otedama.pool.input.Problems;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
@@ -66,9 +67,19 @@ abstract class AccountActionCommand<R> extends ActionCommand<R> {
 
     @Override
     protected AccountSetup accountSetup(JournalSource journal, LedgerStore snapshots) {
-        return location()
+        AccountSetup configured = location()
                 .accounts(OfflineCoin.ofPool(journal, snapshots, undefinedChain -> {}).stream()
                         .flatMap(mined -> mined.network(journal, snapshots).stream())
                         .toList());
+        return DemoDaemon.isDemoDirectory(location().data()) ? withDemoWallets(configured) : configured;
+    }
+
+    /** A demo has a built-in wallet for each coin, which no settings file names. */
+    private static AccountSetup withDemoWallets(AccountSetup setup) {
+        return new AccountSetup(
+                setup.coins().stream()
+                        .map(coin -> new AccountSetup.Coin(coin.chain(), true, coin.poolAddresses()))
+                        .toList(),
+                setup.addressDelay());
     }
 }
