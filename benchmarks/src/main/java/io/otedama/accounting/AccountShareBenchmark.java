@@ -15,7 +15,8 @@ public class AccountShareBenchmark extends ShortRuns {
     /** A network target with work 2^21, a hundredth of which is a window of 20,971 shares. */
     private static final int NETWORK_BITS = 0x1e08_0000;
 
-    private static final int SHARES_TO_FILL_WINDOW = 200_000;
+    /** Fills the window and the in-memory journal, which allocates until it can reuse its chunks. */
+    private static final int WARM_UP_SHARES = 1_000_000;
 
     @Param({"1000", "100000"})
     private int customers;
@@ -29,7 +30,7 @@ public class AccountShareBenchmark extends ShortRuns {
     public void setUp(BenchmarkParams params) {
         boolean isRegistered = !params.getBenchmark().endsWith(".baselineUnregistered");
         ledger = new SampleLedger(customers, NETWORK_BITS, terms, isRegistered);
-        for (int i = 0; i < SHARES_TO_FILL_WINDOW; i++) {
+        for (int i = 0; i < WARM_UP_SHARES; i++) {
             ledger.share();
         }
     }
