@@ -21,6 +21,11 @@ public final class Refusals {
     private static final String EXHAUSTED_MESSAGE =
             "the payout reserve is exhausted: all shares of the pool's own jobs are rejected until it finds a block. "
                     + "To resume now, raise reserve= in payout and restart";
+    private static final String LOW_MESSAGE =
+            "less than 10% of the payout reserve is left; once it is exhausted, all shares are rejected";
+    private static final String DEFICIT_MESSAGE =
+            "less than 10% of the payout reserve is left after the deficit of pool:fee, which bears transaction fees "
+                    + "and payments that a restored backup lacked; the wallet may be unable to pay for new shares";
 
     /**
      * Warn below a tenth of the deposit: if the risk of losing all of it is 1 in 1,000, that of losing the last tenth
@@ -70,11 +75,11 @@ public final class Refusals {
                     // Shares are debited from the reserve later, so the ledger may still show a positive balance.
                     .with("balance", Math.min(balance, 0));
         }
-        ComponentHealth health = balance < book.deposit() / LOW_RESERVE_DIVISOR
-                ? ComponentHealth.degraded(
-                                RESERVE,
-                                "less than 10% of the payout reserve is left; once it is exhausted, all shares are "
-                                        + "rejected")
+        // These schemes give pool:fee no income, so what it bears has left the wallet at the reserve's expense.
+        long deficit = Math.max(0, -accounting.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
+        long lowBalance = book.deposit() / LOW_RESERVE_DIVISOR;
+        ComponentHealth health = balance - deficit < lowBalance
+                ? ComponentHealth.degraded(RESERVE, balance < lowBalance ? LOW_MESSAGE : DEFICIT_MESSAGE)
                         .because("the payout reserve is low", "Raise reserve= in payout and restart.")
                 : ComponentHealth.up(RESERVE, "the payout reserve is sufficient");
         return health.with("balance", balance);

@@ -13,6 +13,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ShareRecord;
@@ -42,10 +43,14 @@ class RestoredLedgerTest {
     void startPayPerShare() throws Exception {
         rig.wallet.reportsHeights = true;
         rig.bootWithNewestRules();
-        rig.publish(new ConfigRecord()
-                .encodeKeeping(PayoutRig.bytes(), rig.clock.epochMillis(), "pps", "reserve=100000000", 0, 0, ""));
+        setReserve(100_000_000);
         rig.login(1);
         rig.job(height);
+    }
+
+    private void setReserve(long deposit) throws Exception {
+        rig.publish(new ConfigRecord()
+                .encodeKeeping(PayoutRig.bytes(), rig.clock.epochMillis(), "pps", "reserve=" + deposit, 0, 0, ""));
     }
 
     @AfterEach
@@ -86,6 +91,24 @@ class RestoredLedgerTest {
     private void recordSendsAfterRestart() {
         rig.reboot();
         assertThat(rig.runCommand(run -> run.bookSends(List.of())).state()).isEqualTo(State.IDLE);
+    }
+
+    @Test
+    void theReserveIsLowIfSharesThatTheBackupLacksHaveSpentIt() throws Exception {
+        setReserve(2 * SHARE + 1);
+        forgetAPayment(true);
+        rig.bootWithNewestRules();
+        nextBlock();
+        nextBlock();
+        assertThat(rig.pipeline.refusals().reserve().status()).isEqualTo(ComponentHealth.Status.UP);
+
+        recordSendsAfterRestart();
+        nextBlock();
+        assertThat(rig.pipeline.refusals().reserve().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
+        assertThat(rig.pipeline.refusals().reserve().detail()).contains("pool:fee");
+
+        setReserve(4 * SHARE);
+        assertThat(rig.pipeline.refusals().reserve().status()).isEqualTo(ComponentHealth.Status.UP);
     }
 
     @ParameterizedTest
