@@ -270,6 +270,7 @@ public final class Accounting implements AutoCloseable {
         if (block.status() == Status.MATURE) {
             state.blocks.apply(block);
             state.overpayments.creditBlock(block.height(), () -> state.reversals.onReturned(block.hash()));
+            state.transfers.onBlockReturned(block.hash());
             state.schemes.publishTerms();
         } else if (state.blocks.hasStatus(block.hash(), Status.MATURE)) {
             state.blocks.apply(block);
@@ -280,7 +281,7 @@ public final class Accounting implements AutoCloseable {
     private void applyReversal(ReversalRecord reversal) {
         if (state.blocks.hasStatus(reversal.block(), Status.LOST) && state.reversals.accepts(reversal)) {
             state.reversals.apply(reversal);
-            reversal.credits().forEach(credit -> state.transfers.onDebit(credit.account()));
+            reversal.credits().forEach(credit -> state.transfers.onReversal(reversal.block(), credit.account()));
             state.schemes.publishTerms();
         } else {
             // In the meantime the block returned to the chain, or the loss was already resolved.

@@ -2,6 +2,7 @@ package io.otedama.accounting;
 
 import io.otedama.account.Account;
 import io.otedama.account.RegisteredAccount;
+import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
@@ -11,6 +12,7 @@ import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.SettlementRecord;
 import io.otedama.spi.TransferRecord;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -56,6 +58,9 @@ public final class Transfers {
     private final Customers customers;
     private final Map<Integer, Totals> totals = new TreeMap<>();
 
+    /** The returned money that each lost block's reversal has taken, by named account and returning address. */
+    private final Map<Hash256, Map<Integer, Map<String, Long>>> reversedReturns = new LinkedHashMap<>();
+
     private final UnpaidTransfers unpaid = new UnpaidTransfers();
     private boolean isSuspended;
 
@@ -96,10 +101,35 @@ public final class Transfers {
                         accounts.find(name), (account, sums) -> sums.withSplit(SplitTotals.NONE)));
     }
 
-    /** Call after a correction or a reversal has debited an account, which may have taken money that had returned. */
+    /** Call after a correction has debited an account, which may have taken money that had returned. */
     void onDebit(int account) {
         totals.computeIfPresent(
                 account, (key, sums) -> sums.withSplit(sums.split.limitedTo(ledger.balance(account, Bucket.PAYABLE))));
+    }
+
+    /** Like {@link #onDebit} for a reversal, which {@link #onBlockReturned} can undo. */
+    void onReversal(Hash256 block, int account) {
+        Map<String, Long> before = totals(account).split.returned();
+        onDebit(account);
+        before.forEach((address, amount) -> {
+            long taken = amount - totals(account).split.returned().getOrDefault(address, 0L);
+            if (taken > 0) {
+                reversedReturns
+                        .computeIfAbsent(block, key -> new TreeMap<>())
+                        .computeIfAbsent(account, key -> new TreeMap<>())
+                        .merge(address, taken, Math::addExact);
+            }
+        });
+    }
+
+    /** Call after a reversed block's credits are restored, so that they go to the addresses that bore the reversal. */
+    void onBlockReturned(Hash256 block) {
+        reversedReturns.getOrDefault(block, Map.of()).forEach((account, byAddress) -> {
+            byAddress.forEach((address, amount) ->
+                    totals.computeIfPresent(account, (key, sums) -> sums.withSplit(sums.split.minus(address, amount))));
+            onDebit(account); // A restored pool may have offset the credit.
+        });
+        reversedReturns.remove(block);
     }
 
     /**
@@ -187,6 +217,14 @@ public final class Transfers {
             sums.split.write(out);
         });
         unpaid.write(out);
+        out.putAll(
+                reversedReturns,
+                (block, byAccount) -> out.putHash(block)
+                        .putAll(byAccount, (account, byAddress) -> writeAmounts(out.putInt(account), byAddress)));
+    }
+
+    private static void writeAmounts(StateWriter out, Map<String, Long> byAddress) {
+        out.putAll(byAddress, (address, amount) -> out.putText(address).putLong(amount));
     }
 
     void read(StateReader in) {
@@ -194,5 +232,11 @@ public final class Transfers {
         totals.putAll(in.getMap(
                 in::getInt, () -> new Totals(in.getLong(), in.getLong(), in.getLong(), SplitTotals.read(in))));
         unpaid.read(in);
+        reversedReturns.putAll(in.getMap(
+                in::getHash, () -> new TreeMap<>(in.getMap(in::getInt, () -> readAmounts(in)))));
+    }
+
+    private static Map<String, Long> readAmounts(StateReader in) {
+        return new TreeMap<>(in.getMap(in::getText, in::getLong));
     }
 }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A block is lost after the named account that found it has transferred its credit. */
@@ -119,6 +120,31 @@ class ReversedTransfersTest {
 
         assertThat(rig.received(1)).isEqualTo(900_000);
         assertThat(rig.received(2)).isEqualTo(SUBSIDY / 10 + 100_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "20000, false", "100000, false", "0, true", "20000, true", "100000, true"})
+    void aBlockThatReturnsCompletesItsSplit(long earnedSince, boolean isPaidMeanwhile) throws Exception {
+        accounts.payTo("alice", split(1, 9_000, 2));
+        rig.clock.advance(NamedAccounts.DELAY);
+        accounts.hold(address(1), true);
+        accounts.pay();
+        if (earnedSince > 0) {
+            rig.credit("alice", earnedSince);
+        }
+        block(Status.LOST);
+        reverse();
+        accounts.hold(address(1), false);
+        if (isPaidMeanwhile) {
+            accounts.pay();
+        }
+        rig.pruneJournal();
+
+        block(Status.MATURE);
+        accounts.pay();
+
+        assertThat(rig.received(1)).isEqualTo((SUBSIDY + earnedSince) * 9 / 10);
+        assertThat(rig.received(2)).isEqualTo((SUBSIDY + earnedSince) / 10);
     }
 
     @Test
