@@ -200,7 +200,8 @@ public final class HandPayments {
                 .toArray();
         long totalRemaining = Arrays.stream(remaining).sum();
         long sent = outputs.stream().mapToLong(Output::sent).sum();
-        if (fee > sent) {
+        // After a restore, the balances may cover only a fraction of the payment. No fee is then left to debit.
+        if (fee > sent && totalRemaining > 0) {
             throw new PoolException("nothing was booked: the deducted fee of "
                     + CoinUnit.of(ledger.network()).format(fee)
                     + " is more than the miners received; give it in coins");

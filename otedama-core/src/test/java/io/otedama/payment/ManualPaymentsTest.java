@@ -199,4 +199,17 @@ class ManualPaymentsTest {
 
         rig.assertSettled(1);
     }
+
+    @Test
+    void aRestoredBalanceBelowTheDeductedFeeCanBeBooked() throws Exception {
+        rig.credit(1, 300);
+        Hash256 txid = rig.sendExternally(1, 50_000);
+        HandPayments payments = new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock);
+
+        assertThatThrownBy(() -> payments.book(txid, Map.of(ALICE, 200L), 500)).hasMessageContaining("deducted fee");
+        payments.book(txid, Map.of(ALICE, 300L), 500);
+
+        assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(300);
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
+    }
 }
