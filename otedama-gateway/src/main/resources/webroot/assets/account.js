@@ -33,11 +33,12 @@ export function accountPanels(context, name) {
 function pendingChange(account, coin, coins, refresh) {
   const { name, version } = account;
   const change = forCoin(account.addressChanges, coin);
+  if (change && !change.reversible) {
+    return addressChangeAlert(change, coin, h("p", null, "The previous addresses come from a restored backup, so returning to them does not end the delay."));
+  }
   return change && addressChangeAlert(change, coin, h("p", { class: "toolbar" }, actionButton("Undo the change", "undo-change", () => ({
     title: "Undo the " + sanitize(coin.ticker) + " address change",
-    text: change.reversible
-      ? "Restores the previous addresses, which ends the delay."
-      : "Restores the addresses from the backup, which may be outdated. The delay starts again.",
+    text: "Restores the previous addresses, which ends the delay.",
     ...withAccountPreview(coins, () => ({ name, version, payouts: { [coin.ticker.toUpperCase()]: { payTo: change.previous } } }), refresh),
   }))));
 }

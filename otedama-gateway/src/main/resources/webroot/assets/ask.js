@@ -112,9 +112,9 @@ class ActionDialog {
   }
 
   #showPreview({ summary, request }) {
-    const { fields, action } = this.#options;
+    const { fields, action, text } = this.#options;
     this.#showStep("preview", ["Back", () => (fields.length > 0 ? this.#showForm() : this.#dialog.close())], [action, () => this.#run(request)]);
-    this.#showSummary(h("p", null, h("strong", null, "Preview."), " Nothing has been changed yet."), summary);
+    this.#showSummary(h("p", null, h("strong", null, "Preview."), " Nothing has been changed yet."), fields.length === 0 ? h("p", null, text) : null, summary);
   }
 
   async #run(request) {

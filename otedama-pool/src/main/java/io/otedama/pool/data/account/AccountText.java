@@ -38,7 +38,7 @@ final class AccountText {
         new TreeMap<>(account.pendingChanges(nowMillis)).forEach((ticker, change) -> {
             Instant end = Instant.ofEpochMilli(change.effectiveMillis()).truncatedTo(ChronoUnit.SECONDS);
             table.row(ticker + " delayed until", end);
-            table.row(ticker + " previously", addresses(change.previous()));
+            table.row(ticker + (change.reversible() ? " previously" : " in the backup"), addresses(change.previous()));
         });
         return table;
     }
