@@ -34,6 +34,7 @@ final class HealthInvariants {
     private final Set<String> excused = new HashSet<>();
     private int lastUnhealthyStep;
     private int lastCurrentWorkStep;
+    private int lastOverloadStep;
 
     HealthInvariants(World world) {
         this.world = world;
@@ -48,6 +49,11 @@ final class HealthInvariants {
         lastUnhealthyStep = world.step();
     }
 
+    /** Notes that health reports the shares that were just rejected. The next tip ends that issue before {@link #check}. */
+    void onReportedOverload() {
+        lastOverloadStep = world.step();
+    }
+
     void check(List<Issue> issues, boolean hasCurrentWork) {
         if (!issues.isEmpty()) {
             lastUnhealthyStep = world.step();
@@ -59,7 +65,8 @@ final class HealthInvariants {
         if (world.step() - Math.max(lastCurrentWorkStep, lastUnhealthyStep) >= STALE_STEPS) {
             throw new Violation(Kind.SILENT_LOSS, "miners have no work on the best tip, and health is UP");
         }
-        if (world.step() - lastUnhealthyStep >= CREDIT_WINDOW_STEPS && world.step() % World.STEPS_PER_HOUR == 0) {
+        if (world.step() - Math.max(lastUnhealthyStep, lastOverloadStep) >= CREDIT_WINDOW_STEPS
+                && world.step() % World.STEPS_PER_HOUR == 0) {
             checkWorkIsValued();
         }
     }

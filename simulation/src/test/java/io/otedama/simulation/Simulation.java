@@ -212,14 +212,22 @@ final class Simulation {
     }
 
     private void mine() {
-        boolean mayReject = world.excuses().covers(UNCREDITED_WORK)
-                || issues.stream().anyMatch(issue -> issue.component().equals("pipeline"));
+        boolean mayReject = world.excuses().covers(UNCREDITED_WORK) || isOverloaded(issues);
         List<Submission> shares = world.fleet().submissions();
         int earlier = shares.size();
         world.fleet().mine();
+        List<Submission> submitted = shares.subList(earlier, shares.size());
         if (!mayReject) {
-            rejected.add(shares.subList(earlier, shares.size()));
+            rejected.add(submitted);
+        } else if (submitted.stream().anyMatch(share -> share.rejection() != null)
+                && world.host().isUp()
+                && isOverloaded(Issue.of(world.host().health()))) {
+            health.onReportedOverload();
         }
+    }
+
+    private static boolean isOverloaded(List<Issue> issues) {
+        return issues.stream().anyMatch(issue -> issue.component().equals("pipeline"));
     }
 
     private void inject(Event event) {

@@ -127,8 +127,14 @@ public final class ClusterHost implements Host {
 
     /** Their processes must have ended before the daemons can be reached again. */
     private void stopKilledNodes() {
+        boolean hadKilledNode = nodes.stream().anyMatch(Node::isFrozen);
         nodes.stream().filter(Node::isFrozen).forEach(Node::stop);
         world.setIsolated(false);
+        // The isolation of a killed node affects all nodes, so a successor that was elected this early had no daemon.
+        if (hadKilledNode && poolNodes.stream().anyMatch(node -> node.isRunning() && node.wasElected())) {
+            world.note("a node was elected before the killed one had stopped");
+            hadUnplannedFailover = true;
+        }
     }
 
     @Override

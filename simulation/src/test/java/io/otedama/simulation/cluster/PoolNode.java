@@ -3,6 +3,7 @@ package io.otedama.simulation.cluster;
 import io.otedama.PoolState;
 import io.otedama.pool.PoolLife;
 import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.run.PoolRun;
 import io.otedama.simulation.world.World;
 import io.otedama.storage.replica.ReplicatedJournal;
 import java.lang.reflect.Field;
@@ -58,13 +59,22 @@ final class PoolNode extends Node {
      * keep a killed leader in this JVM from replicating what it writes while it shuts down.
      */
     Optional<ReplicatedJournal> leadersJournal() {
+        return currentRun()
+                .filter(run -> run.pool().state() == PoolState.RUNNING)
+                .map(run -> (ReplicatedJournal) run.journal())
+                .filter(journal -> !journal.ended().isDone());
+    }
+
+    /** Returns whether this node has begun to start the pool, whatever came of it. */
+    boolean wasElected() {
+        return currentRun().isPresent();
+    }
+
+    private Optional<PoolRun> currentRun() {
         try {
             Field life = Otedama.class.getDeclaredField("lifecycle");
             life.setAccessible(true);
-            return Optional.ofNullable(((PoolLife) life.get(process)).current())
-                    .filter(run -> run.pool().state() == PoolState.RUNNING)
-                    .map(run -> (ReplicatedJournal) run.journal())
-                    .filter(journal -> !journal.ended().isDone());
+            return Optional.ofNullable(((PoolLife) life.get(process)).current());
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("Otedama has no field for its life cycle", e);
         }
