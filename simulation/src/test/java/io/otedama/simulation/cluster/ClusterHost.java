@@ -125,16 +125,22 @@ public final class ClusterHost implements Host {
         return outage != null && outage.node == node;
     }
 
-    /** Their processes must have ended before the daemons can be reached again. */
+    /** A killed pool must have ended before the daemons can be reached again. */
     private void stopKilledNodes() {
-        boolean hadKilledNode = nodes.stream().anyMatch(Node::isFrozen);
-        nodes.stream().filter(Node::isFrozen).forEach(Node::stop);
+        List<Node> killed = nodes.stream().filter(Node::isFrozen).toList();
+        if (killed.equals(List.of(leader))) { // Its Raft server can take longer to stop than an election.
+            world.time().runWithTimers(() -> term.pool.termination().join());
+        } else {
+            killed.forEach(Node::stop);
+        }
         world.setIsolated(false);
         // The isolation of a killed node affects all nodes, so a successor that was elected this early had no daemon.
-        if (hadKilledNode && poolNodes.stream().anyMatch(node -> node.isRunning() && node.wasElected())) {
+        if (!killed.isEmpty()
+                && poolNodes.stream().anyMatch(node -> node.isRunning() && !node.isFrozen() && node.wasElected())) {
             world.note("a node was elected before the killed one had stopped");
             hadUnplannedFailover = true;
         }
+        killed.forEach(Node::stop);
     }
 
     @Override
