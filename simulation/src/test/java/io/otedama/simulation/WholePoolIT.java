@@ -63,15 +63,14 @@ class WholePoolIT {
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator assigns"));
     }
 
-    /** The upstream pays only once, so its unassigned money never reaches the payout threshold. */
+    /** The upstream stands in for one outage only, so its unassigned money never reaches the payout threshold. */
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
     void aShortPaymentBelowThePayoutThresholdReachesItsMiners() {
         Result result = simulate(
                 1991879536,
-                "scheme=pps,upstreams=true,sources=own_then_upstream,merged=true,miners=8,hardwareFloor=true,"
-                        + "threshold=5000000000,days=2",
-                "49:upstream-ignores-shares");
+                "scheme=pps,upstreams=true,sources=own_then_upstream,miners=2,threshold=5000000000,days=3",
+                "15:node-outage,90:upstream-pays-short");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator assigns"));
     }
