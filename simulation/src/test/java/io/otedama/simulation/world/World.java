@@ -49,6 +49,10 @@ public final class World implements AutoCloseable {
     private final AccountTerms accountTerms = new AccountTerms(this);
     private final List<Coin> coins = new ArrayList<>();
     private final Set<Coin> unreachable = ConcurrentHashMap.newKeySet();
+
+    /** Outlasts the end of a node outage, or a killed pool could still pay. Guarded by this. */
+    private boolean isIsolated;
+
     private final Map<String, Consumer<SplittableRandom>> faults = new LinkedHashMap<>();
     private final Map<String, IntPredicate> aimedFaults = new LinkedHashMap<>();
     private final Map<Hook, List<Runnable>> hooks = new EnumMap<>(Hook.class);
@@ -246,17 +250,18 @@ public final class World implements AutoCloseable {
         return !unreachable.contains(coin);
     }
 
-    public void setReachable(Coin coin, boolean isReachable) {
+    public synchronized void setReachable(Coin coin, boolean isReachable) {
         if (isReachable) {
             unreachable.remove(coin);
         } else {
             unreachable.add(coin);
         }
-        coin.setReachable(isReachable);
+        coin.setReachable(isReachable && !isIsolated);
     }
 
     /** Cuts the pool off from all nodes and wallets, so that a killed pool can change nothing more. Thread-safe. */
-    public void setIsolated(boolean isIsolated) {
+    public synchronized void setIsolated(boolean isolated) {
+        isIsolated = isolated;
         coins.forEach(coin -> coin.setReachable(!isIsolated && isReachable(coin)));
     }
 
