@@ -6,6 +6,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Threads;
 import io.otedama.metrics.FreeSpace;
 import io.otedama.pipeline.PipelineIngress;
+import io.otedama.pipeline.Refusals;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.session.FrontEnd;
 import io.otedama.spi.CoinNode;
@@ -219,7 +220,7 @@ final class PoolHealthCheck implements AutoCloseable {
         if (reserve != null && reserve.status() == Status.DOWN && upstreams != null && upstreams.isMiningUpstream()) {
             return reserve.saying(
                             Status.DEGRADED, "the payout reserve is exhausted; the pool mines at its upstreams only")
-                    .because("the payout reserve is exhausted", "Raise reserve= in payout and restart.");
+                    .because("the payout reserve is exhausted", Refusals.RESERVE_REMEDY);
         }
         return reserve;
     }

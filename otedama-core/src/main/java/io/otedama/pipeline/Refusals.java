@@ -16,11 +16,15 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class Refusals {
+    /** The remedy for a low or exhausted reserve. The setting alone only declares a deposit. */
+    public static final String RESERVE_REMEDY =
+            "Send more coins to the wallet. Raise reserve= in payout by that amount, and restart.";
+
     private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
     private static final String RESERVE = "reserve";
     private static final String EXHAUSTED_MESSAGE =
             "the payout reserve is exhausted: all shares of the pool's own jobs are rejected until it finds a block. "
-                    + "To resume now, raise reserve= in payout and restart";
+                    + "To resume now, fund the wallet, raise reserve= in payout and restart";
     private static final String LOW_MESSAGE =
             "less than 10% of the payout reserve is left; once it is exhausted, all shares are rejected";
     private static final String DEFICIT_MESSAGE =
@@ -71,7 +75,7 @@ public final class Refusals {
             return ComponentHealth.down(RESERVE, EXHAUSTED_MESSAGE)
                     .because(
                             "the payout reserve is exhausted, so all shares are rejected",
-                            "Raise reserve= in payout and restart, or wait for a block.")
+                            RESERVE_REMEDY + " A block also refills the reserve.")
                     // Shares are debited from the reserve later, so the ledger may still show a positive balance.
                     .with("balance", Math.min(balance, 0));
         }
@@ -80,7 +84,7 @@ public final class Refusals {
         long lowBalance = book.deposit() / LOW_RESERVE_DIVISOR;
         ComponentHealth health = balance - deficit < lowBalance
                 ? ComponentHealth.degraded(RESERVE, balance < lowBalance ? LOW_MESSAGE : DEFICIT_MESSAGE)
-                        .because("the payout reserve is low", "Raise reserve= in payout and restart.")
+                        .because("the payout reserve is low", RESERVE_REMEDY)
                 : ComponentHealth.up(RESERVE, "the payout reserve is sufficient");
         return health.with("balance", balance);
     }

@@ -1,5 +1,7 @@
 package io.otedama.upstream;
 
+import io.otedama.pipeline.Refusals;
+
 /** The reasons why a source is down. The texts are fixed, because health checks and the dashboard publish them. */
 enum Fault {
     DISCONNECTED("not connected, or no job yet", "Check the upstream's host and port, and this host's network."),
@@ -25,7 +27,7 @@ enum Fault {
     NODES_BEHIND(
             "the nodes are at a lower block height than an upstream",
             "Check that the nodes have peers and are synchronised, and that the upstreams mine the same chain."),
-    RESERVE_EXHAUSTED("the payout reserve is exhausted", "Raise reserve= in payout and restart."),
+    RESERVE_EXHAUSTED("the payout reserve is exhausted", Refusals.RESERVE_REMEDY),
     UNRESPONSIVE("it does not respond to shares", "Check the network path to the upstream."),
     REJECTING("it rejects too many shares", "Check the account at the upstream, and that it mines this algorithm."),
     STALE_TIP("it still mines on a replaced block", "Report it to the upstream's operator."),
