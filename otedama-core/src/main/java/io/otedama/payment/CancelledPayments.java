@@ -6,6 +6,7 @@ import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletTransaction;
 import java.util.Collections;
 import java.util.HashSet;
@@ -95,7 +96,9 @@ final class CancelledPayments {
         }
     }
 
+    /** A restored ledger may know none of the payees of the pool's own payment. */
     private boolean paysMiners(WalletTransaction transaction) {
-        return !context.ledger().minerScripts().paid(transaction.outputs()).isEmpty();
+        return context.ledger().minerScripts().hasOwner(transaction.outputs())
+                || context.wallet().origin(transaction.txid()) == Origin.POOL;
     }
 }

@@ -127,6 +127,11 @@ final class MinerScripts {
                 .toList();
     }
 
+    /** Returns whether any of these outputs has an {@linkplain #owners owner}. */
+    boolean hasOwner(List<PaymentOutput> outputs) {
+        return outputs.stream().anyMatch(output -> !owners(output).isEmpty());
+    }
+
     /** Returns the canonical address that an output pays; empty if it has none. */
     String address(PaymentOutput output) {
         return Address.ofScript(output.script(), network)

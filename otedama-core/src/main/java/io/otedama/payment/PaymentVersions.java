@@ -18,6 +18,7 @@ import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,7 +61,7 @@ final class PaymentVersions {
     /**
      * Journals a conflicting transaction as another version of the payment, if it is one.
      *
-     * @return false if it does not pay the same outputs, or also pays other miners
+     * @return false if it does not pay the same outputs, or also pays anybody else
      */
     boolean adopt(Payment payment, Hash256 conflictingTxid) {
         Optional<WalletTransaction> found = context.wallet().find(conflictingTxid);
@@ -83,7 +84,9 @@ final class PaymentVersions {
         List<PaymentOutput> extraOutputs = new ArrayList<>(other.outputs());
         return !expectedOutputs.isEmpty()
                 && expectedOutputs.stream().allMatch(extraOutputs::remove)
-                && ledger.minerScripts().paid(extraOutputs).isEmpty();
+                && !ledger.minerScripts().hasOwner(extraOutputs)
+                // Only change may differ: a restored backup need not know the address at which an account was paid.
+                && Collections.disjoint(extraOutputs, context.wallet().sentBy(other.txid()));
     }
 
     /** Returns the outputs that every version pays; empty if one of the accounts is no longer a valid address. */

@@ -139,9 +139,7 @@ final class UnbookedTransactions {
     }
 
     private static boolean paysNoMiner(WalletSend send, MinerScripts miners) {
-        return !send.payeesUnknown()
-                && send.outputs().stream()
-                        .allMatch(output -> miners.owners(output).isEmpty());
+        return !send.payeesUnknown() && !miners.hasOwner(send.outputs());
     }
 
     /** Records some of the sends as withdrawals and removes them from the list. */
