@@ -70,6 +70,11 @@ final class BatchSearch {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
+    /** Returns the base units that have not been paid yet. */
+    long unpaidTotal() {
+        return owed.values().stream().reduce(0L, Math::addExact);
+    }
+
     boolean hasNext() {
         return !waiting.isEmpty();
     }

@@ -55,6 +55,9 @@ final class PaymentMaker {
     private boolean isSearchPaused;
     private long nextSearchNs;
 
+    /** Whether the wallet has lacked funds since the last complete run. */
+    private boolean hasLackedFunds;
+
     /** The accounts of the last run in which every payee was rejected. */
     private Set<Integer> allRejected = Set.of();
 
@@ -109,6 +112,7 @@ final class PaymentMaker {
                     "insufficient funds: the wallet covers only part of the payout, so " + search.uncovered()
                             + " account(s) must wait; fund the wallet");
         }
+        hasLackedFunds = false;
     }
 
     private void payNext(BatchSearch search, Batch batch) {
@@ -164,8 +168,11 @@ final class PaymentMaker {
                 throw e;
             }
             if (isChangePending(open)) {
-                throw waitForChange(Obstacle.CHANGE_PENDING);
+                // A partial payout leaves change too, and must not make the shortfall look like a routine wait.
+                boolean isStillShort = hasLackedFunds && context.funds() <= search.unpaidTotal();
+                throw isStillShort ? e : waitForChange(Obstacle.CHANGE_PENDING);
             }
+            hasLackedFunds = true;
             long spendable = wallet.spendable();
             if (!search.shrinkToFunds(batch, spendable)) {
                 boolean lacksOnlyChange =

@@ -128,6 +128,32 @@ class PayoutHealthTest {
         assertDegraded("insufficient funds", "Fund");
     }
 
+    @Test
+    void aShortfallStaysInHealthWhileAPartialPayoutIsUnconfirmed() throws Exception {
+        rig.credit(2, 9_400_000);
+        rig.credit(3, 9_500_000); // The wallet has ten million.
+        assertDegraded("insufficient funds", "Fund");
+
+        for (int confirmations = 0; confirmations < 3; confirmations++) {
+            rig.round();
+            assertThat(rig.run.health().status()).isEqualTo(Status.DEGRADED);
+            assertThat(rig.run.health().cause()).contains("insufficient funds");
+            rig.wallet.mine(1);
+        }
+    }
+
+    @Test
+    void aShortfallEndsOnceADepositAndThePendingChangeCoverIt() throws Exception {
+        rig.credit(2, 9_400_000);
+        rig.credit(3, 9_500_000);
+        assertDegraded("insufficient funds", "Fund");
+
+        rig.wallet.fund(9_400_000);
+
+        assertThat(rig.round().reason()).contains("change");
+        assertThat(rig.run.health().status()).isEqualTo(Status.UP);
+    }
+
     /** {@code payout book} rejects such a transaction. */
     @Test
     void sendWithUnknownPayeesMustBeRecordedManually() throws Exception {
