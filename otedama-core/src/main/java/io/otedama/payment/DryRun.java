@@ -36,6 +36,11 @@ final class DryRun implements AutoCloseable {
         return comparison.finish(selected);
     }
 
+    /** Throws if the booking of this transaction would be rejected. */
+    void rehearseBooking(WalletSend send, Charges charges) {
+        decisions.bookChecked(send, charges);
+    }
+
     private List<Hash256> waiting() {
         context.requireWalletSynced();
         Set<Hash256> txids = new LinkedHashSet<>();

@@ -3,12 +3,8 @@ package io.otedama.payment;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
-import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.FinalPayments.Discrepancy;
 import io.otedama.spi.PaymentIntentRecord.Output;
-import io.otedama.spi.PaymentStatusRecord.Status;
-import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
@@ -35,7 +31,7 @@ final class OperatorDecisions {
     private final LostReceipts lostReceipts;
     private final PaymentSettlement settlement;
     private final MissingPayments missingPayments;
-    private final CancelledPayments cancelledPayments;
+    private final Cancellations cancellations;
     private final OverpaymentRecorder overpayments;
 
     OperatorDecisions(PaymentContext context, BroadcastCheck broadcastCheck, PaymentSettlement settlement) {
@@ -46,74 +42,14 @@ final class OperatorDecisions {
         this.lostBlocks = broadcastCheck.lostBlocks();
         this.lostReceipts = broadcastCheck.lostReceipts();
         this.missingPayments = broadcastCheck.missingPayments();
-        this.cancelledPayments = broadcastCheck.cancelledPayments();
+        this.cancellations = new Cancellations(context, broadcastCheck);
         this.settlement = settlement;
         this.overpayments = new OverpaymentRecorder(context);
     }
 
-    /**
-     * Cancels a payment none of whose versions can confirm.
-     *
-     * @throws PoolException if a version may still confirm, or an unrecorded conflicting transaction pays one of its
-     *     payees
-     */
+    /** See {@link Cancellations#cancel}. */
     void cancel(long paymentId) {
-        Payment payment = ledger.open(paymentId);
-        List<TransactionState> states = context.states(payment);
-        boolean isAbandoned = context.hasAbandonedVersion(payment);
-        if (isAbandoned) {
-            requireAllAbandoned(payment, "payment " + paymentId + " cannot be cancelled");
-        }
-        for (int i = 0; i < states.size(); i++) {
-            Transaction transaction = payment.transactions().get(i);
-            Hash256 conflictingTxid = states.get(i).conflict();
-            if ((conflictingTxid != null && PaymentTransactions.hasVersion(payment, conflictingTxid))
-                    || !context.canNeverConfirm(states.get(i), PaymentTransactions.inputs(transaction), isAbandoned)) {
-                throw new PoolException("payment " + paymentId + " cannot be cancelled: its transaction "
-                        + transaction.txid()
-                        + " may still confirm. Abandon it in the wallet once it has left the mempool, or wait until a"
-                        + " conflicting transaction has " + context.policy().confirmations() + " confirmations");
-            }
-            long paid = conflictingTxid == null ? 0 : context.countPayeesPaidBy(payment, conflictingTxid);
-            if (conflictingTxid != null && paid > 0 && !isExplained(conflictingTxid)) {
-                throw new PoolException("payment " + paymentId + " cannot be cancelled: transaction " + conflictingTxid
-                        + ", which spent its input, pays " + paid
-                        + " of its payees, who would be paid twice; run `payout book " + conflictingTxid + "` instead");
-            }
-        }
-        payment.transactions().forEach(version -> wallet.abandon(version.txid()));
-        cancelAndUnlock(payment);
-    }
-
-    /**
-     * Throws if the wallet may still rebroadcast a version of the payment. Abandoning one version does not stop it from
-     * rebroadcasting the others.
-     */
-    private void requireAllAbandoned(Payment payment, String errorPrefix) {
-        List<Hash256> remaining = context.versionsToAbandon(payment);
-        if (!remaining.isEmpty()) {
-            throw new PoolException(errorPrefix + " while the wallet may rebroadcast it; first "
-                    + PaymentContext.abandonAdvice(remaining));
-        }
-    }
-
-    private boolean isExplained(Hash256 txid) {
-        var unused = findUnrecorded();
-        return sends.isResolved(txid);
-    }
-
-    /**
-     * Returns the payment's amounts to the payees' balances. The inputs are unlocked first: after a crash in between, the
-     * next round locks an open payment's inputs again, whereas nothing would unlock those of a cancelled one.
-     */
-    private void cancelAndUnlock(Payment payment) {
-        // The wallet skips inputs that are already spent.
-        wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment))));
-        // If a version reappears, it must be detected as unrecorded.
-        payment.transactions().forEach(version -> sends.forget(version.txid()));
-        cancelledPayments.add(payment);
-        ledger.recordStatus(
-                payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
+        cancellations.cancel(paymentId);
     }
 
     /**
@@ -134,7 +70,7 @@ final class OperatorDecisions {
         List<WalletSend> chosen = choose(unrecorded, txids, handled);
         Charges validated = new Charges(charges, chosen, ledger);
         try (LaterEarnings laterEarnings = ledger.history().laterEarnings()) {
-            chosen.forEach(send -> laterEarnings.track(send, sends.firstSeen(send), overpayments.chainHeight(send)));
+            chosen.forEach(send -> track(send, laterEarnings));
             for (int i = 0; i < chosen.size(); i++) {
                 // Keep the order, because the next comparison starts at the ledger's last payment.
                 if (!chosen.get(i).equals(unrecorded.get(i))) {
@@ -147,6 +83,18 @@ final class OperatorDecisions {
         }
         endRestoreIfReconciled();
         return handled.size();
+    }
+
+    /** Records one transaction, whose charges and place in the order have been checked. */
+    void bookChecked(WalletSend send, Charges charges) {
+        try (LaterEarnings laterEarnings = ledger.history().laterEarnings()) {
+            track(send, laterEarnings);
+            book(send, charges, laterEarnings);
+        }
+    }
+
+    private void track(WalletSend send, LaterEarnings laterEarnings) {
+        laterEarnings.track(send, sends.firstSeen(send), overpayments.chainHeight(send));
     }
 
     /** Records a manual payment. The wallet may have sent it, so it is compared with the journal again. */
@@ -251,7 +199,11 @@ final class OperatorDecisions {
         overpayments.openAccounts(
                 send, laterEarnings.timing(send), (miners, output) -> opensAll || charges.concerns(miners, output));
         MinerScripts miners = ledger.minerScripts();
-        cancelConflicting(transaction, miners.paid(send.outputs()));
+        Map<List<Integer>, Long> paid = miners.paid(send.outputs());
+        if (cancellations.replacesAny(transaction, paid)) {
+            rehearse(send, charges);
+            cancellations.cancelReplaced(transaction, paid);
+        }
         Booking booking = new Booking(
                 send,
                 miners,
@@ -329,48 +281,16 @@ final class OperatorDecisions {
         }
     }
 
-    /** Cancels the open payments whose inputs this transaction spent, since they can never confirm. */
-    private void cancelConflicting(WalletTransaction transaction, Map<List<Integer>, Long> paid) {
-        for (Payment payment : ledger.open()) {
-            if (PaymentTransactions.inputs(List.of(payment)).stream().noneMatch(transaction.inputs()::contains)) {
-                cancelIfReplaced(payment, transaction.txid(), paid);
-                continue;
-            }
-            boolean isFinal = context.isFinal(transaction.txid(), transaction.inputs());
-            if (!isFinal || !PaymentTransactions.conflictsWithAllVersions(transaction.inputs(), payment)) {
-                throw new PoolException(
-                        "transaction " + transaction.txid() + " spends an input of payment " + payment.id()
-                                + "; book it when it has " + context.policy().confirmations() + " confirmations");
-            }
-            cancelAndUnlock(payment);
-        }
-    }
-
     /**
-     * Cancels a payment that is in no mempool if the operator has paid its miners manually instead.
-     *
-     * @param paid base units that the manual transaction sends, by the accounts of each address
+     * Throws if the booking would be rejected. That depends on the balances after the cancellations, which cannot be
+     * undone, so it is tried on a copy.
      */
-    private void cancelIfReplaced(Payment payment, Hash256 manualTxid, Map<List<Integer>, Long> paid) {
-        List<Integer> payees = payment.outputs().stream().map(Output::account).toList();
-        if (paid.keySet().stream().flatMap(List::stream).noneMatch(payees::contains)
-                || context.states(payment).stream()
-                        .anyMatch(state -> state.status() != TransactionState.Status.UNKNOWN)) {
-            return;
+    private void rehearse(WalletSend send, Charges charges) {
+        if (!ledger.isCopy()) {
+            try (DryRun dryRun = new DryRun(context, sends)) {
+                dryRun.rehearseBooking(send, charges);
+            }
         }
-        if (context.hasAbandonedVersion(payment) || overpays(paid)) {
-            requireAllAbandoned(
-                    payment,
-                    "transaction " + manualTxid + " pays miners of payment " + payment.id()
-                            + ", which cannot be replaced");
-            cancelAndUnlock(payment);
-        }
-    }
-
-    /** Whether any address receives more than its payable balance. */
-    private boolean overpays(Map<List<Integer>, Long> paid) {
-        Map<Integer, Long> owed = ledger.payable();
-        return paid.entrySet().stream().anyMatch(sent -> Booking.sum(owed, sent.getKey()) < sent.getValue());
     }
 
     /**

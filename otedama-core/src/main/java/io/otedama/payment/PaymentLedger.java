@@ -84,7 +84,7 @@ final class PaymentLedger {
         this.network = network;
         this.clock = clock;
         this.timeoutMs = timeoutMs;
-        this.logger = pipeline instanceof LedgerCopy ? NOPLogger.NOP_LOGGER : LOG; // Nothing really happens to a copy.
+        this.logger = isCopy() ? NOPLogger.NOP_LOGGER : LOG; // Nothing really happens to a copy.
         this.history = new LedgerHistory(this, pipeline, oldestState);
     }
 
@@ -96,6 +96,10 @@ final class PaymentLedger {
     /** Returns the same access to a copy of this ledger. */
     PaymentLedger on(LedgerCopy copy) {
         return new PaymentLedger(copy, oldestState, network, clock, timeoutMs);
+    }
+
+    boolean isCopy() {
+        return pipeline instanceof LedgerCopy;
     }
 
     LedgerHistory history() {

@@ -18,7 +18,7 @@
  *   PayoutRounds       decides when to pay    PaymentPlanner, PayoutQueue, PaymentMaker, BatchSearch, OtherPayers
  *   PaymentSettlement  tracks open payments   PaymentVersions (RBF), FinalPayments (reorganisations)
  *   BroadcastCheck     guards each broadcast  UnbookedTransactions, Withdrawals, LostPayments, MissingPayments, LostBlocks
- *   OperatorDecisions  book, ignore, cancel   LaterEarnings, CancelledPayments
+ *   OperatorDecisions  book, ignore, cancel   LaterEarnings, Cancellations, CancelledPayments
  *   PaymentContext     shared by all of them  the wallet, the chain, the policy, PaymentLedger and LedgerHistory
  * </pre>
  *
