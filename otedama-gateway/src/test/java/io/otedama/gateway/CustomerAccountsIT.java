@@ -79,7 +79,9 @@ class CustomerAccountsIT extends BrowserSession {
         page.awaitText("main .address-change", "90% to " + RigPool.ALICE);
         assertThat(page.accessibilityViolations()).isEmpty();
         page.screenshot("accounts-address-change");
-        DashboardDialog.open(page, "undo-change").finish();
+        DashboardDialog undo = DashboardDialog.open(page, "undo-change");
+        assertThat(undo.summary()).contains("Restores the previous addresses");
+        undo.finish();
         page.awaitText("main", text -> !text.contains("take effect"));
         assertThat(accounts.addressChanges(CUSTOMER)).isEmpty();
 
