@@ -4,6 +4,7 @@ import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.internal.Threads;
 import io.otedama.simulation.time.SimulatedTime;
+import io.otedama.simulation.world.Commands;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Host;
 import io.otedama.simulation.world.Issue;
@@ -105,7 +106,7 @@ public final class ClusterHost implements Host {
         endTerm();
         stopKilledNodes();
         if (key == null) {
-            key = Node.run("replica", "found", "--data", leader.data().toString())
+            key = Commands.run("replica", "found", "--data", leader.data().toString())
                     .get(0);
             leader.start(addresses());
             await("a first leader", () -> leader.leadersJournal().isPresent());
@@ -116,7 +117,7 @@ public final class ClusterHost implements Host {
 
     private void start(Node node) {
         if (node.hasEmptyDisk()) {
-            Node.run("replica", "join", "--data", node.data().toString(), key);
+            Commands.run("replica", "join", "--data", node.data().toString(), key);
         }
         node.start(addresses());
     }

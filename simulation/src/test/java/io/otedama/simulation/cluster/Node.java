@@ -1,6 +1,5 @@
 package io.otedama.simulation.cluster;
 
-import io.otedama.pool.testkit.CommandRun;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.World;
 import io.otedama.testkit.FreePort;
@@ -94,14 +93,5 @@ abstract class Node {
             CrashImage.delete(data());
         }
         diskNumber++;
-    }
-
-    /** Runs a command-line tool, which must succeed, and returns its output. */
-    static List<String> run(String... words) {
-        CommandRun run = CommandRun.of(words);
-        if (run.exitCode() != 0) {
-            throw new AssertionError("`" + String.join(" ", words) + "` failed: " + run.err() + run.out());
-        }
-        return run.out();
     }
 }

@@ -3,7 +3,6 @@ package io.otedama.simulation.world;
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.pool.embed.Otedama;
-import io.otedama.pool.testkit.CommandRun;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -74,13 +73,9 @@ final class SingleHost implements Host {
     @Override
     public List<String> command(String... words) {
         world.settings().save(file, localSettings());
-        CommandRun run = CommandRun.of(
+        return Commands.run(
                 Stream.concat(Stream.of(words), Stream.of("--config", file.toString(), "--log-level", "warn"))
                         .toArray(String[]::new));
-        if (run.exitCode() != 0) {
-            throw new AssertionError("`" + String.join(" ", words) + "` failed: " + run.err() + run.out());
-        }
-        return run.out();
     }
 
     @Override
