@@ -21,6 +21,7 @@ final class Upstream implements WorkSource {
     static final int TOLERANCE_PERCENT = 30;
 
     private static final int PAID_PERCENT = 98;
+    private static final String JOB_THREAD = "otedama-jobs";
 
     /** Whether the pool can match a payment that differs by more depends on rounding and on the neighbouring days. */
     private static final int REGULAR_DEVIATION_PERCENT = 20;
@@ -46,7 +47,17 @@ final class Upstream implements WorkSource {
         this.earnings = world.oracle().addUpstream();
         this.paysTo = world.coin().newWalletAddress();
         world.onClose(server::close);
-        world.on(World.Hook.NEW_TIP, server::issueJob);
+        world.on(World.Hook.NEW_TIP, this::deliverJob);
+    }
+
+    /** Time is skipped next. A job that is still in transit would look like an upstream that lags by minutes. */
+    private void deliverJob() {
+        server.issueJob();
+        server.ping();
+        if (!SimulatedTime.waitFor(server::isPingAnswered, SimulatedTime.PATIENCE)) {
+            throw new AssertionError("the pool has stopped reading from an upstream without disconnecting");
+        }
+        world.time().awaitQueuedTasks(JOB_THREAD);
     }
 
     UpstreamServer server() {

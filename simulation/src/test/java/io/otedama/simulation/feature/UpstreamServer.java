@@ -16,10 +16,12 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,6 +42,7 @@ final class UpstreamServer implements AutoCloseable {
     private final Map<Socket, String> extranonces = new HashMap<>();
     private final List<Socket> loggedIn = new ArrayList<>();
     private final List<IgnoredShare> ignoredShares = new ArrayList<>();
+    private final Set<Socket> pinged = new HashSet<>();
     private final boolean followsSuggestions;
     private Behaviour behaviour = Behaviour.HONEST;
     private long shareWork;
@@ -138,6 +141,18 @@ final class UpstreamServer implements AutoCloseable {
         List.copyOf(loggedIn).forEach(client -> sendJob(client, isClean));
     }
 
+    /** Asks each client for a response, which shows that it has read everything that was sent before. */
+    synchronized void ping() {
+        for (Socket client : List.copyOf(loggedIn)) {
+            pinged.add(client);
+            send(client, JSON.valueToTree(Map.of("id", 0, "method", "mining.ping", "params", List.of())));
+        }
+    }
+
+    synchronized boolean isPingAnswered() {
+        return pinged.isEmpty();
+    }
+
     private Job newest() {
         return jobs.get(jobs.size() - 1);
     }
@@ -190,6 +205,10 @@ final class UpstreamServer implements AutoCloseable {
     private synchronized void handle(Socket client, JsonNode request) {
         if (behaviour == Behaviour.DOWN) {
             drop(client);
+            return;
+        }
+        if (request.has("result")) {
+            pinged.remove(client);
             return;
         }
         String extranonce1 = extranonces.computeIfAbsent(client, absent -> HEX.toHexDigits(++connections));
@@ -265,6 +284,7 @@ final class UpstreamServer implements AutoCloseable {
     private synchronized void drop(Socket client) {
         extranonces.remove(client);
         loggedIn.remove(client);
+        pinged.remove(client);
         try {
             client.close();
         } catch (IOException e) {

@@ -49,12 +49,18 @@ final class PeriodicTasks {
         tasks.forEach(Task::runIfDue);
     }
 
+    /** See {@link SimulatedTime#awaitQueuedTasks}. Knows a scheduler once one of its periodic tasks has run. */
+    void awaitQueued(String threadName) {
+        tasks.stream().filter(task -> task.threadName.startsWith(threadName)).forEach(task -> task.run(() -> {}));
+    }
+
     private final class Task {
         private final ScheduledExecutorService scheduler;
         private final Future<?> handle;
         private final Runnable body;
         private final long delayNs;
         private long dueNs;
+        private volatile String threadName = "";
 
         Task(ScheduledExecutorService scheduler, Future<?> handle, Runnable body, long firstNs, long delayNs) {
             this.scheduler = scheduler;
@@ -68,8 +74,16 @@ final class PeriodicTasks {
             if (nanoTime.getAsLong() - dueNs < 0) {
                 return;
             }
+            run(() -> {
+                threadName = Thread.currentThread().getName();
+                body.run();
+            });
+            dueNs = nanoTime.getAsLong() + delayNs;
+        }
+
+        void run(Runnable action) {
             try {
-                await(scheduler.submit(body));
+                await(scheduler.submit(action));
             } catch (ExecutionException e) {
                 throw new AssertionError("a periodic task failed, and would never run again: " + e.getCause(), e);
             } catch (RejectedExecutionException | CancellationException e) {
@@ -77,7 +91,6 @@ final class PeriodicTasks {
             } catch (InterruptedException e) {
                 throw new AssertionError("the simulation was interrupted", e);
             }
-            dueNs = nanoTime.getAsLong() + delayNs;
         }
 
         /** A scheduler that is shut down meanwhile may drop the run without completing it. */

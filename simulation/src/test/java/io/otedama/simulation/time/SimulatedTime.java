@@ -69,6 +69,11 @@ public final class SimulatedTime extends Timeline {
         tasks.runDue();
     }
 
+    /** Waits until the schedulers whose thread names start with this text have run what was submitted to them. */
+    public void awaitQueuedTasks(String threadName) {
+        tasks.awaitQueued(threadName);
+    }
+
     /** Runs an action that may wait for the pool's timers, such as a start or a shutdown. */
     public void runWithTimers(Runnable action) {
         CompletableFuture<Void> done =
