@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.account.Account;
 import io.otedama.accounting.Accounting;
+import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolEvent.WorkerResumed;
 import io.otedama.event.PoolEvent.WorkerSilent;
 import io.otedama.session.MinerConnection;
@@ -183,6 +184,33 @@ class AccountLoginsTest {
                 .containsExactly(new WorkerSilent(now, "alice.rig", "alice", lastShare));
         assertThat(rig.events(WorkerResumed.class))
                 .containsExactly(new WorkerResumed(now, "alice.rig", "alice", lastShare));
+    }
+
+    @Test
+    void aWorkerThatStaysAwayAfterAnOutageIsReportedDespiteAQuickRestart() {
+        Duration silence = Duration.ofSeconds(1);
+        Runnable start = () -> rig.start(builder -> builder.accounts(AccountsRig.POLICY.withWorkerSilence(silence)));
+        start.run();
+        rig.put(ALICE);
+        mine("alice.gone");
+        mine("alice.back");
+        rig.close();
+        engine.clock.advance(silence.multipliedBy(2));
+        for (int run = 0; run < 2; run++) {
+            start.run();
+            engine.nextBlock();
+        }
+
+        engine.clock.advance(silence.dividedBy(2));
+        mine("alice.back");
+        engine.clock.advance(silence.dividedBy(2));
+        awaitThat(() -> !rig.events(PoolEvent.WorkerEvent.class).isEmpty());
+        rig.close();
+
+        assertThat(rig.events(WorkerSilent.class))
+                .extracting(WorkerSilent::worker)
+                .containsExactly("alice.gone");
+        assertThat(rig.events(WorkerResumed.class)).isEmpty();
     }
 
     /** Logs in, has one share credited, and returns the worker's id. */

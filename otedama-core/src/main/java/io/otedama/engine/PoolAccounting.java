@@ -236,7 +236,7 @@ final class PoolAccounting {
         }
         JournalReplay replay = new JournalReplay(accounting, filter, workers, pipeline.hashrate());
         replay.run(ProgressJournal.logged(settings.journal, "the ledger"), from);
-        previousRunMillis = replay.lastMiningMillis();
+        previousRunMillis = replay.endOfLastRun(settings.config.accounts().workerSilence());
         BooksStart.checkOrigin(accounting, settings.config.name(), chain);
         long now = settings.clock.epochMillis();
         List<RecordView> introductions = openMerged(start, now);
@@ -264,7 +264,7 @@ final class PoolAccounting {
                         FutureResults.await(written, "could not write a merged coin's accounts to the journal"));
     }
 
-    /** Returns when the previous run last issued a job or credited a share; 0 if the journal does not show it. */
+    /** Returns the end of the last run that was long enough to report a silent worker; 0 if the journal shows none. */
     long previousRunMillis() {
         return previousRunMillis;
     }

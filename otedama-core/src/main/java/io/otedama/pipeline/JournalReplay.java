@@ -17,6 +17,7 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
+import java.time.Duration;
 import java.util.Map;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ public final class JournalReplay {
     private long lastJob = -1;
     private @Nullable Hash256 lastPrevious;
     private long records;
-    private long lastMiningMillis;
+    private final MiningRuns runs = new MiningRuns();
 
     public JournalReplay(
             Accounting accounting, DuplicateFilter filter, WorkerTable workers, HashrateEstimate poolHashrate) {
@@ -91,9 +92,9 @@ public final class JournalReplay {
         return records;
     }
 
-    /** Returns the time of the last job or share that was replayed; 0 if there was none. */
-    public long lastMiningMillis() {
-        return lastMiningMillis;
+    /** Returns the time of the last job or share of the latest run that lasted this long; 0 if none was replayed. */
+    public long endOfLastRun(Duration minLength) {
+        return runs.endOfLast(minLength);
     }
 
     private void restoreWorkers() {
@@ -140,6 +141,7 @@ public final class JournalReplay {
         }
         switch (record.type()) {
             case BOOT -> {
+                runs.onBoot(record.epochMillis());
                 previousBlocks.clear(); // Job numbers restart with each boot.
                 lastJob = -1;
             }
@@ -149,7 +151,7 @@ public final class JournalReplay {
             }
             case JOB -> {
                 job.wrap(record);
-                lastMiningMillis = job.epochMillis();
+                runs.onMining(job.epochMillis());
                 Hash256 previous = job.previousBlock();
                 previousBlocks.put(job.jobNumber(), previous);
                 lastJob = -1;
@@ -182,7 +184,7 @@ public final class JournalReplay {
             filter.add(previous, hash);
         }
         long shareMillis = share.epochMillis();
-        lastMiningMillis = shareMillis;
+        runs.onMining(shareMillis);
         poolHashrate.add(shareMillis, share.workHi(), share.workLo());
         workers.reserve(share.workerId()); // Reserve the id even if the record with the worker's name has been pruned.
         Worker worker = byId.get(share.workerId());

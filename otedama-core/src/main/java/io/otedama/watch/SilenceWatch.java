@@ -64,7 +64,7 @@ public final class SilenceWatch implements AutoCloseable {
     /**
      * Starts watching. Call before miners can connect.
      *
-     * @param previousRunMillis when the pool's previous run ended
+     * @param previousRunMillis the end of the pool's last run that was long enough to report a worker
      */
     public void start(long previousRunMillis, ErrorHandler errors) {
         if (silenceMs > 0) {
