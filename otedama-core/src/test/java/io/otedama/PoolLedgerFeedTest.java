@@ -56,6 +56,14 @@ class PoolLedgerFeedTest {
             assertThatThrownBy(() -> pages.read(primary, first.position(), 10))
                     .isInstanceOf(FeedPositionException.class)
                     .hasMessageContaining("another pool or coin");
+
+            pool.accounts().put(Account.named("bob")).join(); // Like a share, this record is the same for all coins.
+            assertThatThrownBy(() ->
+                            pages.read(merged, pages.read(primary, START, 10).position(), 10))
+                    .isInstanceOf(FeedPositionException.class);
+            assertThatThrownBy(() ->
+                            pages.read(primary, pages.read(merged, START, 10).position(), 10))
+                    .isInstanceOf(FeedPositionException.class);
             assertThatThrownBy(() -> pages.read(primary, START, LedgerPages.MAX_ENTRIES + 1))
                     .isInstanceOf(IllegalArgumentException.class);
         }

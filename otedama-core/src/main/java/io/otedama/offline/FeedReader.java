@@ -1,6 +1,7 @@
 package io.otedama.offline;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.MergedJournal;
 import io.otedama.chain.Hash256;
 import io.otedama.error.FeedPositionException;
 import io.otedama.error.JournalException;
@@ -216,22 +217,24 @@ public final class FeedReader implements AutoCloseable {
 
     /** Opening balances are identified by the ledger itself, because the record of a snapshot may have been pruned. */
     private Mark endOfOpening(long epochMillis) {
-        long digest = abbreviate(LedgerSnapshot.digest(accounting.state()));
+        long digest = fingerprint(LedgerSnapshot.digest(accounting.state()));
         return new Mark(true, accounting.lastSequence(), 0, epochMillis, digest);
     }
 
-    private static Mark end(LastRecord record) {
+    private Mark end(LastRecord record) {
         RecordView view = record.get();
         return new Mark(
                 false,
                 view.sequence(),
                 0,
                 view.epochMillis(),
-                abbreviate(record.position().digest()));
+                fingerprint(record.position().digest()));
     }
 
-    private static long abbreviate(Hash256 digest) {
-        return ByteBuffer.wrap(digest.toBytes()).getLong();
+    /** Abbreviates a digest, differently for each coin, because most records are the same in all their journals. */
+    private long fingerprint(Hash256 digest) {
+        long coin = journal instanceof MergedJournal merged ? merged.chain().hashCode() : 0;
+        return ByteBuffer.wrap(digest.toBytes()).getLong() ^ coin;
     }
 
     /** Returns the position after everything that was delivered or had no entries. */
