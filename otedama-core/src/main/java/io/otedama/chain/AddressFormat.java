@@ -1,5 +1,6 @@
 package io.otedama.chain;
 
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -20,6 +21,11 @@ public interface AddressFormat {
 
     /** Returns whether a text looks like an address of this network, valid or not. Used to point out typing errors. */
     boolean resembles(String text);
+
+    /** Returns whether two payees are the same apart from a note to their owner, such as a payment ID. */
+    default boolean haveSameKeys(byte[] first, byte[] second) {
+        return Arrays.equals(first, second);
+    }
 
     /** Returns the maximum number of payees in one transaction. */
     default int maxPayees() {

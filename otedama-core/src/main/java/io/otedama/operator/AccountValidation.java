@@ -4,6 +4,7 @@ import io.otedama.account.Account;
 import io.otedama.account.Payout;
 import io.otedama.account.Schedule;
 import io.otedama.chain.Address;
+import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.ledger.AccountTable;
@@ -159,9 +160,9 @@ final class AccountValidation {
     }
 
     private static String address(ConfigChecks checks, String key, String text, AccountScope.Coin coin) {
-        String address;
+        Address address;
         try {
-            address = Address.parse(text.strip(), coin.chain()).canonical();
+            address = Address.parse(text.strip(), coin.chain());
         } catch (AddressException invalid) {
             checks.add(
                     key,
@@ -171,12 +172,18 @@ final class AccountValidation {
         }
         boolean isPools = coin.poolAddresses().stream()
                 .flatMap(own -> Address.tryParse(own, coin.chain()).stream())
-                .anyMatch(own -> own.canonical().equals(address));
+                .anyMatch(own -> haveSameKeys(own, address, coin.chain()));
         checks.require(
                 !isPools,
                 key,
                 "is the pool's own address, or one that an upstream pays to",
                 "Use the customer's address. For a commission, set the account's fee");
-        return address;
+        return address.canonical();
+    }
+
+    private static boolean haveSameKeys(Address first, Address second, Network chain) {
+        return chain.addressFormat()
+                .map(format -> format.haveSameKeys(first.script(), second.script()))
+                .orElseGet(() -> first.canonical().equals(second.canonical()));
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +9,7 @@ import io.otedama.OfflineLedger.Balance;
 import io.otedama.account.Account;
 import io.otedama.account.Payout;
 import io.otedama.chain.SeededRandom;
+import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.testkit.DataCommands;
 import io.otedama.spi.EntryKind;
@@ -51,9 +53,7 @@ class AccountPayoutsIT {
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
     void bitcoindPaysNames() throws Exception {
-        Path bitcoind =
-                RealNode.find("bitcoin", System.getenv(), directory).orElseGet(() -> RealNode.skipWithout("bitcoin"));
-        try (PayingChain chain = new PayingCoreChain(bitcoind, directory, RealCoin.BITCOIN)) {
+        try (PayingChain chain = bitcoinChain()) {
             mineAndPay(chain);
         }
     }
@@ -63,6 +63,53 @@ class AccountPayoutsIT {
     void monerodPaysNames() throws Exception {
         try (PayingChain chain = new PayingMoneroChain(directory)) {
             mineAndPay(chain);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void thePoolsMoneroAddressIsRejectedWithAPaymentIdToo() throws Exception {
+        try (PayingMoneroChain chain = new PayingMoneroChain(directory);
+                Otedama pool = start(chain)) {
+            Account alice = Account.named("alice").withPayout("XMR", Payout.to(chain.integratedPoolAddress()));
+
+            assertThatThrownBy(() -> pool.accounts().put(alice).join()).hasMessageContaining("the pool's own address");
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void aFeeBumpKeepsItsOutputsAfterAChangeOfAddressWhoseDelaySurvivesARestart() throws Exception {
+        try (PayingCoreChain chain = bitcoinChain()) {
+            String before = chain.newAddress();
+            String after = chain.newAddress();
+            Account original = Account.named("alice").withPayout("BTC", Payout.to(before));
+            chain.fund();
+            try (Otedama pool = start(chain)) {
+                Account stored = pool.accounts().put(original).join();
+                earn(pool, chain, "alice");
+                assertThat(pool.payouts().runNow().join().openPayments()).isOne();
+                Map<String, Long> first = chain.received(before);
+
+                pool.accounts().put(stored.withPayout("BTC", Payout.to(after))).join();
+                pool.payouts().raise(1).join();
+                chain.confirmPayments();
+                assertThat(pool.payouts().refresh().join().openPayments()).isZero();
+
+                Map<String, Long> replacement = new HashMap<>(chain.received(before));
+                replacement.keySet().removeAll(first.keySet());
+                assertThat(replacement.values()).containsExactly(total(first));
+                assertThat(balance(pool, before).paid()).isEqualTo(total(first));
+                earn(pool, chain, "alice");
+            }
+            try (Otedama pool = start(chain)) {
+                assertThatThrownBy(() ->
+                                pool.accounts().put(original.withVersion(1)).join())
+                        .hasMessageContaining("version");
+                assertThat(pool.payouts().runNow().join().state()).isEqualTo(PayoutStatus.State.IDLE);
+                assertThat(balance(pool, "alice").payable()).isPositive();
+                assertThat(chain.received(after)).isEmpty();
+            }
         }
     }
 
@@ -143,6 +190,19 @@ class AccountPayoutsIT {
             });
         }
         assertThat(new DataCommands(data()).earned()).containsEntry("alice", 0L).containsEntry("bob", 0L);
+    }
+
+    private PayingCoreChain bitcoinChain() throws IOException {
+        Path bitcoind =
+                RealNode.find("bitcoin", System.getenv(), directory).orElseGet(() -> RealNode.skipWithout("bitcoin"));
+        return new PayingCoreChain(bitcoind, directory, RealCoin.BITCOIN);
+    }
+
+    /** Mines a block for an account that is owed nothing, and waits until its reward is payable. */
+    private static void earn(Otedama pool, PayingChain chain, String account) throws Exception {
+        chain.mine(pool, account + ".rig");
+        chain.matureRewards();
+        await().atMost(TIMEOUT).until(() -> balance(pool, account).payable() > 0);
     }
 
     private Path data() {

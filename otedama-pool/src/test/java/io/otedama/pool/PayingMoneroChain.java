@@ -54,6 +54,11 @@ final class PayingMoneroChain implements PayingChain {
         return customers.newIntegratedAddress();
     }
 
+    /** Returns the pool's address with a payment ID. */
+    String integratedPoolAddress() {
+        return wallet.newIntegratedAddress();
+    }
+
     @Override
     public long mine(Otedama pool, String login) throws IOException {
         int height = daemon.height() + 1;

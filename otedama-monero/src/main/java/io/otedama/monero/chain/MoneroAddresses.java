@@ -90,6 +90,11 @@ public enum MoneroAddresses implements AddressFormat {
     }
 
     @Override
+    public boolean haveSameKeys(byte[] first, byte[] second) {
+        return Arrays.equals(first, 1, PLAIN_BYTES, second, 1, PLAIN_BYTES);
+    }
+
+    @Override
     public int maxPayees() {
         return MAX_PAYEES;
     }
