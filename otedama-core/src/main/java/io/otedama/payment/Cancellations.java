@@ -9,8 +9,13 @@ import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletTransaction;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Cancels payments that can no longer confirm, either on the operator's request or because a transaction that is being
@@ -98,26 +103,54 @@ final class Cancellations {
                 payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
     }
 
+    /**
+     * A transaction that is being booked, and that may have been made in place of open payments.
+     *
+     * @param payees the accounts that it may pay, both addresses and names
+     * @param overpays whether it pays an address more than that was owed, which changes with each cancellation
+     */
+    record Replacement(WalletTransaction transaction, Set<Integer> payees, BooleanSupplier overpays) {}
+
     /** Returns whether {@link #cancelReplaced} would cancel a payment. */
-    boolean replacesAny(WalletTransaction transaction, Map<List<Integer>, Long> paid) {
-        return ledger.open().stream().anyMatch(payment -> isReplaced(payment, transaction, paid));
+    boolean replacesAny(Replacement replacement) {
+        return ledger.open().stream().anyMatch(payment -> isReplaced(payment, replacement));
     }
 
-    /**
-     * Cancels the open payments that this transaction has replaced.
-     *
-     * @param paid base units that it sends, by the accounts of each address
-     */
-    void cancelReplaced(WalletTransaction transaction, Map<List<Integer>, Long> paid) {
+    /** Cancels the open payments that this transaction has replaced. */
+    void cancelReplaced(Replacement replacement) {
         for (Payment payment : ledger.open()) {
-            if (isReplaced(payment, transaction, paid)) {
+            if (isReplaced(payment, replacement)) {
                 cancelAndUnlock(payment);
             }
         }
     }
 
-    private boolean isReplaced(Payment payment, WalletTransaction transaction, Map<List<Integer>, Long> paid) {
-        return isSpentBy(payment, transaction) || isPaidManually(payment, transaction.txid(), paid);
+    /**
+     * Throws while a payment that has lost an input waits for the operator to cancel it. A transaction that has paid its
+     * miners instead would be booked as an excess, and the cancellation would then pay them again.
+     */
+    void requireNoneDue() {
+        for (Payment payment : ledger.open()) {
+            if (!payment.isByHand() && needsCancelling(payment)) {
+                throw new PoolException("nothing more was booked: payment " + payment.id()
+                        + " has lost an input, and a transaction to be booked may have paid its miners instead. Run"
+                        + " `payout cancel " + payment.id() + "` first");
+            }
+        }
+    }
+
+    /** A conflicting transaction that pays the same miners cancels the payment when its turn to be booked comes. */
+    private boolean needsCancelling(Payment payment) {
+        List<TransactionState> states = context.states(payment);
+        return states.stream().allMatch(state -> state.status() == TransactionState.Status.CONFLICTED)
+                && states.stream()
+                        .map(TransactionState::conflict)
+                        .filter(Objects::nonNull)
+                        .noneMatch(txid -> !sends.isResolved(txid) && context.countPayeesPaidBy(payment, txid) > 0);
+    }
+
+    private boolean isReplaced(Payment payment, Replacement replacement) {
+        return isSpentBy(payment, replacement.transaction) || isPaidManually(payment, replacement);
     }
 
     /**
@@ -142,26 +175,34 @@ final class Cancellations {
      *
      * @throws PoolException if so, but the wallet may still rebroadcast the payment
      */
-    private boolean isPaidManually(Payment payment, Hash256 manualTxid, Map<List<Integer>, Long> paid) {
-        List<Integer> payees = payment.outputs().stream().map(Output::account).toList();
-        if (paid.keySet().stream().flatMap(List::stream).noneMatch(payees::contains)
-                || context.states(payment).stream()
-                        .anyMatch(state -> state.status() != TransactionState.Status.UNKNOWN)) {
+    private boolean isPaidManually(Payment payment, Replacement replacement) {
+        if (Collections.disjoint(replacement.payees, payees(payment)) || !isUnsent(payment)) {
             return false;
         }
-        boolean isReplaced = context.hasAbandonedVersion(payment) || overpays(paid);
+        boolean isReplaced = context.hasAbandonedVersion(payment) || replacement.overpays.getAsBoolean();
         if (isReplaced) {
             requireAllAbandoned(
                     payment,
-                    "transaction " + manualTxid + " pays miners of payment " + payment.id()
+                    "transaction " + replacement.transaction.txid() + " pays miners of payment " + payment.id()
                             + ", which cannot be replaced");
         }
         return isReplaced;
     }
 
-    /** Whether any address receives more than its payable balance. */
-    private boolean overpays(Map<List<Integer>, Long> paid) {
-        Map<Integer, Long> owed = ledger.payable();
-        return paid.entrySet().stream().anyMatch(sent -> Booking.sum(owed, sent.getKey()) < sent.getValue());
+    /** Returns the addresses that a payment pays, and the named accounts whose money it includes. */
+    private List<Integer> payees(Payment payment) {
+        List<Integer> names =
+                ledger.query(accounting -> accounting.transfers().unpaid().sources(payment.id()));
+        return Stream.concat(payment.outputs().stream().map(Output::account), names.stream())
+                .toList();
+    }
+
+    /** Returns whether a version could still confirm, but none is in the chain or the mempool. */
+    private boolean isUnsent(Payment payment) {
+        Set<TransactionState.Status> ofValidVersions = context.states(payment).stream()
+                .map(TransactionState::status)
+                .filter(status -> status != TransactionState.Status.CONFLICTED)
+                .collect(Collectors.toSet());
+        return ofValidVersions.equals(Set.of(TransactionState.Status.UNKNOWN));
     }
 }

@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +117,18 @@ final class Charges {
 
     private static PoolException rejection(String problem) {
         return new PoolException("nothing more was booked: " + problem);
+    }
+
+    /** Returns every account from which booking this transaction may take money. */
+    Set<Integer> payees(WalletSend send, MinerScripts miners) {
+        Set<Integer> payees = new HashSet<>();
+        for (PaymentOutput output : send.outputs()) {
+            payees.addAll(miners.owners(output));
+            byAddress.getOrDefault(miners.address(output), List.of()).stream()
+                    .flatMap(charge -> Stream.ofNullable(miners.named().get(charge.account())))
+                    .forEach(payees::add);
+        }
+        return payees;
     }
 
     /** Returns whether a named account may be charged for this output. */

@@ -3,6 +3,7 @@ package io.otedama.payment;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
+import io.otedama.payment.Cancellations.Replacement;
 import io.otedama.payment.FinalPayments.Discrepancy;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.Wallet;
@@ -195,15 +196,16 @@ final class OperatorDecisions {
         settleIfAtLimit();
         laterEarnings.advanceTo(ledger.lastSequence());
         boolean mayBeLost = mayBeLostByRestore(send, laterEarnings);
-        boolean opensAll = mayBeLost && !sends.isPartlyRecorded(send);
         overpayments.openAccounts(
-                send, laterEarnings.timing(send), (miners, output) -> opensAll || charges.concerns(miners, output));
+                send, laterEarnings.timing(send), (miners, output) -> mayBeLost || charges.concerns(miners, output));
         MinerScripts miners = ledger.minerScripts();
-        Map<List<Integer>, Long> paid = miners.paid(send.outputs());
-        if (cancellations.replacesAny(transaction, paid)) {
+        Replacement replacement =
+                new Replacement(transaction, charges.payees(send, miners), () -> overpays(send, miners, laterEarnings));
+        if (cancellations.replacesAny(replacement)) {
             rehearse(send, charges);
-            cancellations.cancelReplaced(transaction, paid);
+            cancellations.cancelReplaced(replacement);
         }
+        cancellations.requireNoneDue();
         Booking booking = new Booking(
                 send,
                 miners,
@@ -257,6 +259,12 @@ final class OperatorDecisions {
                     "transaction " + send.txid() + " may have paid for shares that this ledger has not credited"
                             + " yet. Run the pool until the next block (payouts stay on hold), then book it");
         }
+    }
+
+    private boolean overpays(WalletSend send, MinerScripts miners, LaterEarnings laterEarnings) {
+        Map<Integer, Long> owed = owedAtSendTime(send, laterEarnings);
+        return miners.paid(send.outputs()).entrySet().stream()
+                .anyMatch(paid -> Booking.sum(owed, paid.getKey()) < paid.getValue());
     }
 
     /** Returns the payable balances without what was earned after the transaction was made. */

@@ -80,6 +80,12 @@ final class NamedAccounts {
         put(get(name).withPayout(COIN, payout));
     }
 
+    /** Changes the addresses, and lets their delay pass. */
+    void move(String name, Payout payout) {
+        payTo(name, payout);
+        rig.clock.advance(DELAY);
+    }
+
     void hold(String name, boolean isHeld) {
         put(get(name).withHeld(isHeld));
     }

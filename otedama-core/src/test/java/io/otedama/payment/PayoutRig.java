@@ -10,6 +10,7 @@ import io.otedama.chain.Sha256d;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.pipeline.BooksGate;
@@ -232,6 +233,17 @@ final class PayoutRig implements AutoCloseable {
     static PaymentOutput output(int miner, long amount) {
         return new PaymentOutput(
                 Address.parse(FakeAddresses.of(miner), Network.BITCOIN_REGTEST).script(), amount);
+    }
+
+    /** Returns the newest version of the oldest open payment. */
+    Transaction pendingTransaction() {
+        return query(accounting -> accounting.payments().open().get(0).newest());
+    }
+
+    /** Empties the mempool, and abandons this transaction in the wallet. */
+    void abandon(Transaction transaction) {
+        wallet.restart();
+        wallet.abandoned.add(transaction.txid());
     }
 
     /** Pays a miner from the same wallet, bypassing the pool. */

@@ -48,9 +48,8 @@ class RejectedBookingsTest {
         accounts.payTo("alice", to(SHARED));
         accounts.payTo("bob", to(SHARED));
         rig.credit("alice", OWED);
-        Transaction replaced = open().get(0).newest();
-        rig.wallet.restart();
-        rig.wallet.abandoned.add(replaced.txid());
+        Transaction replaced = rig.pendingTransaction();
+        rig.abandon(replaced);
         rig.wallet.pay(
                 spendsSameInputs ? PaymentTransactions.inputs(replaced) : List.of(new TxOutPoint(Hash256.ZERO, 1)),
                 List.of(PayoutRig.output(1, OWED), PayoutRig.output(SHARED, OWED)));
@@ -71,8 +70,7 @@ class RejectedBookingsTest {
     void aPaymentThatMayStillConfirmKeepsTheOthersOpen() throws Exception {
         rig.credit(2, OWED);
         rig.dueRound();
-        List<TxOutPoint> inputsOfFirst =
-                PaymentTransactions.inputs(open().get(0).newest());
+        List<TxOutPoint> inputsOfFirst = PaymentTransactions.inputs(rig.pendingTransaction());
         rig.wallet.restart();
         rig.wallet.pay(inputsOfFirst, List.of(PayoutRig.output(1, OWED), PayoutRig.output(2, OWED)));
         rig.wallet.mine(3);

@@ -61,7 +61,7 @@ class UnknownPayoutAddressTest {
         Transaction pending = payMiner();
         rig.credit("alice", OWED);
         rig.backUp();
-        abandon(pending);
+        rig.abandon(pending);
         rig.runCommand(run -> run.cancel(1));
         moveAliceTo(address);
         accounts.pay();
@@ -82,8 +82,8 @@ class UnknownPayoutAddressTest {
         rig.backUp();
         moveAliceTo(address);
         rig.dueRound();
-        Transaction lost = pendingTransaction();
-        abandon(lost);
+        Transaction lost = rig.pendingTransaction();
+        rig.abandon(lost);
 
         rig.restore();
         rig.wallet.fund(1_000_000);
@@ -93,29 +93,19 @@ class UnknownPayoutAddressTest {
         accounts.resume();
         rig.dueRound();
 
-        assertThat(PaymentTransactions.inputs(pendingTransaction())).containsAll(PaymentTransactions.inputs(lost));
+        assertThat(PaymentTransactions.inputs(rig.pendingTransaction())).containsAll(PaymentTransactions.inputs(lost));
     }
 
     private Transaction payMiner() throws Exception {
         rig.credit(MINER, OWED);
         rig.dueRound();
-        return pendingTransaction();
-    }
-
-    private Transaction pendingTransaction() {
-        return rig.query(accounting -> accounting.payments().open().get(0).newest());
-    }
-
-    private void abandon(Transaction transaction) {
-        rig.wallet.restart();
-        rig.wallet.abandoned.add(transaction.txid());
+        return rig.pendingTransaction();
     }
 
     /** The round before the change sees only the addresses that the ledger had until then. */
     private void moveAliceTo(int address) {
         rig.round();
-        accounts.payTo("alice", to(address));
-        rig.clock.advance(NamedAccounts.DELAY);
+        accounts.move("alice", to(address));
     }
 
     private void assertHeldForBooking() {

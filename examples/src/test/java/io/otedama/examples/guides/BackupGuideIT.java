@@ -42,8 +42,6 @@ class BackupGuideIT extends GuideRunner {
         RunningPool restored = host.startPool(Host.OTEDAMA + " " + page.inline("run --config"));
         restored.command().awaitOutput("block 1 is MATURE");
         restored.command().stop();
-        host.fillIn("DIR", "pool-copy");
-        host.fillIn("URL", WALLET);
         host.run(Host.OTEDAMA + " " + page.inline("payout book all"));
 
         restored = host.startPool(Host.OTEDAMA + " run");

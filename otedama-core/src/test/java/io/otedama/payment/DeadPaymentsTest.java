@@ -1,0 +1,135 @@
+package io.otedama.payment;
+
+import static io.otedama.payment.NamedAccounts.address;
+import static io.otedama.payment.NamedAccounts.to;
+import static io.otedama.payment.PayoutRig.output;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.PaymentBook.Transaction;
+import io.otedama.payment.PayoutStatus.State;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A transaction that repeats a dead payment must be debited from that payment's money. If it were booked as an excess,
+ * cancelling the payment afterwards would pay its miners a second time.
+ */
+@Timeout(60)
+class DeadPaymentsTest {
+    private static final long OWED = 50_000;
+
+    private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
+    private final NamedAccounts accounts = new NamedAccounts(rig);
+
+    enum Cause {
+        WITHDRAWAL,
+        REORGANISATION,
+        REORGANISATION_AFTER_FINAL
+    }
+
+    @BeforeEach
+    void createAccount() throws Exception {
+        rig.bootWithNewestRules();
+        accounts.payTo("alice", to(1));
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "WITHDRAWAL, true",
+        "WITHDRAWAL, false",
+        "REORGANISATION, true",
+        "REORGANISATION, false",
+        "REORGANISATION_AFTER_FINAL, true",
+        "REORGANISATION_AFTER_FINAL, false"
+    })
+    void aRestoredPaymentThatHasLostItsInputIsCancelledBeforeBooking(Cause cause, boolean isNamed) throws Exception {
+        rig.credit(isNamed ? "alice" : address(1), OWED);
+        rig.dueRound();
+        Transaction dead = rig.pendingTransaction();
+        if (cause == Cause.REORGANISATION_AFTER_FINAL) {
+            accounts.pay();
+        }
+        rig.backUp();
+        List<Hash256> withdrawals = removeInput(dead, cause);
+        rig.wallet.mine(3);
+        rig.runCommand(run -> run.cancel(1));
+        ignore(withdrawals);
+        accounts.pay();
+        rig.restore();
+        ignore(withdrawals);
+
+        assertThatThrownBy(() -> book(List.of())).hasMessageContaining("payout cancel 1");
+
+        rig.runCommand(run -> run.cancel(1));
+        book(List.of());
+        accounts.resume();
+        accounts.pay();
+        assertThat(rig.received(1)).isEqualTo(OWED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aManualPaymentToAnotherAddressOfTheAccountReplacesItsPayment(int addressChanges) throws Exception {
+        rig.credit("alice", OWED);
+        rig.dueRound();
+        rig.abandon(rig.pendingTransaction());
+        for (int left = addressChanges; left > 0; left--) {
+            accounts.move("alice", to(1 + left));
+        }
+        rig.sendExternally(2, OWED);
+        rig.wallet.mine(3);
+        rig.reboot();
+
+        book(List.of(addressChanges == 0 ? new Charge(address(2), "alice") : new Charge(Charge.LISTED, "payTo")));
+
+        accounts.pay();
+        assertThat(List.of(rig.received(1), rig.received(2))).containsExactly(0L, OWED);
+        assertThat(accounts.payable("alice")).isZero();
+    }
+
+    @Test
+    void laterEarningsDoNotHideThatAManualPaymentRepeatedAnEvictedOne() throws Exception {
+        rig.credit(2, OWED);
+        rig.dueRound();
+        rig.wallet.restart();
+        rig.sendExternally(2, OWED);
+        assertThat(rig.round().state()).isEqualTo(State.HELD);
+        rig.creditAdditionally(2, OWED);
+
+        assertThatThrownBy(() -> book(List.of())).hasMessageContaining("abandontransaction");
+    }
+
+    /** Returns the withdrawal that has spent it, if any. */
+    private List<Hash256> removeInput(Transaction payment, Cause cause) {
+        if (cause == Cause.WITHDRAWAL) {
+            rig.abandon(payment);
+            return List.of(rig.wallet.pay(PaymentTransactions.inputs(payment), List.of(output(9, 900_000))));
+        }
+        rig.wallet.mine(1);
+        rig.wallet.reorgOut(payment.txid(), true);
+        return List.of();
+    }
+
+    private void ignore(List<Hash256> withdrawals) {
+        if (!withdrawals.isEmpty() && rig.round().state() == State.HELD) {
+            rig.runCommand(run -> run.ignoreSends(withdrawals, "a withdrawal"));
+        }
+    }
+
+    private void book(List<Charge> charges) {
+        rig.runCommand(run -> run.bookSends(List.of(), charges));
+    }
+}
