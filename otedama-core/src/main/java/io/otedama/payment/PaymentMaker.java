@@ -55,8 +55,8 @@ final class PaymentMaker {
     private boolean isSearchPaused;
     private long nextSearchNs;
 
-    /** Whether the wallet has lacked funds since the last complete run. */
-    private boolean hasLackedFunds;
+    /** Whether this process has completed a run, and the wallet has not lacked funds since. */
+    private boolean wasFunded;
 
     /** The accounts of the last run in which every payee was rejected. */
     private Set<Integer> allRejected = Set.of();
@@ -112,7 +112,7 @@ final class PaymentMaker {
                     "insufficient funds: the wallet covers only part of the payout, so " + search.uncovered()
                             + " account(s) must wait; fund the wallet");
         }
-        hasLackedFunds = false;
+        wasFunded = true;
     }
 
     private void payNext(BatchSearch search, Batch batch) {
@@ -169,10 +169,10 @@ final class PaymentMaker {
             }
             if (isChangePending(open)) {
                 // A partial payout leaves change too, and must not make the shortfall look like a routine wait.
-                boolean isStillShort = hasLackedFunds && context.funds() <= search.unpaidTotal();
+                boolean isStillShort = !wasFunded && context.funds() <= search.unpaidTotal();
                 throw isStillShort ? e : waitForChange(Obstacle.CHANGE_PENDING);
             }
-            hasLackedFunds = true;
+            wasFunded = false;
             long spendable = wallet.spendable();
             if (!search.shrinkToFunds(batch, spendable)) {
                 boolean lacksOnlyChange =

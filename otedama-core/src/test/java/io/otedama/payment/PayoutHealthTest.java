@@ -143,6 +143,19 @@ class PayoutHealthTest {
     }
 
     @Test
+    void aShortfallIsReportedAgainByTheFirstRunAfterARestart() throws Exception {
+        rig.credit(2, 9_400_000);
+        rig.credit(3, 9_500_000);
+        rig.dueRound();
+        rig.reboot();
+
+        rig.runCommand(run -> run.runNow().thenApply(status -> {
+            assertThat(run.health().cause()).contains("insufficient funds");
+            return status;
+        }));
+    }
+
+    @Test
     void aShortfallEndsOnceADepositAndThePendingChangeCoverIt() throws Exception {
         rig.credit(2, 9_400_000);
         rig.credit(3, 9_500_000);
