@@ -200,17 +200,16 @@ final class FinalPayments {
      * Compares the recorded amounts with those actually paid. If every miner received something, a total shortfall up
      * to the fee is accepted, because wallets can deduct the fee from the outputs.
      *
-     * @param remaining base units by output script; each payment takes its share, the pool's own payments first
+     * @param paid base units by output script
      */
     private Optional<Discrepancy> compare(
-            ChainPosition position, long fee, List<Payment> payments, Map<ByteBuffer, Long> remaining) {
+            ChainPosition position, long fee, List<Payment> payments, Map<ByteBuffer, Long> paid) {
         Map<Payment, List<Output>> wrong = new LinkedHashMap<>();
         Map<Integer, Long> shortfalls = new LinkedHashMap<>();
         boolean areAllPaid = true;
-        for (Payment payment : payments.stream()
-                .sorted(Comparator.comparing(Payment::isByHand))
-                .toList()) {
-            List<Output> correctOutputs = takePaidOutputs(payment, ledger.scripts(payment), remaining);
+        OutputMatching matching = new OutputMatching(ledger, payments, paid, () -> wallet.sentBy(position.txid));
+        for (Payment payment : payments) {
+            List<Output> correctOutputs = matching.paidOutputs(payment);
             if (payment.isByHand() && !correctOutputs.equals(payment.outputs())) {
                 wrong.put(payment, correctOutputs);
                 payment.outputs().forEach(output -> shortfalls.merge(output.account(), output.sent(), Math::addExact));
@@ -228,26 +227,6 @@ final class FinalPayments {
                 + CoinUnit.of(ledger.network()).format(totalShortfall) + " less than was booked, starting with "
                 + ledger.name(shortfalls.keySet().iterator().next());
         return Optional.of(new Discrepancy(position, wrong, problem));
-    }
-
-    /**
-     * Returns the payment's outputs, reduced to what was actually paid, and deducts them from {@code remaining}. An
-     * account whose name is not an address cannot be verified and counts as paid.
-     */
-    private static List<Output> takePaidOutputs(
-            Payment payment, List<byte[]> scripts, Map<ByteBuffer, Long> remaining) {
-        List<Output> correctOutputs = new ArrayList<>();
-        for (int i = 0; i < scripts.size(); i++) {
-            Output booked = payment.outputs().get(i);
-            ByteBuffer script = ByteBuffer.wrap(scripts.get(i));
-            long paid =
-                    script.hasRemaining() ? Math.min(booked.sent(), remaining.getOrDefault(script, 0L)) : booked.sent();
-            remaining.merge(script, -paid, Math::addExact);
-            if (paid > 0) {
-                correctOutputs.add(new Output(booked.account(), paid, paid));
-            }
-        }
-        return correctOutputs;
     }
 
     /**

@@ -18,7 +18,6 @@ import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -85,8 +84,17 @@ final class PaymentVersions {
         return !expectedOutputs.isEmpty()
                 && expectedOutputs.stream().allMatch(extraOutputs::remove)
                 && !ledger.minerScripts().hasOwner(extraOutputs)
-                // Only change may differ: a restored backup need not know the address at which an account was paid.
-                && Collections.disjoint(extraOutputs, context.wallet().sentBy(other.txid()));
+                && !addsPayees(payment, other, extraOutputs);
+    }
+
+    /** A new payee may be a named account at an address that a restored backup does not know. */
+    private boolean addsPayees(Payment payment, WalletTransaction other, List<PaymentOutput> extraOutputs) {
+        List<PaymentOutput> added = new ArrayList<>(context.wallet().sentBy(other.txid()));
+        added.retainAll(extraOutputs);
+        if (!added.isEmpty()) {
+            context.wallet().sentBy(payment.newest().txid()).forEach(added::remove);
+        }
+        return !added.isEmpty();
     }
 
     /** Returns the outputs that every version pays; empty if one of the accounts is no longer a valid address. */

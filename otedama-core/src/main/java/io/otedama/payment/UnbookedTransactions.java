@@ -193,11 +193,28 @@ final class UnbookedTransactions {
             journaled.addAll(known.accounted());
             partlyRecorded.putAll(known.manual());
             MinerScripts miners = ledger.minerScripts();
-            sends.stream()
-                    .filter(send -> known.accounted().contains(Withdrawals.noteId(send.txid()))
-                            || (isPartlyRecorded(send) && paysNoMiner(unrecordedRemainder(send, miners), miners)))
-                    .forEach(send -> journaled.add(send.txid()));
+            for (WalletSend send : sends) {
+                if (known.accounted().contains(Withdrawals.noteId(send.txid()))) {
+                    journaled.add(send.txid());
+                } else if (isPartlyRecorded(send) && isCoveredByManualPayments(send, miners)) {
+                    journaled.add(send.txid());
+                    noteIfAccountsMayChange(send, miners);
+                }
+            }
             sends.removeIf(send -> journaled.contains(send.txid()));
+        }
+    }
+
+    /** The unrecorded part may be a withdrawal, under the same conditions as a whole transaction. */
+    private boolean isCoveredByManualPayments(WalletSend send, MinerScripts miners) {
+        WalletSend remainder = unrecordedRemainder(send, miners);
+        return isWithdrawal(remainder, miners) && (remainder.outputs().isEmpty() || !isFromBeforeStartup(send));
+    }
+
+    /** With named accounts, a later comparison would see other payout addresses. */
+    private void noteIfAccountsMayChange(WalletSend send, MinerScripts miners) {
+        if (!miners.named().isEmpty()) {
+            withdrawals.recordRemainder(send);
         }
     }
 

@@ -54,6 +54,11 @@ final class Withdrawals {
         }
     }
 
+    /** Journals that a transaction paid miners no more than its manual payments record. */
+    void recordRemainder(WalletSend send) {
+        ledger.recordIgnored(noteId(send.txid()), "transaction " + send.txid() + " paid no miner more than was booked");
+    }
+
     /** Returns the transactions that were confirmed before any of their payees could have been owed anything. */
     List<WalletSend> olderThanTheirPayees(List<WalletSend> sends) {
         List<WalletSend> candidates = sends.stream()

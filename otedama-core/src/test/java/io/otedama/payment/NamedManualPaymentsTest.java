@@ -1,0 +1,139 @@
+package io.otedama.payment;
+
+import static io.otedama.payment.NamedAccounts.address;
+import static io.otedama.payment.NamedAccounts.to;
+import static io.otedama.payment.PayoutRig.output;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.TxOutPoint;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A manual payment that is booked under an account's name is compared with the wallet like one to an address. */
+@Timeout(60)
+class NamedManualPaymentsTest {
+    private static final long OWED = 50_000;
+    private static final int ALICE = 1;
+    private static final int BOB = 2;
+    private static final int UNLISTED = 3;
+
+    private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
+    private final NamedAccounts accounts = new NamedAccounts(rig);
+
+    @BeforeEach
+    void creditAccounts() throws Exception {
+        rig.bootWithNewestRules();
+        accounts.payTo("alice", to(ALICE));
+        accounts.payTo("bob", to(BOB));
+        rig.credit("alice", OWED);
+        rig.credit("bob", OWED);
+        rig.round();
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ALICE, UNLISTED})
+    void aShortfallReturnsToTheAccountThatReceivedTooLittle(int address) {
+        book(send(output(address, OWED / 10), output(BOB, OWED)), Map.of("alice", OWED, "bob", OWED));
+
+        assertThat(rig.round().reason()).contains("less than was booked", "alice");
+
+        rig.runCommand(run -> run.bookSends(List.of()));
+        accounts.pay();
+        assertThat(rig.received(ALICE) + rig.received(UNLISTED)).isEqualTo(OWED);
+        assertThat(rig.received(BOB)).isEqualTo(OWED);
+    }
+
+    @Test
+    void aBookingStaysValidWhenTheAccountNoLongerListsTheAddress() throws Exception {
+        accounts.pay();
+        rig.credit("alice", OWED);
+        book(send(output(ALICE, OWED)), Map.of("alice", OWED));
+        accounts.pay();
+
+        accounts.move("alice", to(UNLISTED));
+        accounts.move("alice", to(UNLISTED + 1));
+        rig.reboot();
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+    }
+
+    @Test
+    void aTransactionThatReturnsAfterItsBookingWasUndoneHoldsPayouts() {
+        Hash256 txid = send(output(ALICE, OWED));
+        book(txid, Map.of("alice", OWED));
+        accounts.hold("alice", true);
+        accounts.hold("bob", true);
+        rig.dueRound();
+        rig.wallet.reorgOut(txid, false);
+        rig.wallet.restart();
+        rig.wallet.abandoned.add(txid);
+        rig.runCommand(run -> run.bookSends(List.of(txid)));
+
+        rig.wallet.abandoned.remove(txid);
+        assertThat(send(output(ALICE, OWED))).isEqualTo(txid);
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPartialBookingAfterARestoreDoesNotHideAnUnknownAddress(boolean isMarked) throws Exception {
+        long backup = rig.journal.durableSequence();
+        rig.backUp();
+        accounts.move("alice", to(UNLISTED));
+        Hash256 txid = send(output(UNLISTED, OWED), output(BOB, OWED));
+        if (isMarked) {
+            rig.restore();
+        } else {
+            rig.restoreCopy(backup);
+        }
+
+        book(txid, Map.of("bob", OWED));
+
+        assertThat(rig.round().state()).isEqualTo(State.HELD);
+        assertThatThrownBy(() -> rig.runCommand(run -> run.bookSends(List.of())))
+                .hasMessageContaining("--charge");
+        rig.runCommand(run -> run.bookSends(List.of(), List.of(new Charge(address(UNLISTED), "alice"))));
+        assertThat(accounts.payable("alice")).isZero();
+    }
+
+    @Test
+    void aFeeBumpMayKeepTheOtherOutputsOfABookedTransaction() {
+        List<TxOutPoint> inputs = List.of(new TxOutPoint(Hash256.ZERO, 1));
+        rig.wallet.pay(inputs, List.of(output(ALICE, OWED), output(UNLISTED, 7_000)));
+        rig.runCommand(run -> run.bookSends(List.of()));
+        rig.wallet.restart();
+
+        Hash256 bumped = rig.wallet.pay(inputs, List.of(output(UNLISTED, 7_000), output(ALICE, OWED)));
+
+        assertThat(rig.round().state()).isEqualTo(State.IDLE);
+        assertThat(rig.pendingTransaction().txid()).isEqualTo(bumped);
+    }
+
+    private Hash256 send(PaymentOutput... outputs) {
+        Hash256 txid = rig.wallet.pay(List.of(new TxOutPoint(Hash256.ZERO, 1)), List.of(outputs));
+        rig.wallet.mine(3);
+        return txid;
+    }
+
+    private void book(Hash256 txid, Map<String, Long> amounts) {
+        new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock).book(txid, new TreeMap<>(amounts));
+    }
+}
