@@ -4,6 +4,7 @@ import io.otedama.PoolState;
 import io.otedama.pool.PoolLife;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.run.PoolRun;
+import io.otedama.simulation.world.Commands;
 import io.otedama.simulation.world.World;
 import io.otedama.storage.replica.ReplicatedJournal;
 import java.lang.reflect.Field;
@@ -50,7 +51,7 @@ final class PoolNode extends Node {
 
     List<String> command(List<String> poolNodes, String... words) {
         world.settings().save(file, localSettings(poolNodes));
-        return run(Stream.concat(Stream.of(words), Stream.of("--config", file.toString()))
+        return Commands.run(Stream.concat(Stream.of(words), Stream.of("--config", file.toString()))
                 .toArray(String[]::new));
     }
 
