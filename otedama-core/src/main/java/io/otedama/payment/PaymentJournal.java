@@ -287,7 +287,6 @@ final class PaymentJournal {
         boolean isManual = status.status() == Status.CONFIRMED && status.confirmations() == 0;
         if (status.status() == Status.CANCELLED) {
             found.accounted().removeAll(versions);
-            found.accounted().remove(Withdrawals.noteId(status.txid())); // It relied on the cancelled booking.
             found.removeManual(status.txid(), payees.getOrDefault(status.paymentId(), Set.of()));
         } else if (!isManual && status.status() != Status.UNDONE) {
             versions.add(status.txid());

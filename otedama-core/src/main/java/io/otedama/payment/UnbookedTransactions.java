@@ -194,7 +194,7 @@ final class UnbookedTransactions {
             partlyRecorded.putAll(known.manual());
             MinerScripts miners = ledger.minerScripts();
             for (WalletSend send : sends) {
-                if (known.accounted().contains(Withdrawals.noteId(send.txid()))) {
+                if (hasNote(send, known)) {
                     journaled.add(send.txid());
                 } else if (isPartlyRecorded(send) && isCoveredByManualPayments(send, miners)) {
                     journaled.add(send.txid());
@@ -203,6 +203,11 @@ final class UnbookedTransactions {
             }
             sends.removeIf(send -> journaled.contains(send.txid()));
         }
+    }
+
+    private boolean hasNote(WalletSend send, KnownTransactions known) {
+        return known.accounted().contains(Withdrawals.noteId(send.txid()))
+                || (isPartlyRecorded(send) && known.accounted().contains(Withdrawals.remainderNoteId(send.txid())));
     }
 
     /** The unrecorded part may be a withdrawal, under the same conditions as a whole transaction. */

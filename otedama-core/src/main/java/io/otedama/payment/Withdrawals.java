@@ -54,9 +54,15 @@ final class Withdrawals {
         }
     }
 
+    /** The id of a {@link #recordRemainder} note. That note counts only while the manual payments are recorded. */
+    static Hash256 remainderNoteId(Hash256 txid) {
+        return noteId(noteId(txid));
+    }
+
     /** Journals that a transaction paid miners no more than its manual payments record. */
     void recordRemainder(WalletSend send) {
-        ledger.recordIgnored(noteId(send.txid()), "transaction " + send.txid() + " paid no miner more than was booked");
+        ledger.recordIgnored(
+                remainderNoteId(send.txid()), "transaction " + send.txid() + " paid no miner more than was booked");
     }
 
     /** Returns the transactions that were confirmed before any of their payees could have been owed anything. */
