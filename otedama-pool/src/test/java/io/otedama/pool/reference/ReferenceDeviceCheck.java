@@ -19,9 +19,13 @@ class ReferenceDeviceCheck extends ReferenceRig {
     private static final String USER = "carol.cpu";
     private static final int BLOCKS = 3;
     private static final int NON_BLOCK_SHARES = 10;
+    private static final int MEDIAN_TIME_BLOCKS = 11;
 
     @Test
     void referenceDeviceMinesSharesAndBlocksAtPool() throws Exception {
+        // The device ignores min_ntime and uses its clock. On a new chain its first block would set the median time,
+        // and a job that it starts in the same second would be too old.
+        chain.mineBlocks(MEDIAN_TIME_BLOCKS);
         Otedama pool = startPool();
 
         PoolProcess device = programs.startMiningDevice(
