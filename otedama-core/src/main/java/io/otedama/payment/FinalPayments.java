@@ -1,11 +1,13 @@
 package io.otedama.payment;
 
+import static io.otedama.payment.OutputMatching.byScript;
+
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.OutputMatching.Row;
 import io.otedama.spi.PaymentIntentRecord.Output;
-import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
@@ -190,12 +192,6 @@ final class FinalPayments {
         return compare(position, transaction.fee(), payments, paid);
     }
 
-    private static Map<ByteBuffer, Long> byScript(List<PaymentOutput> outputs) {
-        Map<ByteBuffer, Long> paid = new HashMap<>();
-        outputs.forEach(output -> paid.merge(ByteBuffer.wrap(output.script()), output.amount(), Math::addExact));
-        return paid;
-    }
-
     /**
      * Compares the recorded amounts with those actually paid. If every miner received something, a total shortfall up
      * to the fee is accepted, because wallets can deduct the fee from the outputs.
@@ -207,9 +203,13 @@ final class FinalPayments {
         Map<Payment, List<Output>> wrong = new LinkedHashMap<>();
         Map<Integer, Long> shortfalls = new LinkedHashMap<>();
         boolean areAllPaid = true;
-        OutputMatching matching = new OutputMatching(ledger, payments, paid, () -> wallet.sentBy(position.txid));
-        for (Payment payment : payments) {
-            List<Output> correctOutputs = matching.paidOutputs(payment);
+        for (Map.Entry<Payment, List<Row>> matched :
+                match(position.txid, payments, paid).entrySet()) {
+            Payment payment = matched.getKey();
+            List<Output> correctOutputs = matched.getValue().stream()
+                    .filter(row -> row.paid() > 0)
+                    .map(row -> new Output(row.account(), row.paid(), row.paid()))
+                    .toList();
             if (payment.isByHand() && !correctOutputs.equals(payment.outputs())) {
                 wrong.put(payment, correctOutputs);
                 payment.outputs().forEach(output -> shortfalls.merge(output.account(), output.sent(), Math::addExact));
@@ -227,6 +227,28 @@ final class FinalPayments {
                 + CoinUnit.of(ledger.network()).format(totalShortfall) + " less than was booked, starting with "
                 + ledger.name(shortfalls.keySet().iterator().next());
         return Optional.of(new Discrepancy(position, wrong, problem));
+    }
+
+    /** Returns what was paid of each payment's amounts. The pool's own payments take their outputs first. */
+    private Map<Payment, List<Row>> match(Hash256 txid, List<Payment> payments, Map<ByteBuffer, Long> paid) {
+        OutputMatching matching = new OutputMatching(paid);
+        Map<Payment, List<Row>> matched = new LinkedHashMap<>();
+        for (Payment payment : payments.stream()
+                .sorted(Comparator.comparing(Payment::isByHand))
+                .toList()) {
+            List<byte[]> scripts = ledger.scripts(payment);
+            List<Row> rows = new ArrayList<>();
+            for (int i = 0; i < scripts.size(); i++) {
+                Output booked = payment.outputs().get(i);
+                rows.add(matching.add(booked.account(), scripts.get(i), booked.sent()));
+            }
+            matched.put(payment, rows);
+        }
+        if (matching.hasNames()) {
+            // A former payout address looks like any miner's. UnbookedTransactions has checked it while it was listed.
+            matching.matchNames(wallet.sentBy(txid), ledger.minerScripts(), output -> true);
+        }
+        return matched;
     }
 
     /**

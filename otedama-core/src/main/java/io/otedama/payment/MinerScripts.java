@@ -147,6 +147,11 @@ final class MinerScripts {
         return paid;
     }
 
+    /** Returns the output script of an account; empty if it is not an address. */
+    byte[] script(int account) {
+        return PaymentPlanner.script(names.getOrDefault(account, ""), network);
+    }
+
     String name(int account) {
         return Objects.requireNonNull(names.get(account));
     }

@@ -1,74 +1,96 @@
 package io.otedama.payment;
 
-import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Determines how much of each booked amount one transaction has really paid. An address takes its own outputs. A name
- * takes those of its payout addresses, and then any that are left, because its addresses may have changed since.
+ * Matches the amounts that are booked for one transaction with its outputs. An address takes its own outputs. A name takes
+ * those of its payout addresses and then others, because it may have been paid elsewhere or have changed its addresses
+ * since. Not thread-safe.
  */
 final class OutputMatching {
     private final Map<ByteBuffer, Long> remaining;
-    private final List<Row> rows = new ArrayList<>();
+    private final List<Row> names = new ArrayList<>();
 
-    private static final class Row {
-        private final long paymentId;
-        private final Output booked;
+    /** One booked amount, and the part of it that outputs cover. */
+    static final class Row {
+        private final int account;
+        private final long booked;
         private long paid;
 
-        Row(long paymentId, Output booked) {
-            this.paymentId = paymentId;
+        private Row(int account, long booked) {
+            this.account = account;
             this.booked = booked;
         }
+
+        int account() {
+            return account;
+        }
+
+        long paid() {
+            return paid;
+        }
+
+        private long shortfall() {
+            return booked - paid;
+        }
+    }
+
+    /** @param paid base units by output script */
+    OutputMatching(Map<ByteBuffer, Long> paid) {
+        this.remaining = new LinkedHashMap<>(paid);
+    }
+
+    static Map<ByteBuffer, Long> byScript(List<PaymentOutput> outputs) {
+        Map<ByteBuffer, Long> paid = new LinkedHashMap<>();
+        outputs.forEach(output -> paid.merge(ByteBuffer.wrap(output.script()), output.amount(), Math::addExact));
+        return paid;
     }
 
     /**
-     * @param payments all payments of the transaction. The pool's own take their outputs first
-     * @param paid base units by output script
-     * @param sent supplies the outputs that have left the wallet
+     * Adds a booked amount. An address is matched at once, and a name by {@link #matchNames}.
+     *
+     * @param script empty for a name
      */
-    OutputMatching(
-            PaymentLedger ledger,
-            List<Payment> payments,
-            Map<ByteBuffer, Long> paid,
-            Supplier<List<PaymentOutput>> sent) {
-        this.remaining = new HashMap<>(paid);
-        List<Row> names = new ArrayList<>();
-        for (Payment payment : payments.stream()
-                .sorted(Comparator.comparing(Payment::isByHand))
-                .toList()) {
-            List<byte[]> scripts = ledger.scripts(payment);
-            for (int i = 0; i < scripts.size(); i++) {
-                Row row = new Row(payment.id(), payment.outputs().get(i));
-                rows.add(row);
-                if (scripts.get(i).length == 0) {
-                    names.add(row);
-                } else {
-                    take(row, scripts.get(i));
-                }
-            }
+    Row add(int account, byte[] script, long booked) {
+        Row row = new Row(account, booked);
+        if (script.length == 0) {
+            names.add(row);
+        } else {
+            take(row, script);
         }
-        if (!names.isEmpty()) {
-            matchNames(names, sent.get(), ledger.minerScripts());
-        }
+        return row;
     }
 
-    private void matchNames(List<Row> names, List<PaymentOutput> sent, MinerScripts miners) {
-        if (sent.isEmpty()) { // This wallet cannot tell payees from change, so it cannot contradict the ledger.
-            names.forEach(row -> row.paid = row.booked.sent());
-            return;
+    boolean hasNames() {
+        return !names.isEmpty();
+    }
+
+    /**
+     * @param sent the outputs that have left the wallet. If it reports none, it cannot contradict the bookings
+     * @param isFree selects those that a name may take without listing their address
+     */
+    void matchNames(List<PaymentOutput> sent, MinerScripts miners, Predicate<PaymentOutput> isFree) {
+        if (sent.isEmpty()) {
+            names.forEach(row -> row.paid = row.booked);
         }
-        Map<Integer, List<Row>> byAccount = names.stream().collect(Collectors.groupingBy(row -> row.booked.account()));
-        // A shared address comes last, so that it covers only what each account's own addresses leave.
+        matchListed(sent, miners);
+        List<PaymentOutput> free = sent.stream().filter(isFree).toList();
+        List<Row> paidElsewhere = names.stream().filter(row -> row.paid == 0).toList();
+        free.forEach(this::matchWhole);
+        paidElsewhere.forEach(row -> free.forEach(output -> take(row, output.script())));
+    }
+
+    /** A shared address comes last, so that it covers only what each account's own addresses leave. */
+    private void matchListed(List<PaymentOutput> sent, MinerScripts miners) {
+        Map<Integer, List<Row>> byAccount = names.stream().collect(Collectors.groupingBy(Row::account));
         List<PaymentOutput> ownAddressesFirst = sent.stream()
                 .sorted(Comparator.comparingInt(output -> miners.listing(output).size()))
                 .toList();
@@ -77,23 +99,33 @@ final class OutputMatching {
                     .flatMap(account -> byAccount.getOrDefault(account, List.of()).stream())
                     .forEach(row -> take(row, output.script()));
         }
-        names.stream()
-                .filter(row -> row.paid < row.booked.sent())
-                .forEach(row -> sent.forEach(output -> take(row, output.script())));
+    }
+
+    /** An output that exceeds what is missing is something else, such as a withdrawal. */
+    private void matchWhole(PaymentOutput output) {
+        long amount = remaining.getOrDefault(ByteBuffer.wrap(output.script()), 0L);
+        if (amount > 0 && amount <= names.stream().mapToLong(Row::shortfall).sum()) {
+            names.forEach(row -> take(row, output.script()));
+        }
     }
 
     private void take(Row row, byte[] script) {
         ByteBuffer key = ByteBuffer.wrap(script);
-        long amount = Math.min(row.booked.sent() - row.paid, remaining.getOrDefault(key, 0L));
+        long amount = Math.min(row.shortfall(), remaining.getOrDefault(key, 0L));
         remaining.merge(key, -amount, Math::addExact);
         row.paid += amount;
     }
 
-    /** Returns a payment's outputs, reduced to what was paid. */
-    List<Output> paidOutputs(Payment payment) {
-        return rows.stream()
-                .filter(row -> row.paymentId == payment.id() && row.paid > 0)
-                .map(row -> new Output(row.booked.account(), row.paid, row.paid))
-                .toList();
+    /** Returns the outputs, reduced to what no booked amount accounts for. */
+    List<PaymentOutput> unmatched() {
+        List<PaymentOutput> outputs = new ArrayList<>();
+        remaining.forEach((key, amount) -> {
+            if (amount > 0) {
+                byte[] script = new byte[key.remaining()];
+                key.get(0, script);
+                outputs.add(new PaymentOutput(script, amount));
+            }
+        });
+        return outputs;
     }
 }

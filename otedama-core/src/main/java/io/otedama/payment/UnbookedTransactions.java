@@ -4,7 +4,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.spi.ChainView;
-import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.WalletSend;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,6 +75,7 @@ final class UnbookedTransactions {
         partlyRecorded.putAll(other.partlyRecorded);
         checkpoints.addAll(other.checkpoints);
         firstSeen.putAll(other.firstSeen);
+        listed = other.listed;
         isJournalRead = other.isJournalRead;
         isOlderThanDebts = other.isOlderThanDebts;
     }
@@ -230,20 +230,14 @@ final class UnbookedTransactions {
 
     /** Returns the send without the amounts that are recorded as manual payments. */
     private WalletSend unrecordedRemainder(WalletSend send, MinerScripts miners) {
-        Map<Integer, Long> recorded = new HashMap<>(partlyRecorded.getOrDefault(send.txid(), Map.of()));
-        List<PaymentOutput> rest = new ArrayList<>();
-        for (PaymentOutput output : send.outputs()) {
-            long remaining = output.amount();
-            for (int account : miners.owners(output)) {
-                long part = Math.min(remaining, recorded.getOrDefault(account, 0L));
-                recorded.merge(account, -part, Math::addExact);
-                remaining -= part;
-            }
-            if (remaining > 0) {
-                rest.add(new PaymentOutput(output.script(), remaining));
-            }
-        }
-        return new WalletSend(send.txid(), send.epochMillis(), rest, send.height(), send.payeesUnknown());
+        OutputMatching matching = new OutputMatching(OutputMatching.byScript(send.outputs()));
+        partlyRecorded
+                .getOrDefault(send.txid(), Map.of())
+                .forEach((account, amount) -> matching.add(account, miners.script(account), amount));
+        matching.matchNames(
+                send.outputs(), miners, output -> miners.owners(output).isEmpty());
+        return new WalletSend(
+                send.txid(), send.epochMillis(), matching.unmatched(), send.height(), send.payeesUnknown());
     }
 
     /**

@@ -61,6 +61,41 @@ class NamedManualPaymentsTest {
     }
 
     @Test
+    void aWithdrawalInTheSameTransactionDoesNotCoverAShortfall() {
+        book(send(output(ALICE, OWED / 10), output(UNLISTED, 2 * OWED)), Map.of("alice", OWED));
+
+        assertThat(rig.round().reason()).contains("less than was booked", "alice");
+    }
+
+    @Test
+    void aPaymentToAnUnlistedAddressCanBeBookedInAStoppedPool() {
+        book(send(output(UNLISTED, OWED)), Map.of("alice", OWED));
+        rig.reboot();
+
+        assertThat(rig.round().state()).isEqualTo(State.IDLE);
+    }
+
+    @Test
+    void aNameDoesNotAccountForAnotherMinersOutput() {
+        book(send(output(BOB, OWED)), Map.of("alice", OWED));
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+    }
+
+    @Test
+    void aSharedAddressMayComeFirstAmongTheOutputs() {
+        int host = UNLISTED;
+        accounts.move("alice", NamedAccounts.split(ALICE, 9_000, host));
+        accounts.move("bob", NamedAccounts.split(BOB, 9_000, host));
+
+        book(
+                send(output(host, 10_000), output(ALICE, 45_000), output(BOB, 45_000)),
+                Map.of("alice", OWED, "bob", OWED));
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+    }
+
+    @Test
     void aBookingStaysValidWhenTheAccountNoLongerListsTheAddress() throws Exception {
         accounts.pay();
         rig.credit("alice", OWED);
