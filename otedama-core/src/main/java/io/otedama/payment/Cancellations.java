@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -128,10 +129,15 @@ final class Cancellations {
     /**
      * Throws while a payment that has lost an input waits for the operator to cancel it. A transaction that has paid its
      * miners instead would be booked as an excess, and the cancellation would then pay them again.
+     *
+     * @param isPayee selects the accounts that the transaction may pay
      */
-    void requireNoneDue() {
+    void requireNoneDue(Predicate<Integer> isPayee) {
         for (Payment payment : ledger.open()) {
-            if (!payment.isByHand() && needsCancelling(payment)) {
+            if (!payment.isByHand()
+                    && payees(payment).stream().anyMatch(isPayee)
+                    && hasLostInput(payment)
+                    && unbookedConflicts(payment).isEmpty()) {
                 throw new PoolException("nothing more was booked: payment " + payment.id()
                         + " has lost an input, and a transaction to be booked may have paid its miners instead. Run"
                         + " `payout cancel " + payment.id() + "` first");
@@ -139,18 +145,32 @@ final class Cancellations {
         }
     }
 
-    /** A conflicting transaction that pays the same miners cancels the payment when its turn to be booked comes. */
-    private boolean needsCancelling(Payment payment) {
-        List<TransactionState> states = context.states(payment);
-        return states.stream().allMatch(state -> state.status() == TransactionState.Status.CONFLICTED)
-                && states.stream()
-                        .map(TransactionState::conflict)
-                        .filter(Objects::nonNull)
-                        .noneMatch(txid -> !sends.isResolved(txid) && context.countPayeesPaidBy(payment, txid) > 0);
+    private boolean hasLostInput(Payment payment) {
+        return context.states(payment).stream().allMatch(state -> state.status() == TransactionState.Status.CONFLICTED);
+    }
+
+    /** Returns the conflicting transactions that pay the same miners, and so prevent {@link #cancel} until they are booked. */
+    private List<WalletTransaction> unbookedConflicts(Payment payment) {
+        return context.states(payment).stream()
+                .map(TransactionState::conflict)
+                .filter(Objects::nonNull)
+                .filter(txid -> sends.listed().contains(txid) && !sends.isResolved(txid))
+                .filter(txid -> context.countPayeesPaidBy(payment, txid) > 0)
+                .flatMap(txid -> wallet.find(txid).stream())
+                .toList();
     }
 
     private boolean isReplaced(Payment payment, Replacement replacement) {
-        return isSpentBy(payment, replacement.transaction) || isPaidManually(payment, replacement);
+        if (isSpentBy(payment, replacement.transaction)) {
+            return true;
+        }
+        if (Collections.disjoint(replacement.payees, payees(payment))) {
+            return false;
+        }
+        // A later transaction would cancel the payment too late for this one. It holds payouts until it is booked.
+        return hasLostInput(payment)
+                ? unbookedConflicts(payment).stream().anyMatch(later -> isSpentBy(payment, later))
+                : isPaidManually(payment, replacement);
     }
 
     /**
@@ -176,7 +196,7 @@ final class Cancellations {
      * @throws PoolException if so, but the wallet may still rebroadcast the payment
      */
     private boolean isPaidManually(Payment payment, Replacement replacement) {
-        if (Collections.disjoint(replacement.payees, payees(payment)) || !isUnsent(payment)) {
+        if (!isUnsent(payment)) {
             return false;
         }
         boolean isReplaced = context.hasAbandonedVersion(payment) || replacement.overpays.getAsBoolean();

@@ -187,6 +187,7 @@ final class OperatorDecisions {
 
     private void book(WalletSend send, Charges charges, LaterEarnings laterEarnings) {
         if (send.payeesUnknown()) {
+            cancellations.requireNoneDue(account -> true);
             throw new PoolException("nothing more was booked: " + UnbookedTransactions.explainUnknownPayees(send));
         }
         WalletTransaction transaction = wallet.find(send.txid())
@@ -205,7 +206,7 @@ final class OperatorDecisions {
             rehearse(send, charges);
             cancellations.cancelReplaced(replacement);
         }
-        cancellations.requireNoneDue();
+        cancellations.requireNoneDue(replacement.payees()::contains);
         Booking booking = new Booking(
                 send,
                 miners,
@@ -336,7 +337,12 @@ final class OperatorDecisions {
                 .filter(txid -> isSelected(txids, txid))
                 .forEach(chosen::add);
         handled.addAll(chosen);
-        choose(findUnrecorded(), txids, handled).forEach(send -> chosen.add(send.txid()));
+        for (WalletSend send : choose(findUnrecorded(), txids, handled)) {
+            if (send.payeesUnknown()) { // Ignoring it is the last step of booking it by hand.
+                cancellations.requireNoneDue(account -> true);
+            }
+            chosen.add(send.txid());
+        }
         if (txids.isEmpty() && chosen.isEmpty() && !lost.isEmpty()) {
             throw new PoolException("no transaction is waiting to be booked or ignored, and a lost block must be named"
                     + " explicitly: `payout ignore " + lost.get(0).hash() + "`");

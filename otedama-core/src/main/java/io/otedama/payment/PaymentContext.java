@@ -220,6 +220,11 @@ final class PaymentContext {
                 .count();
     }
 
+    /** Whether an input is missing without a known cause that could become final, as when its parent was evicted. */
+    private static boolean mayRegainInput(TransactionState state) {
+        return state.equals(TransactionState.lost(0));
+    }
+
     /**
      * Whether a transaction can never confirm: a conflicting one is final, or its inputs have been gone for as many
      * blocks.
@@ -233,6 +238,7 @@ final class PaymentContext {
             case UNKNOWN -> isAbandoned;
             case CONFLICTED ->
                 state.confirmations() >= policy.confirmations()
+                        || (isAbandoned && mayRegainInput(state))
                         || (conflictingTxid != null && isFinal(conflictingTxid, inputs));
         };
     }

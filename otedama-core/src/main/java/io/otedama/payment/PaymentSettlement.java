@@ -278,6 +278,12 @@ final class PaymentSettlement {
                             + context.policy().confirmations() + " blocks, `payout cancel " + payment.id()
                             + "` returns the amounts to the miners' balances");
         }
+        if (conflictingTxid.isEmpty()) {
+            Optional<Occurrence> harmless = explainMissingInput(payment);
+            if (harmless.isPresent()) {
+                return harmless.get();
+            }
+        }
         String spentBy = conflictingTxid.map(t -> " by " + t).orElse("");
         boolean paysSameMiners =
                 conflictingTxid.isPresent() && context.countPayeesPaidBy(payment, conflictingTxid.get()) > 0;
@@ -288,6 +294,27 @@ final class PaymentSettlement {
                 : "find out who else has the wallet's keys, then run `payout cancel " + payment.id() + "`";
         return Obstacle.SPENT_ELSEWHERE.withDetail("an input of payment " + payment.id() + " (transaction "
                 + newest.txid() + ") was spent elsewhere" + spentBy + "; " + remedy);
+    }
+
+    /** Explains an input that nobody needs to have spent. A wallet abandons a transaction together with its parent. */
+    private Optional<Occurrence> explainMissingInput(Payment payment) {
+        if (context.hasAbandonedVersion(payment)) {
+            return Optional.of(Obstacle.ABANDONED.withDetail("payment " + payment.id()
+                    + " was abandoned in the wallet and lacks an input. `payout cancel " + payment.id()
+                    + "` returns the amounts to the miners' balances"));
+        }
+        List<TxOutPoint> inputs = PaymentTransactions.inputs(payment.newest());
+        return unsent.stream()
+                .map(Unsent::payment)
+                .filter(parent ->
+                        inputs.stream().anyMatch(input -> PaymentTransactions.hasVersion(parent, input.txid())))
+                .findFirst()
+                .map(parent ->
+                        Obstacle.COIN_GONE.withDetail("payment " + payment.id() + " spends the change of payment "
+                                + parent.id()
+                                + ", which has left the chain. Both are rebroadcast unless a transaction waits for"
+                                + " `payout book`; to give this one up, abandon it in the wallet and run `payout cancel "
+                                + payment.id() + "`"));
     }
 
     private static Optional<Hash256> findForeignConflict(Payment payment, List<TransactionState> states) {

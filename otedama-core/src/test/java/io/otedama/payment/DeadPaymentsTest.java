@@ -112,6 +112,70 @@ class DeadPaymentsTest {
         assertThatThrownBy(() -> book(List.of())).hasMessageContaining("abandontransaction");
     }
 
+    @Test
+    void aRepeatThatIsOlderThanTheConflictingTransactionIsPaidOnce() throws Exception {
+        rig.credit("alice", OWED);
+        rig.credit(2, OWED);
+        rig.dueRound();
+        Transaction dead = rig.pendingTransaction();
+        rig.abandon(dead);
+        rig.sendExternally(1, OWED);
+        rig.wallet.pay(PaymentTransactions.inputs(dead), List.of(output(2, OWED)));
+        rig.wallet.mine(3);
+
+        book(List.of());
+
+        accounts.pay();
+        assertThat(List.of(rig.received(1), rig.received(2))).containsOnly(OWED);
+    }
+
+    @Test
+    void aTransactionWithUnknownPayeesWaitsForTheCancellationToo() throws Exception {
+        rig.credit("alice", OWED);
+        rig.dueRound();
+        rig.wallet.reorgOut(rig.pendingTransaction().txid(), true);
+        Hash256 repeat = rig.sendExternally(1, OWED);
+        rig.wallet.payeesUnknown.add(repeat);
+        rig.wallet.mine(3);
+
+        assertThatThrownBy(() -> book(List.of())).hasMessageContaining("payout cancel 1");
+        assertThatThrownBy(() -> ignore(List.of(repeat))).hasMessageContaining("payout cancel 1");
+    }
+
+    /** A wallet reports no depth for an input that may return, such as the change of an evicted transaction. */
+    @Test
+    void aPaymentWhoseInputMayReturnBlocksNoOtherBookingAndCanBeAbandoned() throws Exception {
+        rig.credit("alice", OWED);
+        rig.dueRound();
+        Hash256 child = rig.pendingTransaction().txid();
+        rig.wallet.reorgOut(child, true);
+        rig.credit(2, OWED);
+        rig.sendExternally(2, OWED);
+
+        book(List.of());
+        assertThatThrownBy(() -> rig.runCommand(run -> run.cancel(1))).hasMessageContaining("Abandon it");
+        rig.wallet.abandoned.add(child);
+        assertThat(rig.round().reason()).contains("was abandoned").doesNotContain("spent elsewhere");
+        rig.runCommand(run -> run.cancel(1));
+
+        accounts.pay();
+        assertThat(List.of(rig.received(1), rig.received(2))).containsOnly(OWED);
+    }
+
+    @Test
+    void healthNamesThePaymentWhoseChangeIsMissing() throws Exception {
+        rig.credit(2, 9_400_000); // This needs every UTXO of the wallet.
+        rig.dueRound();
+        Hash256 parent = rig.pendingTransaction().txid();
+        rig.wallet.mine(1);
+        rig.credit(3, OWED);
+        rig.dueRound();
+        rig.wallet.reorgOut(rig.wallet.transactions().get(1).txid(), true);
+        rig.wallet.reorgOut(parent, false);
+
+        assertThat(rig.round().reason()).contains("payment 2", "change of payment 1");
+    }
+
     /** Returns the withdrawal that has spent it, if any. */
     private List<Hash256> removeInput(Transaction payment, Cause cause) {
         if (cause == Cause.WITHDRAWAL) {
