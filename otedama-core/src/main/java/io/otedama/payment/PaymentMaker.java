@@ -169,7 +169,7 @@ final class PaymentMaker {
             }
             if (isChangePending(open)) {
                 // A partial payout leaves change too, and must not make the shortfall look like a routine wait.
-                boolean isStillShort = !wasFunded && context.funds() <= search.unpaidTotal();
+                boolean isStillShort = !wasFunded && context.funds() < search.unpaidTotal();
                 throw isStillShort ? e : waitForChange(Obstacle.CHANGE_PENDING);
             }
             wasFunded = false;

@@ -155,6 +155,17 @@ class PayoutHealthTest {
         }));
     }
 
+    /** A pool without a fee, whose miners pay the transaction fees, has exactly what it owes. */
+    @Test
+    void changeThatEqualsTheRestOfTheRunIsNoShortfall() throws Exception {
+        rig.credit(1, 9_500_000);
+        rig.dueRound();
+        rig.credit(2, rig.wallet.funds());
+        rig.reboot();
+
+        assertThat(rig.runCommand(PayoutRun::runNow).reason()).contains("change");
+    }
+
     @Test
     void aShortfallEndsOnceADepositAndThePendingChangeCoverIt() throws Exception {
         rig.credit(2, 9_400_000);
