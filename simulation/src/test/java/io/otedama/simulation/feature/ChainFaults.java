@@ -9,6 +9,11 @@ import java.util.SplittableRandom;
 public final class ChainFaults implements Feature {
     private World world;
 
+    /** The step until which a deep reorganisation may have left a payment without its input. */
+    private int lastStepWithDeadPayments = -1;
+
+    private int lastBackupStep;
+
     @Override
     public void install(World newWorld) {
         world = newWorld;
@@ -16,8 +21,11 @@ public final class ChainFaults implements Feature {
         world.addFault("deep-reorganisation", fault -> {
             Coin coin = anyCoin(fault);
             world.excuses().allow("^(payments|blocks|outcomes/pay)", World.STEPS_PER_DAY);
+            lastStepWithDeadPayments = world.step() + World.STEPS_PER_DAY;
             world.reorganise(coin, coin.maturity() + fault.nextInt(2, 12));
         });
+        world.on(World.Hook.BACKED_UP, () -> lastBackupStep = world.step());
+        world.on(World.Hook.RESTORED, this::excuseRestoredPayments);
         world.addFault("node-outage", this::beginOutage);
         world.operator()
                 .waitsOn(
@@ -25,6 +33,14 @@ public final class ChainFaults implements Feature {
                         "^Start (its|the coin) daemon",
                         "^Check that the coin daemon",
                         "^Restore the connection to a node");
+    }
+
+    /** A backup that lacks the cancellation of such a payment brings it back. */
+    private void excuseRestoredPayments() {
+        if (lastBackupStep <= lastStepWithDeadPayments) {
+            lastStepWithDeadPayments = world.step() + World.STEPS_PER_DAY;
+            world.excuses().allow("^payments.*input of a payment|^outcomes/payment", World.STEPS_PER_DAY);
+        }
     }
 
     private Coin anyCoin(SplittableRandom fault) {
