@@ -133,9 +133,16 @@ final class WalletRpc {
      */
     private boolean isChange(JsonNode coin) {
         return tryDecode(() -> hash("listunspent", coin.path("txid")))
-                .flatMap(this::find)
-                .filter(transaction -> transaction.has("fee"))
+                .flatMap(txid ->
+                        find(txid).filter(transaction -> transaction.has("fee") && !isReplaced(txid, transaction)))
                 .isPresent();
+    }
+
+    /** The wallet lists a replaced transaction's outputs until it has processed its node's notifications. */
+    private boolean isReplaced(Hash256 txid, JsonNode transaction) {
+        return !transaction.path("walletconflicts").isEmpty()
+                && transaction.path("confirmations").asInt(0) < 1
+                && !isInMempool(txid);
     }
 
     private List<UnspentCoin> spendable(JsonNode unspent, Predicate<JsonNode> filter) {

@@ -114,6 +114,22 @@ class OlderWalletRulesTest {
         assertThat(wallet().prepare(defaultPlan(1, MIN_OUTPUT)).inputs()).doesNotContainAnyElementsOf(all);
     }
 
+    /** A wallet learns of a replacement from its node's notification queue, and lists both versions until then. */
+    @Test
+    void fundsExcludeTheChangeOfAReplacedTransactionThatIsStillListed() {
+        TransactionPlan plan = defaultPlan(1, MIN_OUTPUT);
+        PreparedTransaction first = wallet().prepare(plan);
+        assertThat(wallet().broadcast(first.raw(), first.txid()).isSuccess()).isTrue();
+        PreparedTransaction second = wallet().raise(plan, first.raw(), first.fee());
+        assertThat(wallet().broadcast(second.raw(), second.txid()).isSuccess()).isTrue();
+        daemon.server().fakeAnswers("listunspent", 1, """
+                [{"txid": "%s", "vout": 1, "amount": 2, "confirmations": 0},
+                 {"txid": "%s", "vout": 1, "amount": 1, "confirmations": 0}]
+                """.formatted(first.txid(), second.txid()));
+
+        assertThat(wallet().funds()).isEqualTo(100_000_000);
+    }
+
     @Test
     void feeBumpReplacesOriginalTransaction() {
         TransactionPlan plan = defaultPlan(3, MIN_OUTPUT);
