@@ -2,30 +2,34 @@ package io.otedama.simulation.feature;
 
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.World;
 import java.util.SplittableRandom;
 
 /** Reorganisations of any of the pool's chains, and outages of their nodes and wallets. */
 public final class ChainFaults implements Feature {
+    /** What a deep reorganisation leaves for the operator to resolve. Health shows these one after another. */
+    private static final String DAMAGE = "^(payments|blocks).*(: mature blocks|input of a payment|a payment is stuck)";
+
+    private static final Issue LOST_BLOCKS = new Issue("blocks", "mature blocks were lost", "", "");
+
     private World world;
 
-    /** The step until which a deep reorganisation may have left a payment without its input. */
-    private int lastStepWithDeadPayments = -1;
-
-    private int lastBackupStep;
+    /** Whether the newest backup may lack the operator's decisions about a deep reorganisation. */
+    private boolean isBackupUnresolved;
 
     @Override
     public void install(World newWorld) {
         world = newWorld;
         world.addFault("reorganisation", fault -> world.reorganise(anyCoin(fault), fault.nextInt(1, 5)));
-        world.addFault("deep-reorganisation", fault -> {
-            Coin coin = anyCoin(fault);
-            world.excuses().allow("^(payments|blocks|outcomes/pay)", World.STEPS_PER_DAY);
-            lastStepWithDeadPayments = world.step() + World.STEPS_PER_DAY;
-            world.reorganise(coin, coin.maturity() + fault.nextInt(2, 12));
+        world.addFault("deep-reorganisation", this::reorganiseDeeply);
+        world.on(
+                World.Hook.BACKED_UP, () -> isBackupUnresolved = world.excuses().covers(LOST_BLOCKS));
+        world.on(World.Hook.RESTORED, () -> {
+            if (isBackupUnresolved) {
+                world.excuses().allow(DAMAGE, World.STEPS_PER_DAY);
+            }
         });
-        world.on(World.Hook.BACKED_UP, () -> lastBackupStep = world.step());
-        world.on(World.Hook.RESTORED, this::excuseRestoredPayments);
         world.addFault("node-outage", this::beginOutage);
         world.operator()
                 .waitsOn(
@@ -35,12 +39,12 @@ public final class ChainFaults implements Feature {
                         "^Restore the connection to a node");
     }
 
-    /** A backup that lacks the cancellation of such a payment brings it back. */
-    private void excuseRestoredPayments() {
-        if (lastBackupStep <= lastStepWithDeadPayments) {
-            lastStepWithDeadPayments = world.step() + World.STEPS_PER_DAY;
-            world.excuses().allow("^payments.*input of a payment|^outcomes/payment", World.STEPS_PER_DAY);
-        }
+    private void reorganiseDeeply(SplittableRandom fault) {
+        Coin coin = anyCoin(fault);
+        world.excuses().allow("^(payments|blocks|outcomes/pay)", World.STEPS_PER_DAY);
+        world.excuses().allowAfter(DAMAGE, DAMAGE); // A slow operator needs more than a day for several payments.
+        isBackupUnresolved = true;
+        world.reorganise(coin, coin.maturity() + fault.nextInt(2, 12));
     }
 
     private Coin anyCoin(SplittableRandom fault) {

@@ -24,18 +24,11 @@ public final class PaymentRemedies implements Feature {
     private static final int FUNDING_BLOCKS = 4;
 
     private World world;
-    private boolean hasReversedSinceBackup;
 
     @Override
     public void install(World newWorld) {
         world = newWorld;
         world.excuses().allowAfter("^(payments|blocks|unpaid balances)", "^outcomes/pay(ment|ability)");
-        world.on(World.Hook.BACKED_UP, () -> hasReversedSinceBackup = false);
-        world.on(World.Hook.RESTORED, () -> {
-            if (hasReversedSinceBackup) { // The restored pool lacks that decision, and rightly asks again.
-                world.excuses().allow("^(payments|blocks).*: mature blocks", World.STEPS_PER_DAY);
-            }
-        });
         Operator operator = world.operator();
         operator.on(BOOKING, issue -> {
             world.note("the operator runs payout book");
@@ -64,7 +57,6 @@ public final class PaymentRemedies implements Feature {
     }
 
     private void reverseLostBlocks(Issue issue) {
-        hasReversedSinceBackup = true;
         matches(HASH, issue).forEach(match -> {
             world.note("the operator reverses block " + match.group());
             Reversal reversal = new Reversal(Hash256.ofDisplay(match.group()), "reorganisation");
