@@ -46,6 +46,8 @@ module io.otedama.core {
             com.fasterxml.jackson.databind, // otedama-pool sends actions to a running pool as JSON
             io.otedama.gateway,
             io.otedama.pool;
+    exports io.otedama.region to
+            io.otedama.pool;
     exports io.otedama.watch to
             io.otedama.pool;
     exports io.otedama.internal to

@@ -194,6 +194,11 @@ public final class Pool implements AutoCloseable {
         return lifecycle.earningsOf(source);
     }
 
+    /** Returns the status of each regional server in configuration order; empty without any, or before the start. */
+    public List<RegionStatus> regions() {
+        return lifecycle.running().map(pool -> pool.statistics().regions()).orElse(List.of());
+    }
+
     /** Returns how failed outcome checks affect the accounts of the coin with this ticker. Does not block. */
     @Internal
     public Map<String, List<AccountIssue>> accountIssues(String ticker) {

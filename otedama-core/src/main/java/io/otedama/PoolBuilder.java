@@ -1,6 +1,7 @@
 package io.otedama;
 
 import io.otedama.account.AccountPolicy;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.engine.PoolLifecycle;
@@ -17,6 +18,8 @@ import io.otedama.payout.PayoutScheme;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pow.ProofOfWork;
+import io.otedama.region.MainConfig;
+import io.otedama.region.MainPoolLink;
 import io.otedama.security.GuardConfig;
 import io.otedama.security.MinerPassword;
 import io.otedama.security.detect.DetectionConfig;
@@ -412,6 +415,23 @@ public final class PoolBuilder {
      */
     public PoolBuilder workTimeout(Duration timeout) {
         return set(draft -> draft.workTimeout = timeout);
+    }
+
+    /**
+     * Makes this pool a regional server. The link must have the main pool's settings, which replace the addresses, the
+     * payout scheme and the login rules. The pool closes it.
+     */
+    @Internal
+    public PoolBuilder region(MainPoolLink link) {
+        setup.mainPool = Objects.requireNonNull(link, "link");
+        return this;
+    }
+
+    /** Makes this pool book the shares and blocks of regional servers. */
+    @Internal
+    public PoolBuilder regions(MainConfig regions) {
+        setup.regions = Objects.requireNonNull(regions, "regions");
+        return this;
     }
 
     /** Sets the maximum number of worker names tracked at once. The default is {@value #DEFAULT_MAX_WORKERS}. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param logins the separate logins whose figures this snapshot adds up: one entry for each set of merged-mining
  *     addresses that the worker has used, under its {@link MergedName}; empty if it has never named one
  * @param registered whether its account is a registered name, which earns every merge-mined coin
+ * @param region the regional server that accepted its latest share; empty if this pool did
  */
 public record WorkerSnapshot(
         int id,
@@ -37,13 +38,49 @@ public record WorkerSnapshot(
         BestShares bestShares,
         WorkerActivity activity,
         List<WorkerSnapshot> logins,
-        boolean registered) {
+        boolean registered,
+        String region) {
 
     /** Fills in what a report from an older pool lacks. */
     public WorkerSnapshot {
         bestShares = Objects.requireNonNullElse(bestShares, BestShares.NONE);
         activity = Objects.requireNonNullElse(activity, WorkerActivity.NONE);
         logins = List.copyOf(Objects.requireNonNullElse(logins, List.of()));
+        region = Objects.requireNonNullElse(region, "");
+    }
+
+    /** Creates the snapshot of a worker that mines at this pool. */
+    public WorkerSnapshot(
+            int id,
+            String name,
+            String account,
+            boolean connected,
+            @Nullable Difficulty difficulty,
+            @Nullable Difficulty fixedDifficulty,
+            long acceptedShares,
+            long rejectedShares,
+            long lastShareMillis,
+            HashrateSnapshot hashrate,
+            BestShares bestShares,
+            WorkerActivity activity,
+            List<WorkerSnapshot> logins,
+            boolean registered) {
+        this(
+                id,
+                name,
+                account,
+                connected,
+                difficulty,
+                fixedDifficulty,
+                acceptedShares,
+                rejectedShares,
+                lastShareMillis,
+                hashrate,
+                bestShares,
+                activity,
+                logins,
+                registered,
+                "");
     }
 
     /** Creates the snapshot of a worker whose account is not a registered name. */

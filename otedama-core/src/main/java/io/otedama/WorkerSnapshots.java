@@ -69,7 +69,8 @@ final class WorkerSnapshots {
                 logins.stream().map(WorkerSnapshot::bestShares).reduce(BestShares.NONE, BestShares::and),
                 latest.activity(),
                 logins,
-                latest.registered());
+                latest.registered(),
+                latest.region());
     }
 
     private static double sum(List<WorkerSnapshot> logins, ToDoubleFunction<HashrateSnapshot> window) {

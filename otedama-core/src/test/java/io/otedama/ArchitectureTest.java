@@ -65,7 +65,7 @@ class ArchitectureTest {
             Set.of("coin"),
             Set.of("host", "outcome"),
             Set.of(VALUES),
-            Set.of("operator"),
+            Set.of("operator", "region"),
             Set.of("engine", "offline"),
             Set.of(FACADES));
 

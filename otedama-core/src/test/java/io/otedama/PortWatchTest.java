@@ -66,7 +66,7 @@ class PortWatchTest {
     @Test
     void portsCloseWithoutWorkAndReopenWithIt() {
         try (PortWatch watch =
-                new PortWatch(Duration.ofDays(1), timeout -> hasWork, (where, e, fatal) -> errors.add(e))) {
+                new PortWatch(Duration.ofDays(1), timeout -> hasWork, () -> true, (where, e, fatal) -> errors.add(e))) {
             watch.open(List.of(frontEnd));
             watch.check();
             assertThat(transitions).isEmpty();

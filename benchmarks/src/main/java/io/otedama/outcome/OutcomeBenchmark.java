@@ -113,7 +113,13 @@ public class OutcomeBenchmark extends ShortRuns {
                 CreditHistory.NONE);
         checks = new OutcomeChecks(
                 new OutcomeChecks.Sources(
-                        List.of(coin), evidence, new TipWitnesses(List::of), List::of, () -> job, new Downtime(0, 0)),
+                        List.of(coin),
+                        evidence,
+                        new TipWitnesses(List::of),
+                        List::of,
+                        List::of,
+                        () -> job,
+                        new Downtime(0, 0)),
                 clock);
     }
 

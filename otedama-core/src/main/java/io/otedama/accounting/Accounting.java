@@ -32,6 +32,8 @@ import io.otedama.spi.PayoutScriptRecord;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.RegionBatchRecord;
+import io.otedama.spi.RegionNoteRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import io.otedama.spi.SettlementRecord;
@@ -124,6 +126,8 @@ public final class Accounting implements AutoCloseable {
             case ACCOUNT -> applyAccount((AccountRecord) new AccountRecord().wrap(record));
             case TRANSFER -> state.decisions.apply((TransferRecord) new TransferRecord().wrap(record));
             case SETTLEMENT -> state.decisions.apply((SettlementRecord) new SettlementRecord().wrap(record));
+            case REGION_BATCH -> applyBatch((RegionBatchRecord) new RegionBatchRecord().wrap(record));
+            case REGION_NOTE -> state.regions.onNote((RegionNoteRecord) new RegionNoteRecord().wrap(record));
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
         if (record.type() != RecordType.SHARE) { // Shares cause no postings.
@@ -228,6 +232,16 @@ public final class Accounting implements AutoCloseable {
         }
     }
 
+    private void applyBatch(RegionBatchRecord batch) {
+        state.regions.onBatch(batch);
+        state.schemes.rewards().onBatch(batch);
+        if (batch.creditsBacklog()) {
+            state.overpayments.creditShares(batch.backlogHeight(), state.schemes::publishTerms);
+        } else if (batch.backlogHeight() > 0) {
+            state.schemes.publishTerms(); // Credits all earlier shares, which the batch's credit must not include.
+        }
+    }
+
     private void applyShare(RecordView record) {
         ShareRecord share =
                 record instanceof ShareRecord shareRecord ? shareRecord : (ShareRecord) shareView.wrap(record);
@@ -238,6 +252,9 @@ public final class Accounting implements AutoCloseable {
         if (share.isUpstream()) {
             state.earnings.onShare(share, account);
             return;
+        }
+        if (share.isRemote()) {
+            state.regions.onShare(share);
         }
         state.schemes.onShare(credited);
         if (share.isBlock()) {
@@ -329,6 +346,10 @@ public final class Accounting implements AutoCloseable {
     /** Returns the references of recent corrections. */
     public CorrectionReferences correctionReferences() {
         return state.decisions.references();
+    }
+
+    public RegionBook regions() {
+        return state.regions;
     }
 
     public RestoreStatus restoreStatus() {

@@ -29,6 +29,7 @@ import io.otedama.spi.BootRecord;
  *       Beside a replaced scheme, blocks repay the reserve for the shares that it has paid.
  *   <li>Version 9 starts with BOOT format 7. The state keeps customer accounts, their transfers and settlements, and
  *       the transaction fees of recent jobs. An account's own fee replaces the pool's.
+ *   <li>Version 10 starts with BOOT format 8. The state keeps how far the journals of regional servers are booked.
  * </ul>
  */
 final class LedgerRules {
@@ -40,7 +41,8 @@ final class LedgerRules {
     static final int REVERSALS = 7;
     static final int RESTORES = 8;
     static final int ACCOUNTS = 9;
-    static final int NEWEST = ACCOUNTS;
+    static final int REGIONS = 10;
+    static final int NEWEST = REGIONS;
 
     private int version = OLDEST;
 
@@ -55,7 +57,9 @@ final class LedgerRules {
                     + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
                     + " version or a later one");
         }
-        if (boot.supportsAccounts()) {
+        if (boot.supportsRegions()) {
+            upgradeTo(REGIONS);
+        } else if (boot.supportsAccounts()) {
             upgradeTo(ACCOUNTS);
         } else if (boot.tracksRestores()) {
             upgradeTo(RESTORES);
@@ -101,5 +105,9 @@ final class LedgerRules {
 
     boolean tracksRestores() {
         return version >= RESTORES;
+    }
+
+    boolean supportsRegions() {
+        return version >= REGIONS;
     }
 }

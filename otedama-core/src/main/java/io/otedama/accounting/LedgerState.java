@@ -23,6 +23,7 @@ final class LedgerState {
     final Customers customers = new Customers(accounts);
     final CoinbaseSplits splits = new CoinbaseSplits();
     final PayoutScripts scripts = new PayoutScripts();
+    final RegionBook regions = new RegionBook();
     final LedgerRules rules = new LedgerRules();
     final BlockBook blocks = new BlockBook(rules::keepsHistory);
 
@@ -103,6 +104,9 @@ final class LedgerState {
             transfers.write(out);
             decisions.write(out);
         }
+        if (format >= LedgerRules.REGIONS) {
+            regions.write(out);
+        }
         if (!earnings.isEmpty()) {
             earnings.write(out);
         }
@@ -140,6 +144,9 @@ final class LedgerState {
             ownFees.onRestored();
             transfers.read(in);
             decisions.read(in);
+        }
+        if (format >= LedgerRules.REGIONS) {
+            regions.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

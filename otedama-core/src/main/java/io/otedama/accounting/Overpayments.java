@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>a correction, unless the operator marks it as additional;
  *   <li>a share of an upstream payment that could be spent before the payment was made;
- *   <li>the reward of a block that is older than the payment.
+ *   <li>the reward of a block that is older than the payment;
+ *   <li>the per-share credit for a regional server's shares that are older than the payment.
  * </ul>
  *
  * <p>A booking may have attributed an excess to a named account or to its payout address, whichever of them the credit
@@ -166,7 +167,15 @@ public final class Overpayments {
 
     /** Runs the postings of a block's reward, and offsets those that a recorded payment may have paid. */
     void creditBlock(int height, Runnable postings) {
-        Predicate<Timing> mayHavePaid = timing -> height <= timing.newestPaidBlock();
+        credit(timing -> height <= timing.newestPaidBlock(), postings);
+    }
+
+    /** Like {@link #creditBlock}, for the per-share credit of remote shares that were mined on a tip of this height. */
+    void creditShares(int tipHeight, Runnable postings) {
+        credit(timing -> tipHeight <= timing.chainHeight(), postings);
+    }
+
+    private void credit(Predicate<Timing> mayHavePaid, Runnable postings) {
         Map<Integer, Long> credits = new HashMap<>();
         matching(mayHavePaid).stream()
                 .flatMap(overpayment -> overpayment.excess().keySet().stream())

@@ -4,10 +4,15 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.CreditedShare;
 import io.otedama.spi.JobRecord;
+import io.otedama.spi.RegionBatchRecord;
+import io.otedama.spi.RegionBatchRecord.Reward;
 import io.otedama.spi.ShareRecord;
+import java.util.List;
 
 /** Gives each share the subsidy and the transaction fees of its own job. Not thread-safe. */
 final class ShareRewards {
+    private static final long NEWEST_JOB = Long.MAX_VALUE;
+
     private final LedgerRules rules;
     private final boolean isPrimaryCoin;
 
@@ -16,6 +21,9 @@ final class ShareRewards {
 
     private final JobRewards rewards = new JobRewards();
     private final RecentFees recentFees = new RecentFees();
+
+    /** The jobs of the latest batch of remote shares. They affect nothing but the price of those shares. */
+    private List<Reward> remoteRewards = List.of();
 
     /** @param isPrimaryCoin false for a merge-mined coin, whose ledger sees the jobs of the parent chain */
     ShareRewards(LedgerRules rules, boolean isPrimaryCoin) {
@@ -40,9 +48,18 @@ final class ShareRewards {
         }
     }
 
+    void onBatch(RegionBatchRecord batch) {
+        remoteRewards = batch.rewards();
+    }
+
     /** Loads a share and the reward of its job into {@code target}. Allocates nothing. */
     void load(CreditedShare target, ShareRecord share, int account) {
-        long job = share.jobNumber();
+        if (share.isRemote() && isPrimaryCoin) {
+            Reward reward = remoteRewards.get(share.rewardIndex());
+            target.set(share, account, reward.subsidy()).withFees(reward.fees());
+            return;
+        }
+        long job = share.isRemote() ? NEWEST_JOB : share.jobNumber();
         target.set(share, account, rewards.contains(job) ? rewards.subsidy(job) : subsidies.of(job))
                 .withFees(rewards.fees(job));
     }
@@ -57,6 +74,9 @@ final class ShareRewards {
             rewards.write(out);
             recentFees.write(out);
         }
+        if (rules.supportsRegions()) {
+            out.putAll(remoteRewards, reward -> out.putLong(reward.subsidy()).putLong(reward.fees()));
+        }
     }
 
     void read(StateReader in) {
@@ -64,6 +84,9 @@ final class ShareRewards {
         if (rules.supportsAccounts()) {
             rewards.read(in);
             recentFees.read(in);
+        }
+        if (rules.supportsRegions()) {
+            remoteRewards = in.getList(() -> new Reward(in.getLong(), in.getLong()));
         }
     }
 }

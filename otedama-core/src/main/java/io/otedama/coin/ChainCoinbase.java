@@ -5,6 +5,7 @@ import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.RawTransaction;
 import io.otedama.internal.ByteArrays;
+import io.otedama.merged.AuxPowRules;
 import io.otedama.spi.PaymentOutput;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -32,13 +33,7 @@ record ChainCoinbase(Hash256 block, int height, long epochMillis, long boot, Lis
      */
     static Optional<ChainCoinbase> of(Hash256 block, int height, byte[] raw, LongPredicate isBootNumber) {
         try {
-            ByteBuffer in = ByteBuffer.wrap(raw).order(ByteOrder.LITTLE_ENDIAN).position(BlockHeader.BYTES);
-            var unused = CompactSize.read(in);
-            ByteBuffer body = RawTransaction.parse(raw, in.position()).body();
-            if (CompactSize.read(body) != 1) {
-                return Optional.empty();
-            }
-            body.position(body.position() + OUTPOINT_BYTES);
+            ByteBuffer body = atInputScript(raw, BlockHeader.BYTES);
             ByteBuffer script = ByteBuffer.wrap(ByteArrays.take(body, CompactSize.read(body)));
             body.position(body.position() + Integer.BYTES);
             long millis = TimeUnit.SECONDS.toMillis(
@@ -52,6 +47,29 @@ record ChainCoinbase(Hash256 block, int height, long epochMillis, long boot, Lis
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the coinbase outputs with a non-zero value of a serialised block; empty if it cannot be parsed. */
+    static Optional<List<PaymentOutput>> outputsOf(byte[] raw, boolean hasAuxPow) {
+        try {
+            ByteBuffer body = atInputScript(
+                    raw, BlockHeader.BYTES + (hasAuxPow ? AuxPowRules.length(raw, BlockHeader.BYTES) : 0));
+            var unused = ByteArrays.take(body, CompactSize.read(body) + Integer.BYTES);
+            return Optional.of(outputs(body));
+        } catch (IllegalArgumentException | BufferUnderflowException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the block's first transaction, positioned at the length of its input script. */
+    private static ByteBuffer atInputScript(byte[] raw, int headerBytes) {
+        ByteBuffer in = ByteBuffer.wrap(raw).order(ByteOrder.LITTLE_ENDIAN).position(headerBytes);
+        var unused = CompactSize.read(in);
+        ByteBuffer body = RawTransaction.parse(raw, in.position()).body();
+        if (CompactSize.read(body) != 1) {
+            throw new IllegalArgumentException("a coinbase has one input");
+        }
+        return body.position(body.position() + OUTPOINT_BYTES);
     }
 
     private static List<PaymentOutput> outputs(ByteBuffer in) {

@@ -73,6 +73,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private final LateBlocks lateBlocks;
     private final BlockObserver observer;
     private final PoolClock clock;
+    private final RemoteCoinbases remoteCoinbases;
     private final BlockTracker tracker;
     private final @Nullable PayoutRun payouts;
     private final UnpaidBalances unpaidBalances;
@@ -115,7 +116,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         this.observer = observer;
         this.unpaidBalances = new UnpaidBalances(coin, gate, clock);
         ErrorHandler coinErrors = (where, error, fatal) -> errors.onError(coin.labelled(where), error, fatal);
-        this.tracker = new BlockTracker(coin.view(), this, coinErrors, coin.maturity());
+        this.remoteCoinbases = new RemoteCoinbases(context, accounting.regions()::lossAcceptedMillis);
+        this.tracker = new BlockTracker(remoteCoinbases, this, coinErrors, coin.maturity());
         this.payouts = coin.wallet() == null
                 ? null
                 : new PayoutRun(
@@ -248,7 +250,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         CompletableFuture<Long> recorded = publish(foundMillis, block, Status.FOUND, 0);
         // Notify first, because the tracker reports status changes on its own thread.
         observer.onBlockEvent(foundMillis, block, Status.FOUND);
-        tracker.watch(block, Status.FOUND);
+        watch(block, Status.FOUND);
         return recorded;
     }
 
@@ -313,7 +315,12 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     private CompletableFuture<Long> publish(long epochMillis, TrackedBlock block, Status status, int confirmations) {
         blocks.put(block.hash(), status);
-        return gate.publish(new BlockRecord()
+        return gate.publish(recordOf(epochMillis, block, status, confirmations));
+    }
+
+    /** Creates the journal record of a block's status. */
+    public static BlockRecord recordOf(long epochMillis, TrackedBlock block, Status status, int confirmations) {
+        return new BlockRecord()
                 .encode(
                         LittleEndian.bytes(BlockRecord.BYTES),
                         epochMillis,
@@ -324,7 +331,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
                         block.workerId(),
                         confirmations,
                         block.coinbaseValue(),
-                        block.splitId()));
+                        block.splitId());
     }
 
     /** Counts the blocks whose latest status is one of these. Iterates over all blocks. */
@@ -399,6 +406,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
         health.accept(() -> coin.labelled(tracker.health(this::isLossResolved)));
         health.accept(() -> coin.labelled(lateBlocks.health()));
+        health.accept(() -> coin.labelled(remoteCoinbases.health()));
         health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());
         health.accept(() ->
                 coin.labelled(Optional.ofNullable(unpaidBalances.namedHealth()).orElse(unpayable)));
@@ -437,9 +445,14 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
                         entry.workerId(),
                         entry.coinbaseValue(),
                         entry.splitId());
-                tracker.watch(block, entry.status());
+                watch(block, entry.status());
             }
         }
+    }
+
+    private void watch(TrackedBlock block, Status status) {
+        remoteCoinbases.onWatch(block, status);
+        tracker.watch(block, status);
     }
 
     /**

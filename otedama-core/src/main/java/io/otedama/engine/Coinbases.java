@@ -1,7 +1,6 @@
 package io.otedama.engine;
 
-import io.otedama.accounting.Accounting;
-import io.otedama.accounting.Customers;
+import io.otedama.account.AccountDirectory;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.DirectSplits;
 import io.otedama.coin.PayoutSchemeChange;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param ownerScripts null unless the application authenticates miners whom the coinbase pays
  * @param customers the registered accounts, whose names no coinbase pays
  */
-record Coinbases(CoinbaseSplitSource splits, @Nullable OwnerScripts ownerScripts, Customers customers) {
+record Coinbases(CoinbaseSplitSource splits, @Nullable OwnerScripts ownerScripts, AccountDirectory customers) {
     private static final String NAME_IN_SOLO_POOL = "this pool pays in the coinbase, so log in with an address";
 
     /**
@@ -28,20 +27,21 @@ record Coinbases(CoinbaseSplitSource splits, @Nullable OwnerScripts ownerScripts
      *
      * @throws io.otedama.error.ConfigurationException if the pool needs an address of its own and has none
      */
-    static Coinbases of(PoolSetup settings, CoinAccounting primary, CoinNode node, byte[] poolScript) {
+    static Coinbases of(
+            PoolSetup settings, CoinAccounting primary, CoinNode node, byte[] poolScript, AccountDirectory customers) {
         OwnerScripts scripts =
                 new OwnerScripts(primary.coin().chain(), settings.config.maxWorkers(), primary.gate(), settings.clock);
-        CoinbaseSplitSource splits =
-                primary.splits(node, poolScript, scripts::forCoinbase).orElse(settings.splits);
+        CoinbaseSplitSource splits = primary.splits(node, poolScript, scripts::forCoinbase)
+                .or(() -> settings.shared()
+                        .map(main -> main.payout().finderSplit())
+                        .map(split -> split.toSource(poolScript)))
+                .orElse(settings.splits);
         primary.checkCoinbases(node, poolScript);
         if (settings.config.payoutAddress() == null && !splits.perOwner() && settings.upstreams.usesOwnNodes()) {
             throw PayoutSchemeChange.addressNeeded();
         }
         boolean paysOwners = splits.perOwner() || splits instanceof DirectSplits;
-        return new Coinbases(
-                splits,
-                settings.authenticator != null && paysOwners ? scripts : null,
-                primary.gate().ask(Accounting::customers));
+        return new Coinbases(splits, settings.authenticator != null && paysOwners ? scripts : null, customers);
     }
 
     /**

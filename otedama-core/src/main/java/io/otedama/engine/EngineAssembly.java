@@ -83,6 +83,7 @@ final class EngineAssembly {
     private final NodeWait nodeWait;
     private final PortWatch ports;
     private final PoolRelay relay;
+    private final RegionRole role;
 
     /** Null until the start has created it, and in a pool without upstreams. */
     private volatile @Nullable SourceSwitch sources;
@@ -109,7 +110,8 @@ final class EngineAssembly {
         this.guard = new Guard(settings.config.guard(), settings.clock, meters.sink(), events::publish);
         this.attacks = new AttackWatch(settings.detection, settings.clock, meters.sink(), workers, events, errors);
         this.nodeWait = new NodeWait(node, settings.config.startTimeout());
-        this.ports = new PortWatch(settings.config.workTimeout(), health::hasWork, errors);
+        this.role = roleOf(new RegionRole.Engine(settings, jobs, workers, health, meters, shutdown));
+        this.ports = new PortWatch(settings.config.workTimeout(), health::hasWork, role::allowsMining, errors);
         this.relay = new PoolRelay(settings, health, attacks);
 
         if (settings.relay != null) {
@@ -125,6 +127,14 @@ final class EngineAssembly {
         shutdown.add(Phase.CLOSE_ADAPTERS, settings::closeAdapters);
     }
 
+    private static RegionRole roleOf(RegionRole.Engine engine) {
+        PoolSetup settings = engine.settings();
+        if (settings.mainPool != null) {
+            return new RegionalServerRole(settings.mainPool, engine);
+        }
+        return settings.regions == null ? RegionRole.NONE : new MainPoolRole(settings.regions, engine);
+    }
+
     /** Starts everything, and returns when miners can get work. After a failure, call {@link #close}. */
     RunningPool start() {
         relay.offerUnsubmittedBlocks(node, errors);
@@ -138,10 +148,11 @@ final class EngineAssembly {
         PoolOutcomes outcomes = new PoolOutcomes(settings, node, accounting.pipeline(), jobs);
         shutdown.add(Phase.STOP_MONITORING, outcomes);
         long boot = accounting.open();
+        role.open(accounting, outcomes);
         startStores();
         accounting.start(health);
         CoinAccounting primary = accounting.primary();
-        Coinbases coinbases = Coinbases.of(settings, primary, node, poolScript);
+        Coinbases coinbases = Coinbases.of(settings, primary, node, poolScript, workers.accounts());
 
         PoolEarnings upstreamEarnings = new PoolEarnings(primary, settings.upstreams, attacks, settings.clock);
         upstreamEarnings.reportTo(health, meters);
@@ -155,12 +166,18 @@ final class EngineAssembly {
                 settings.relay,
                 settings.clock);
         JobFactory factory = new JobFactory(
-                settings.extranonce, poolScript, settings.config.coinbaseTag(), coinbases.splits(), submission, boot);
+                settings.extranonce,
+                poolScript,
+                role.coinbaseTag(settings.config.coinbaseTag()),
+                coinbases.splits(),
+                submission,
+                role.workId(boot));
         factory.keepVersionsOf(chain);
         startWork(new Mining(chain, pow, accounting, factory, submission), coinbases, mergedBlocks, outcomes);
         relay.start(submission); // a node may supply no work until it has the peer pools' blocks
         awaitFirstJob();
         submission.resume();
+        role.start(accounting, outcomes, coinbases);
         attacks.start();
         watchWorkers(accounting);
         ports.open(settings.frontEnds);
@@ -173,7 +190,7 @@ final class EngineAssembly {
         meters.watch(accounting.customers(), settings.clock);
         return new RunningPool(
                 accounting.coins(),
-                new PoolStatistics(pow, accounting, mergedBlocks, jobs, workers, meters, health),
+                new PoolStatistics(pow, accounting, mergedBlocks, jobs, workers, meters, health, role),
                 new LiveControl(workers, settings.frontEnds, guard, attacks),
                 guard,
                 outcomes,
@@ -299,8 +316,7 @@ final class EngineAssembly {
                 settings.config.versionMask() & rollable,
                 settings.extranonce.extranonce1Size(),
                 settings.extranonce.extranonce2Size(),
-                coinbases.decorate(settings.authenticator(
-                        mining.chain(), mining.accounting().customers(), errors)),
+                coinbases.decorate(settings.authenticator(mining.chain(), workers.accounts(), errors)),
                 coinbases.splits().perOwner(),
                 workers,
                 settings.clock,
@@ -388,6 +404,7 @@ final class EngineAssembly {
                 "workers.silent",
                 "Workers that have had no share accepted for accounts.workerSilence, for at most 30 days",
                 silence::silentWorkers);
+        silence.allowForRegions(role::currentSinceMillis);
         silence.start(accounting.previousRunMillis(), errors);
     }
 

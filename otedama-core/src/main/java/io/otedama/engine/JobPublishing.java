@@ -88,7 +88,12 @@ final class JobPublishing implements JobPublisher {
         Optional<String> refusal =
                 PayoutSchemeChange.declaredJobsNotice(primary.coin().terms());
         refusal.ifPresent(LOG::info);
-        ingress.offer(customJobs == null || refusal.isPresent() ? null : customJobs.withSubsidy(this::subsidy));
+        boolean mainPaysFees =
+                settings.shared().filter(main -> main.payout().paysFees()).isPresent();
+        ingress.offer(
+                customJobs == null || refusal.isPresent() || mainPaysFees
+                        ? null
+                        : customJobs.withSubsidy(this::subsidy));
         this.ingress = ingress;
     }
 

@@ -28,6 +28,7 @@ import io.otedama.pipeline.MergedGate;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.ProofOfWork;
+import io.otedama.region.JournalRole;
 import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
 import io.otedama.share.DuplicateFilter;
@@ -102,13 +103,13 @@ final class PoolAccounting {
         this.events = events;
         this.errors = errors;
         this.accounting = new Accounting(settings.journal);
-        workers.useAccounts(accounting.customers());
+        workers.useAccounts(settings.mainPool == null ? accounting.customers() : settings.mainPool.accounts());
         PipelineConfig sizes = settings.config.pipeline();
         this.filter = new DuplicateFilter(sizes.duplicateCapacity(), sizes.maxSharesPerBlock());
         filter.reserve(Runtime.getRuntime().maxMemory() / 2);
         this.pipeline = new SharePipeline(
                 sizes, pow, settings.journal, accounting, filter, settings.clock, metrics, errors, retention());
-        if (!settings.upstreams.usesOwnNodes()) {
+        if (!settings.upstreams.usesOwnNodes() || settings.mainPool != null) {
             pipeline.refusals().ignoreReserve();
         }
         this.ledgerStore = settings.ledgerStore == null ? null : new HostLedgerStore(settings.ledgerStore);
@@ -194,7 +195,7 @@ final class PoolAccounting {
      */
     private LongConsumer retention() {
         return settings.journal instanceof InMemoryJournal memory && settings.ledgerStore == null
-                ? memory::retain
+                ? sequence -> memory.retain(Math.min(sequence, neededByMainPool()))
                 : sequence -> {};
     }
 
@@ -202,9 +203,13 @@ final class PoolAccounting {
     private SnapshotKeeper snapshotKeeper(LedgerStore from) {
         LongConsumer unneeded = new MergedRetention(settings.journal, () -> !merged.isEmpty());
         LongConsumer retain = settings.store == null || settings.journal.dropsOldRecords()
-                ? sequence -> unneeded.accept(Math.min(sequence, neededByStores()))
+                ? sequence -> unneeded.accept(Math.min(sequence, Math.min(neededByStores(), neededByMainPool())))
                 : sequence -> {};
         return new SnapshotKeeper(from, settings.snapshots, settings.journal, retain, pipeline, settings.clock, errors);
+    }
+
+    private long neededByMainPool() {
+        return settings.mainPool == null ? Long.MAX_VALUE : settings.mainPool.retainFrom();
     }
 
     /** Returns the oldest journal record that any query store needs; the very first until the stores are following. */
@@ -231,13 +236,14 @@ final class PoolAccounting {
         BooksStart start = new BooksStart(settings.journal, ledgerStore);
         long from = start.restore(accounting, settings.config.name(), chain);
         long startedFrom = accounting.lastSequence();
-        if (snapshots != null) {
+        if (snapshots != null || settings.mainPool != null) {
             settings.journal.retain(settings.journal.firstSequence()); // until the next verified snapshot
         }
         JournalReplay replay = new JournalReplay(accounting, filter, workers, pipeline.hashrate());
         replay.run(ProgressJournal.logged(settings.journal, "the ledger"), from);
         previousRunMillis = replay.endOfLastRun(settings.config.accounts().workerSilence());
         BooksStart.checkOrigin(accounting, settings.config.name(), chain);
+        JournalRole.require(accounting, settings.mainPool == null ? "" : settings.mainPool.name());
         long now = settings.clock.epochMillis();
         List<RecordView> introductions = openMerged(start, now);
         PayoutSchemeChange.requireFormat(accounting, settings.config.payout(), settings.journal.bootFormat());
@@ -311,7 +317,9 @@ final class PoolAccounting {
      * Registers health checks for every coin, including former coins with unpaid balances, and starts the query stores.
      */
     void start(PoolHealthCheck health) {
-        forEachCoin(coin -> coin.reportTo(health::add));
+        if (settings.mainPool == null) { // The main pool reports on a regional server's blocks and balances.
+            forEachCoin(coin -> coin.reportTo(health::add));
+        }
         QueryStore queryStore = settings.store;
         if (queryStore != null) {
             coins.get(0).startProjection(queryStore, health);

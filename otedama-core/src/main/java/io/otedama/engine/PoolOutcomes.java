@@ -12,6 +12,7 @@ import io.otedama.outcome.CheckedCoin;
 import io.otedama.outcome.CreditHistory;
 import io.otedama.outcome.Downtime;
 import io.otedama.outcome.OutcomeChecks;
+import io.otedama.outcome.RegionTally;
 import io.otedama.outcome.ShareEvidence;
 import io.otedama.outcome.TipWitnesses;
 import io.otedama.pipeline.MergedGate;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the {@link OutcomeChecks} to a pool's shares, nodes, ledgers, health and metrics. */
@@ -35,6 +37,7 @@ public final class PoolOutcomes implements AutoCloseable {
     private final TipWitnesses tips;
     private final Downtime downtime;
     private volatile @Nullable OutcomeChecks checks;
+    private volatile Supplier<List<RegionTally>> regions = List::of;
 
     /** Call before this start writes to the journal, and before the node starts. */
     PoolOutcomes(PoolSetup settings, CoinNode node, SharePipeline pipeline, JobTable jobs) {
@@ -52,6 +55,14 @@ public final class PoolOutcomes implements AutoCloseable {
         tips.onTemplate(update);
     }
 
+    ShareEvidence shares() {
+        return shares;
+    }
+
+    void watchRegions(Supplier<List<RegionTally>> tallies) {
+        regions = tallies;
+    }
+
     void start(
             PoolAccounting accounting,
             @Nullable SourceSwitch upstreams,
@@ -63,6 +74,7 @@ public final class PoolOutcomes implements AutoCloseable {
                 shares,
                 tips,
                 upstreams == null ? List::of : upstreams::upstreamStates,
+                () -> regions.get(),
                 jobs::newest,
                 downtime);
         OutcomeChecks started = new OutcomeChecks(sources, clock);

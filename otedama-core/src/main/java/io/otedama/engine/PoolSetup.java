@@ -30,6 +30,9 @@ import io.otedama.payout.PayoutScheme;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
+import io.otedama.region.MainConfig;
+import io.otedama.region.MainPoolLink;
+import io.otedama.region.SharedSettings;
 import io.otedama.security.AddressAuthenticator;
 import io.otedama.security.MergedAuthenticator;
 import io.otedama.security.MinerPassword;
@@ -40,6 +43,7 @@ import io.otedama.session.VardiffConfig;
 import io.otedama.session.VardiffPolicy;
 import io.otedama.snapshot.SnapshotPolicy;
 import io.otedama.spi.BlockRelay;
+import io.otedama.spi.BootRecord;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
@@ -64,6 +68,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +103,12 @@ public final class PoolSetup implements Cloneable {
     public @Nullable Function<Network, Wallet> walletOpener;
 
     public @Nullable BlockRelay relay;
+
+    /** Set in a regional server. */
+    public @Nullable MainPoolLink mainPool;
+
+    /** Set in a main pool. */
+    public @Nullable MainConfig regions;
 
     public @Nullable Path firmware;
 
@@ -151,6 +162,7 @@ public final class PoolSetup implements Cloneable {
         PayoutSchemes.Registration registered = PayoutSchemes.register(schemes);
         copy.registration = registered;
         return SafeClose.onFailure(registered, () -> {
+            copy.shared().ifPresent(copy::adopt);
             copy.validate(network);
             if (copy.node == null) {
                 copy.node = new NoNode(Objects.requireNonNull(network));
@@ -180,7 +192,11 @@ public final class PoolSetup implements Cloneable {
         boolean hasWallet = wallet != null || walletOpener != null;
         List<ConfigProblem> configProblems = config.problems(
                 chain, hasWallet, merged.stream().map(MergedCoins::config).toList());
-        checks.addAll(upstreams.applicable(configProblems, config.payoutAddress()));
+        // The main pool has decided whether a regional server needs an address.
+        checks.addAll(upstreams.applicable(configProblems, config.payoutAddress()).stream()
+                .filter(problem -> mainPool == null || !problem.key().equals("payoutAddress"))
+                .toList());
+        checkRegions(checks, chain);
         checks.addAll(upstreams.problems(chain, config.payout() != null));
         boolean hasNode = node != null && !(node instanceof NoNode);
         checks.addAll(upstreams.earningsProblems(config.payout(), config.payoutAddress(), hasNode, hasWallet));
@@ -217,6 +233,55 @@ public final class PoolSetup implements Cloneable {
         if (wallet == null && walletOpener != null) {
             wallet = walletOpener.apply(chain);
         }
+    }
+
+    /** Returns the main pool's settings if this is a regional server. */
+    Optional<SharedSettings> shared() {
+        return Optional.ofNullable(mainPool).map(MainPoolLink::settings);
+    }
+
+    private void adopt(SharedSettings shared) {
+        config = shared.applyTo(config);
+        minerPassword = shared.login().password();
+        List<MergedCoin> mined = new ArrayList<>();
+        for (MergedCoin coin : merged) {
+            String address = shared.mergedAddresses().get(coin.chain().name());
+            if (address == null) {
+                MergedCoins.close(coin);
+            } else {
+                mined.add(MergedCoin.of(coin.chain(), coin.node(), address));
+            }
+        }
+        merged = List.copyOf(mined);
+    }
+
+    private void checkRegions(ConfigChecks checks, @Nullable Network chain) {
+        if (regions != null) {
+            checks.addAll(MainConfig.problemsOf(config, upstreams.usesOwnNodes()));
+            checks.require(mainPool == null, "regions", "is set in a regional server", "Set it on the main pool only");
+            checks.require(
+                    journal.bootFormat() >= BootRecord.FORMAT_REGIONS,
+                    "regions",
+                    "is not supported by every cluster node yet",
+                    "Upgrade and start every node before you add it");
+        }
+        if (mainPool != null) {
+            checks.require(
+                    upstreams.isEmpty(),
+                    "upstreams",
+                    "is set in a regional server, which mines on its own nodes only",
+                    "Remove it");
+            if (chain != null) {
+                checks.addAll(mainPool.settings()
+                        .problemsOf(
+                                chain, algorithm(chain).name(), authenticator != null || authenticatorByChain != null));
+            }
+        }
+    }
+
+    /** Returns whether shares earn something for their miners, here or in the main pool. */
+    private boolean hasScheme() {
+        return shared().map(main -> main.payout().hasScheme()).orElse(config.payout() != null);
     }
 
     /** Returns the configured proof of work or, by default, the chain's. */
@@ -258,11 +323,13 @@ public final class PoolSetup implements Cloneable {
         MinerAuthenticator primary = primaryAuthenticator(chain, accounts);
         Map<String, Network> chains = new LinkedHashMap<>();
         merged.forEach(coin -> chains.put(coin.ticker(), coin.chain()));
+        shared().ifPresent(main -> main.mergedChains()
+                .forEach(coin -> chains.putIfAbsent(coin.rules().ticker(), coin)));
         boolean isCustom = authenticator != null; // an application's authenticator may parse the password itself
         MinerAuthenticator all =
                 isCustom && chains.isEmpty() ? primary : new MergedAuthenticator(primary, chains, !isCustom, accounts);
-        MinerAuthenticator checked = new HostAuthenticator(
-                config.payout() == null ? all : new OwnAccounts(all, upstreams.earningsAccounts()), errors);
+        MinerAuthenticator checked =
+                new HostAuthenticator(hasScheme() ? new OwnAccounts(all, upstreams.earningsAccounts()) : all, errors);
         return minerPassword == null ? checked : minerPassword.protect(checked);
     }
 
@@ -275,9 +342,9 @@ public final class PoolSetup implements Cloneable {
         if (logins.acceptsNames()) {
             return new NameAuthenticator(accounts, chain, logins);
         }
-        return config.payout() == null
-                ? new RegisteredOwners(MinerAuthenticator.everybody(), accounts, logins)
-                : new AddressAuthenticator(chain);
+        return hasScheme()
+                ? new AddressAuthenticator(chain)
+                : new RegisteredOwners(MinerAuthenticator.everybody(), accounts, logins);
     }
 
     /** Returns the output script of the pool's own address. */
@@ -306,6 +373,7 @@ public final class PoolSetup implements Cloneable {
         SafeClose.closeWithTimeout(sessionStore);
         SafeClose.closeWithTimeout(guardStore);
         SafeClose.close(relay);
+        SafeClose.close(mainPool);
         SafeClose.close(node);
         upstreams.sources().forEach(source -> SafeClose.close(source.pool()));
         merged.forEach(MergedCoins::close);

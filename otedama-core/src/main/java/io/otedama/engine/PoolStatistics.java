@@ -3,6 +3,7 @@ package io.otedama.engine;
 import io.otedama.MergedCoinStatus;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
+import io.otedama.RegionStatus;
 import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
@@ -22,6 +23,9 @@ import java.util.stream.IntStream;
 
 /** Builds status snapshots from the components of a started pool. Thread-safe. */
 public final class PoolStatistics {
+    /** A regional server reports shares rather than connections, so its worker counts as connected this long after one. */
+    private static final long REMOTE_IDLE_MS = 5 * 60_000;
+
     private final ProofOfWork algorithm;
     private final PoolAccounting accounting;
     private final MergedBlocks mergedBlocks;
@@ -29,6 +33,7 @@ public final class PoolStatistics {
     private final WorkerTable workers;
     private final PoolMeters meters;
     private final PoolHealthCheck health;
+    private final RegionRole role;
 
     PoolStatistics(
             ProofOfWork algorithm,
@@ -37,7 +42,8 @@ public final class PoolStatistics {
             JobTable jobs,
             WorkerTable workers,
             PoolMeters meters,
-            PoolHealthCheck health) {
+            PoolHealthCheck health,
+            RegionRole role) {
         this.algorithm = algorithm;
         this.accounting = accounting;
         this.mergedBlocks = mergedBlocks;
@@ -45,6 +51,7 @@ public final class PoolStatistics {
         this.workers = workers;
         this.meters = meters;
         this.health = health;
+        this.role = role;
     }
 
     /**
@@ -62,7 +69,11 @@ public final class PoolStatistics {
                 accounting.primary().coin().chain().name(),
                 algorithm.name(),
                 jobs.newest(),
-                health.connections(),
+                health.connections()
+                        + regions().stream()
+                                .filter(RegionStatus::online)
+                                .mapToInt(RegionStatus::connections)
+                                .sum(),
                 accounting.pipeline().hashrate().snapshot(nowMillis),
                 combineLogins.apply(logins).stream()
                         .sorted(Comparator.comparing(WorkerSnapshot::name))
@@ -81,7 +92,7 @@ public final class PoolStatistics {
                 worker.id(),
                 worker.name(),
                 worker.account(),
-                worker.isInUse(),
+                worker.isInUse() || isMiningRemotely(worker, nowMillis),
                 worker.lastDifficulty(),
                 worker.fixedDifficulty(),
                 worker.statistics().acceptedShares(),
@@ -91,7 +102,16 @@ public final class PoolStatistics {
                 worker.statistics().bestShares(),
                 worker.statistics().activity(),
                 List.of(),
-                worker.isRegistered());
+                worker.isRegistered(),
+                worker.region());
+    }
+
+    private static boolean isMiningRemotely(Worker worker, long nowMillis) {
+        return !worker.region().isEmpty() && nowMillis - worker.statistics().lastShareMillis() < REMOTE_IDLE_MS;
+    }
+
+    public List<RegionStatus> regions() {
+        return role.statuses();
     }
 
     /** Returns the status of each merge-mined coin in configuration order. Blocks on the ledger. */

@@ -31,6 +31,7 @@ final class ShutdownSequence {
         STOP_RELAY,
         STOP_BLOCK_TRACKING,
         RECORD_LAST_BLOCKS,
+        EXPORT_LAST_RECORDS,
         WRITE_FINAL_SNAPSHOT,
         STOP_PIPELINE,
         /** These are independent and each waits for its own disk or socket, so they are closed concurrently. */

@@ -41,6 +41,7 @@ public final class OutcomeChecks implements AutoCloseable {
     private final PoolClock clock;
     private final ActiveWorkers workers;
     private final CreditCheck credit;
+    private final RegionCredit regionCredit;
     private final TipCheck tip;
     private final BoundedCall<CreditReading> creditLedger;
     private final List<CoinChecks> coins;
@@ -61,6 +62,7 @@ public final class OutcomeChecks implements AutoCloseable {
             ShareEvidence shares,
             TipWitnesses tips,
             Supplier<List<UpstreamState>> upstreams,
+            Supplier<List<RegionTally>> regions,
             Supplier<@Nullable Job> newestJob,
             Downtime downtime) {}
 
@@ -76,6 +78,7 @@ public final class OutcomeChecks implements AutoCloseable {
         this.clock = clock;
         this.workers = new ActiveWorkers(sources.shares());
         this.credit = new CreditCheck(primary, sources.shares(), workers);
+        this.regionCredit = new RegionCredit(primary);
         this.tip = new TipCheck(primary, workers);
         this.creditLedger = new BoundedCall<>(readers, FutureResults.DEFAULT_TIMEOUT_MS, false);
         this.coins = sources.coins().stream()
@@ -128,7 +131,8 @@ public final class OutcomeChecks implements AutoCloseable {
         }
         List<UpstreamState> upstreams = sources.upstreams().get();
         List<Finding> tipFindings = tip.evaluate(nowNs, sources.tips().view(upstreams));
-        List<Finding> creditFindings = credit.evaluate(nowNs, this::readCredit, upstreams);
+        List<Finding> creditFindings = new ArrayList<>(credit.evaluate(nowNs, this::readCredit, upstreams));
+        creditFindings.addAll(regionCredit.evaluate(nowNs, sources.regions().get()));
 
         List<CheckResult> results = new ArrayList<>();
         results.add(new CheckResult(Check.CREDIT, primary, "the miners' work is credited", creditFindings));

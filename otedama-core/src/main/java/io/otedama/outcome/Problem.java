@@ -37,6 +37,10 @@ enum Problem {
             Kind.UNCREDITED_WORK,
             "accepted shares are not fully credited in the ledger",
             "Restart the pool, which rebuilds the ledger from the journal. If this recurs, report a bug."),
+    NOT_BOOKED(
+            Kind.UNCREDITED_WORK,
+            "shares that a regional server has accepted are not in the main pool's ledger",
+            "If a component for the regions or the main pool reports an issue, apply its remedy. Otherwise keep that server's data directory, and report a bug."),
     HARDWARE_FLOOR(
             Kind.HARDWARE_FLOOR,
             "miners submit only shares far above their assigned difficulty, so part of their work is not credited",

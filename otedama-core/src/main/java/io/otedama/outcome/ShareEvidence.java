@@ -12,6 +12,8 @@ import io.otedama.share.ShareVerdict;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.DoubleAdder;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,8 @@ public final class ShareEvidence implements ShareObserver {
     private final int maxWorkers;
     private final Map<String, UpstreamTally> upstreams = new ConcurrentHashMap<>();
     private final ReplayFilter replays = new ReplayFilter();
+    private final LongAdder acceptedShares = new LongAdder();
+    private final DoubleAdder acceptedWork = new DoubleAdder();
 
     // Guarded by this.
     private Map<Worker, WorkerTally> newWorkers = new LinkedHashMap<>();
@@ -49,6 +53,8 @@ public final class ShareEvidence implements ShareObserver {
             if (tally != null) {
                 tally.onAccepted(job, isNewestWork, session.clientClass(), work, hash * work);
             }
+            acceptedShares.increment();
+            acceptedWork.add(work);
             countForUpstream(job.upstream(), work, hash);
             return;
         }
@@ -136,5 +142,15 @@ public final class ShareEvidence implements ShareObserver {
     /** Clears the replay filter. Call it when the pool switches to a new block. */
     void onNewBlock() {
         replays.clear();
+    }
+
+    /** Returns the number of shares that were acknowledged in this run. */
+    public long acceptedShares() {
+        return acceptedShares.sum();
+    }
+
+    /** Returns the expected hashes of those shares. */
+    public double acceptedWork() {
+        return acceptedWork.sum();
     }
 }

@@ -17,6 +17,7 @@ import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WalletReceipt;
@@ -259,9 +260,19 @@ final class LaterEarnings implements AutoCloseable {
             reversed.values().removeIf(units -> units > 0);
             tallies.values().forEach(tally -> tally.addIf(height > tally.newestPaidBlock, reversed));
             payable.keySet().removeAll(reversed.keySet());
+        } else if (record.type() == RecordType.REGION_BATCH) {
+            attributeBacklog((RegionBatchRecord) new RegionBatchRecord().wrap(record));
         }
         if (paysFromReserve) {
             tallies.values().forEach(tally -> tally.addIf(lastShareSequence >= tally.boundary, payable));
+        }
+    }
+
+    /** Regional servers send their shares again after a restore, so the height decides rather than the position. */
+    private void attributeBacklog(RegionBatchRecord batch) {
+        if (batch.creditsBacklog()) {
+            tallies.values().forEach(tally -> tally.addIf(batch.backlogHeight() > tally.chainHeight, payable));
+            payable.clear();
         }
     }
 

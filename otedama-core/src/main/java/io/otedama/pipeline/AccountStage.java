@@ -5,6 +5,7 @@ import io.otedama.accounting.MergedBooks;
 import io.otedama.error.JournalException;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.ShareRecord;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -65,6 +66,9 @@ final class AccountStage implements Stage {
             boolean belongsToShare = record.type() == RecordType.WORKER || record.type() == RecordType.BEST_SHARE;
             run(() -> applyPreceding(record, belongsToShare), !belongsToShare, null);
         }
+        if (event.remote != null) {
+            onRemote(event.remote);
+        }
         if (event.journalSequence == 0) {
             return;
         }
@@ -72,6 +76,18 @@ final class AccountStage implements Stage {
             onShare(event.shareRecord);
         } else if (event.record != null) {
             onRecord(event, event.record);
+        }
+    }
+
+    private void onRemote(RemoteBatch batch) {
+        for (RemoteBatch.Item item : batch.journaledItems()) {
+            RecordView record = item.record();
+            if (record instanceof ShareRecord share) {
+                onShare(share);
+            } else {
+                boolean changesBalances = record instanceof RegionBatchRecord frame && frame.backlogHeight() > 0;
+                run(() -> applyPreceding(record, !changesBalances), changesBalances, null);
+            }
         }
     }
 

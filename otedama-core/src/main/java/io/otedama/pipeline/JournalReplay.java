@@ -14,6 +14,7 @@ import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
@@ -43,6 +44,7 @@ public final class JournalReplay {
     private final byte[] hash = new byte[Hash256.BYTES];
     private long lastJob = -1;
     private @Nullable Hash256 lastPrevious;
+    private String batchServer = "";
     private long records;
     private final MiningRuns runs = new MiningRuns();
 
@@ -157,6 +159,10 @@ public final class JournalReplay {
                 lastJob = -1;
                 filter.onPreviousBlock(previous);
             }
+            case REGION_BATCH ->
+                batchServer = ((RegionBatchRecord) new RegionBatchRecord().wrap(record))
+                        .origin()
+                        .server();
             case SHARE -> applyShare(record);
             default -> {
                 // Other records concern only the ledger.
@@ -179,7 +185,7 @@ public final class JournalReplay {
     private void applyShare(RecordView record) {
         share.wrap(record);
         share.headerHash(hash);
-        Hash256 previous = previousBlockOf(share.jobNumber());
+        Hash256 previous = share.isRemote() ? null : previousBlockOf(share.jobNumber());
         if (previous != null && share.hasWholeHash()) { // A share whose hash was truncated cannot be resubmitted.
             filter.add(previous, hash);
         }
@@ -189,9 +195,7 @@ public final class JournalReplay {
         workers.reserve(share.workerId()); // Reserve the id even if the record with the worker's name has been pruned.
         Worker worker = byId.get(share.workerId());
         if (worker != null) {
-            worker.statistics()
-                    .accepted(shareMillis, share.workHi(), share.workLo(), share.bits(), share.meetsNetworkTarget());
-            worker.rememberDifficulty(share.difficulty(worker.lastDifficulty()), shareMillis);
+            worker.onJournaledShare(share, share.isRemote() ? batchServer : "");
         }
     }
 }

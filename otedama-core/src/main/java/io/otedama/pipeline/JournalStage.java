@@ -22,7 +22,9 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
+import io.otedama.spi.WorkerRecord;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The pipeline stage that appends records to the journal and flushes once per batch.
@@ -55,6 +57,9 @@ final class JournalStage implements Stage {
      * on are left over from larger batches.
      */
     private final ShareEvent[] unflushed;
+
+    /** The workers that the current batch has registered, by the sequence of their records. */
+    private final TreeMap<Long, Worker> introduced = new TreeMap<>();
 
     private int count;
     private long batchMillis;
@@ -92,7 +97,7 @@ final class JournalStage implements Stage {
     public void onEvent(ShareEvent event) {
         boolean share = event.kind == ShareEvent.Kind.SHARE && event.verdict.isAccepted();
         RecordView record = event.kind == ShareEvent.Kind.RECORD ? event.record : null;
-        if (!share && record == null) {
+        if (!share && record == null && event.remote == null) {
             return;
         }
         if (count == 0) {
@@ -102,7 +107,9 @@ final class JournalStage implements Stage {
         unflushed[count++] = event;
         try {
             retryQueue.appendTo(journal, event);
-            if (record == null) {
+            if (event.remote != null) {
+                appendRemote(event, event.remote);
+            } else if (record == null) {
                 appendShare(event);
             } else {
                 event.journalSequence = journal.append(record);
@@ -135,10 +142,7 @@ final class JournalStage implements Stage {
             throw new IllegalStateException(
                     "internal error: cannot journal an accepted share without worker, target or job");
         }
-        if (!worker.isJournaled()) {
-            appendBefore(event, worker.toRecord(batchMillis));
-            worker.markJournaled(true);
-        }
+        introduce(event, worker);
         RecordView best = bestShares.of(worker, event.candidate, batchMillis);
         if (best != null) {
             appendBefore(event, best);
@@ -152,6 +156,27 @@ final class JournalStage implements Stage {
         }
         if (!event.candidate.solvedAlong.isEmpty()) {
             event.candidate.solvedAlong.forEach(block -> queueMergedBlock(block, job, worker.id()));
+        }
+    }
+
+    private void appendRemote(ShareEvent event, RemoteBatch batch) {
+        for (RemoteBatch.Item item : batch.items) {
+            if (item.worker() != null) {
+                introduce(event, item.worker());
+            }
+        }
+        for (RemoteBatch.Item item : batch.items) {
+            item.record().assignSequence(journal.append(item.record()));
+            batch.journaled++;
+        }
+    }
+
+    private void introduce(ShareEvent event, Worker worker) {
+        if (!worker.isJournaled()) {
+            WorkerRecord record = worker.toRecord(batchMillis);
+            appendBefore(event, record);
+            worker.markJournaled(true);
+            introduced.put(record.sequence(), worker);
         }
     }
 
@@ -206,6 +231,7 @@ final class JournalStage implements Stage {
         if (failureReported) {
             metrics.journalFailures.increment();
         }
+        introduced.clear();
         count = 0;
         hasShares = false;
         failureReported = false;
@@ -229,10 +255,11 @@ final class JournalStage implements Stage {
 
     /** Rolls back everything after {@code durable}, as if it had never been appended. */
     private void rollBack(long durable, JournalException cause) {
+        introduced.tailMap(durable + 1).values().forEach(worker -> worker.markJournaled(false));
         // Iterate backwards, so that the records enter the retry queue in their original order.
         for (int i = count - 1; i >= 0; i--) {
             ShareEvent event = unflushed[i];
-            if (event.journalSequence > durable) {
+            if (event.journalSequence > durable || (event.remote != null && event.remote.rollBack(durable))) {
                 reject(event, cause);
                 if (event.record != null) {
                     retryQueue.addFirst(event.record);
@@ -242,9 +269,7 @@ final class JournalStage implements Stage {
                 RecordView record = event.preceding.get(p);
                 if (record.sequence() > durable) {
                     event.preceding.remove(p);
-                    if (!retryQueue.addFirst(record) && event.worker != null && record.type() == RecordType.WORKER) {
-                        event.worker.markJournaled(false);
-                    }
+                    retryQueue.addFirst(record);
                 }
             }
         }

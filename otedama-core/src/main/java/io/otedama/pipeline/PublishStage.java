@@ -5,8 +5,10 @@ import io.otedama.chain.Work;
 import io.otedama.job.Job;
 import io.otedama.metrics.WorkerStatistics;
 import io.otedama.session.Worker;
+import io.otedama.share.ShareVerdict;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.ShareRecord;
 import java.util.function.Supplier;
 
 /** The last pipeline stage: updates metrics and hashrates, and clears the ring buffer slot. */
@@ -29,6 +31,8 @@ final class PublishStage implements Stage {
             publishShare(event);
         } else if (event.kind == ShareEvent.Kind.RECORD) {
             metrics.records.increment();
+        } else if (event.remote != null) {
+            publishRemote(event.remote);
         }
         event.clear();
     }
@@ -67,9 +71,23 @@ final class PublishStage implements Stage {
             long shareMillis = event.shareRecord.epochMillis();
             worker.statistics()
                     .accepted(shareMillis, work.hi(), work.lo(), event.shareRecord.bits(), event.candidate.isBlock);
+            worker.setRegion("");
             metrics.poolHashrate.add(shareMillis, work.hi(), work.lo());
         } else {
             worker.statistics().rejected(event.verdict.reason());
+        }
+    }
+
+    private void publishRemote(RemoteBatch batch) {
+        for (RemoteBatch.Item item : batch.journaledItems()) {
+            Worker worker = item.worker();
+            if (worker != null && item.record() instanceof ShareRecord share) {
+                metrics.count(ShareVerdict.ACCEPTED);
+                metrics.poolHashrate.add(share.epochMillis(), share.workHi(), share.workLo());
+                worker.onJournaledShare(share, batch.server());
+            } else if (worker != null && item.record() instanceof BestShareRecord best) {
+                worker.statistics().bestShare(best.difficulty(), best.epochMillis());
+            }
         }
     }
 

@@ -98,6 +98,18 @@ public final class Refusals {
         reserveIgnored = true;
     }
 
+    /** Sets the state of the main pool's reserve, in a regional server that {@linkplain #ignoreReserve ignores} its own. */
+    public void setMainReserveSpent(boolean spent) {
+        reserveSpent = spent;
+        reserve = spent
+                ? ComponentHealth.down(
+                                RESERVE, "the main pool's payout reserve is exhausted, so all shares are rejected")
+                        .because(
+                                "the main pool's payout reserve is exhausted",
+                                "Apply the remedy that the main pool's health gives.")
+                : null;
+    }
+
     /** Returns whether shares of the pool's own jobs are rejected because the reserve cannot pay for them. */
     public boolean isReserveSpent() {
         return reserveSpent;

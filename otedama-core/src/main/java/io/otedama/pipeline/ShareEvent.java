@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A preallocated, reusable ring buffer slot. It carries a share, a journal record or a ledger query.
  *
- * <p>There are three kinds of event:
+ * <p>There are four kinds of event:
  *
  * <ul>
  *   <li>{@code SHARE} holds a share candidate with its session, worker and response token. It is given a verdict,
  *       journaled as a share record, and its response is queued.
  *   <li>{@code RECORD} holds a complete journal record (job, split, block status, payment, configuration or boot). Its
  *       future is completed with the record's sequence number.
+ *   <li>{@code REMOTE} holds a batch of shares that a regional server has already accepted. Its future is completed
+ *       when all of them are durable.
  *   <li>{@code QUERY} holds a task that reads the ledger between two records. Its future is completed with the result.
  * </ul>
  */
@@ -35,6 +37,7 @@ final class ShareEvent {
         NONE,
         SHARE,
         RECORD,
+        REMOTE,
         QUERY
     }
 
@@ -78,6 +81,10 @@ final class ShareEvent {
 
     @Nullable
     CompletableFuture<Long> recorded;
+
+    // The field of a REMOTE event, which also uses recorded.
+    @Nullable
+    RemoteBatch remote;
 
     // Fields of a QUERY event.
     @Nullable
@@ -147,6 +154,7 @@ final class ShareEvent {
         record = null;
         job = null;
         recorded = null;
+        remote = null;
         query = null;
         queryResult = null;
         journalSequence = 0;

@@ -279,11 +279,25 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      * @return completes with the sequence once the record is durable, or exceptionally if it could not be written
      */
     public CompletableFuture<Long> publish(RecordView record, @Nullable Job job) {
-        CompletableFuture<Long> recorded = new CompletableFuture<>();
-        if (!claimAndPublish(0, () -> false, event -> {
+        return enqueue(event -> {
             event.kind = ShareEvent.Kind.RECORD;
             event.record = record;
             event.job = job;
+        });
+    }
+
+    /** Like {@link #publish(RecordView, Job)}, for shares that a regional server has accepted. */
+    public CompletableFuture<Long> publishRemote(RemoteBatch batch) {
+        return enqueue(event -> {
+            event.kind = ShareEvent.Kind.REMOTE;
+            event.remote = batch;
+        });
+    }
+
+    private CompletableFuture<Long> enqueue(Consumer<ShareEvent> fill) {
+        CompletableFuture<Long> recorded = new CompletableFuture<>();
+        if (!claimAndPublish(0, () -> false, event -> {
+            fill.accept(event);
             event.recorded = recorded;
         })) {
             recorded.completeExceptionally(new IllegalStateException("the pipeline is closed"));

@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigurationException;
 import io.otedama.spi.Admission;
 import io.otedama.spi.MergedName;
@@ -66,6 +67,12 @@ public final class MinerPassword {
                     "minerPassword", "reads like a difficulty option, such as d1024", "Choose another password");
         }
         return new MinerPassword(secret);
+    }
+
+    /** Returns the password itself, which a main pool passes on to its regional servers. */
+    @Internal
+    public String reveal() {
+        return secret;
     }
 
     /** Returns an authenticator that rejects logins without this password and passes all others to {@code next}. */

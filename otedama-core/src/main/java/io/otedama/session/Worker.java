@@ -6,6 +6,7 @@ import io.otedama.metrics.WorkerStatistics;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.Owner;
 import io.otedama.spi.SessionStore;
+import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.spi.WorkerState;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,7 @@ public final class Worker {
     private final WorkerStatistics statistics = new WorkerStatistics();
     private volatile @Nullable Object attachment;
     private volatile Owner owner;
+    private volatile String region = "";
     private volatile @Nullable Difficulty lastDifficulty;
     private volatile @Nullable Difficulty fixedDifficulty;
     private volatile HardwareFloor.@Nullable Detected hardwareFloor;
@@ -171,6 +173,27 @@ public final class Worker {
     /** Returns this worker's statistics since the pool started, or as far back as the journal reaches. */
     public WorkerStatistics statistics() {
         return statistics;
+    }
+
+    /** Returns the regional server that accepted the worker's latest share; empty if this pool did. */
+    public String region() {
+        return region;
+    }
+
+    @Internal
+    public void setRegion(String server) {
+        if (!region.equals(server)) {
+            region = server;
+        }
+    }
+
+    /** Counts a share that no session of this run has submitted: a replayed one, or one from a regional server. */
+    @Internal
+    public void onJournaledShare(ShareRecord share, String server) {
+        statistics.accepted(
+                share.epochMillis(), share.workHi(), share.workLo(), share.bits(), share.meetsNetworkTarget());
+        rememberDifficulty(share.difficulty(lastDifficulty), share.epochMillis());
+        setRegion(server);
     }
 
     /** Records the difficulty of a share that was just credited, as the start for the next connection. */

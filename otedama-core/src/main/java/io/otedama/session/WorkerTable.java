@@ -10,6 +10,7 @@ import io.otedama.spi.WorkerState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -61,12 +62,30 @@ public final class WorkerTable {
      * @return null if the table is full
      */
     public @Nullable Worker acquire(String name, Owner owner) {
-        boolean isRegistered = accounts.isRegisteredName(owner.account());
+        return acquire(name, owner, accounts.isRegisteredName(owner.account()), maxWorkers);
+    }
+
+    /**
+     * Like {@link #acquire(String, Owner, long)}, for a worker that a regional server has admitted. Its shares are already
+     * acknowledged, so a full table takes it too; the servers' own tables limit the excess.
+     */
+    public Worker acquireRemote(String name, Owner owner, boolean isRegistered, long nowMillis) {
+        Worker existing = byName.get(name);
+        if (existing == null && byName.size() >= maxWorkers) {
+            makeRoom(nowMillis);
+        }
+        // A session of this pool may rely on the script of the existing owner.
+        Owner kept = existing != null && existing.account().equals(owner.account()) ? existing.owner() : owner;
+        return Objects.requireNonNull(
+                acquire(name, kept, isRegistered, Integer.MAX_VALUE), "the worker ids are exhausted");
+    }
+
+    private @Nullable Worker acquire(String name, Owner owner, boolean isRegistered, int capacity) {
         return byName.compute(name, (key, existing) -> {
             Worker worker = existing == null || needsNewId(existing, owner, isRegistered) ? null : existing;
             if (worker == null) {
                 // An overflowed counter means that the ids are exhausted; they are never reused.
-                if ((existing == null && byName.size() >= maxWorkers) || nextId.get() < 0) {
+                if ((existing == null && byName.size() >= capacity) || nextId.get() < 0) {
                     return null;
                 }
                 worker = new Worker(nextId.getAndIncrement(), key, owner, isRegistered, this);

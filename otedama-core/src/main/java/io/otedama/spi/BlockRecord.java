@@ -24,6 +24,9 @@ import java.nio.ByteBuffer;
 public final class BlockRecord extends RecordView {
     public static final int BYTES = 96;
 
+    /** The job number of a block that a regional server has found. */
+    public static final long REMOTE_JOB = Long.MIN_VALUE;
+
     /** The status of a found block. The numeric codes are stored and never change. */
     public enum Status {
         /** A share met the network target; submission is under way. */

@@ -35,6 +35,9 @@ public final class BootRecord extends RecordView {
     private static final byte FORMAT_RESTORES = 6;
     private static final byte FORMAT_ACCOUNTS = 7;
 
+    /** The first format that allows regional servers. */
+    public static final int FORMAT_REGIONS = 8;
+
     /**
      * Format 3.
      *
@@ -48,7 +51,7 @@ public final class BootRecord extends RecordView {
 
     /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
-        return FORMAT_ACCOUNTS;
+        return FORMAT_REGIONS;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -116,6 +119,12 @@ public final class BootRecord extends RecordView {
     @Internal
     public boolean supportsAccounts() {
         return format() >= FORMAT_ACCOUNTS;
+    }
+
+    /** Returns whether the records of regional servers may follow. */
+    @Internal
+    public boolean supportsRegions() {
+        return format() >= FORMAT_REGIONS;
     }
 
     public long bootNumber() {

@@ -4,6 +4,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Read access to the nodes' best chain, which alone decides whether a block is mature or orphaned. Calls may block up
@@ -44,6 +45,16 @@ public interface ChainView {
      */
     default Optional<byte[]> header(Hash256 blockHash) {
         return block(blockHash).map(raw -> Arrays.copyOf(raw, BlockHeader.BYTES));
+    }
+
+    /**
+     * Returns what the coinbase of a coin family's block pays in total, in base units. A main pool compares it with what
+     * a regional server claims; if it is empty, as by default, the claim is trusted.
+     *
+     * @throws io.otedama.error.NodeException if no node is reachable
+     */
+    default OptionalLong coinbaseValue(Hash256 blockHash) {
+        return OptionalLong.empty();
     }
 
     /**

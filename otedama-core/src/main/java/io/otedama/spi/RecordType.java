@@ -29,7 +29,9 @@ public enum RecordType {
     PAYOUT_SCRIPT(26),
     ACCOUNT(27),
     TRANSFER(28),
-    SETTLEMENT(29);
+    SETTLEMENT(29),
+    REGION_BATCH(30),
+    REGION_NOTE(31);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

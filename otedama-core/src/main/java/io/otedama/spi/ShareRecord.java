@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * offset  bytes   field
- * 24      8       job number
+ * 24      8       job number; for a remote share, its sequence in the regional server's journal
  * 32      4       worker id
  * 36      4       flags
  * 40      32      header hash in internal byte order
@@ -44,7 +45,9 @@ public final class ShareRecord extends RecordView {
 
     private static final int FLAG_UPSTREAM = 2;
     private static final int FLAG_UPSTREAM_BLOCK = 4;
+    private static final int FLAG_REMOTE = 8;
     private static final int SLOT_SHIFT = 8;
+    private static final int REWARD_SHIFT = 16;
 
     private static final int FLAGS_OFFSET = 36;
     private static final int HASH_OFFSET = 40;
@@ -106,6 +109,29 @@ public final class ShareRecord extends RecordView {
         return (flags() & FLAG_UPSTREAM) != 0;
     }
 
+    /** Returns the flags of a share that a regional server has accepted. */
+    @Internal
+    public static int remoteFlags(int rewardIndex, boolean isBlock) {
+        return FLAG_REMOTE | (isBlock ? FLAG_BLOCK : 0) | rewardIndex << REWARD_SHIFT;
+    }
+
+    /** Returns whether a regional server has accepted the share. This journal then has no record of its job. */
+    public boolean isRemote() {
+        return (flags() & FLAG_REMOTE) != 0;
+    }
+
+    /** Returns a remote share's sequence in its server's journal. */
+    @Internal
+    public long remoteSequence() {
+        return jobNumber();
+    }
+
+    /** Returns which reward of the preceding {@link RegionBatchRecord} a remote share's job has. */
+    @Internal
+    public int rewardIndex() {
+        return flags() >>> REWARD_SHIFT;
+    }
+
     /** Returns whether the share was a block, either of this pool or of an upstream. */
     public boolean meetsNetworkTarget() {
         return (flags() & (FLAG_BLOCK | FLAG_UPSTREAM_BLOCK)) != 0;
@@ -120,7 +146,7 @@ public final class ShareRecord extends RecordView {
     public ShareRecord copyWithoutFlags() {
         ByteBuffer bytes = LittleEndian.bytes(BYTES);
         copyTo(bytes, 0, sequence());
-        bytes.putInt(FLAGS_OFFSET, 0);
+        bytes.putInt(FLAGS_OFFSET, flags() & FLAG_REMOTE);
         return (ShareRecord) new ShareRecord().wrap(bytes, 0);
     }
 

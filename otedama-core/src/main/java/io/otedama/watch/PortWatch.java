@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,7 @@ public final class PortWatch implements AutoCloseable {
 
     private final Duration workTimeout;
     private final LongPredicate hasWork;
+    private final BooleanSupplier isAllowed;
     private final ErrorHandler errors;
     private final List<FrontEnd> frontEnds = new ArrayList<>();
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-ports");
@@ -33,10 +35,12 @@ public final class PortWatch implements AutoCloseable {
     /**
      * @param workTimeout how long the ports stay open without valid work; 0 keeps them open
      * @param hasWork whether there is valid work, given the maximum age of a template in seconds
+     * @param isAllowed false while a regional server must not mine, whatever work it has
      */
-    public PortWatch(Duration workTimeout, LongPredicate hasWork, ErrorHandler errors) {
+    public PortWatch(Duration workTimeout, LongPredicate hasWork, BooleanSupplier isAllowed, ErrorHandler errors) {
         this.workTimeout = workTimeout;
         this.hasWork = hasWork;
+        this.isAllowed = isAllowed;
         this.errors = errors;
     }
 
@@ -46,10 +50,11 @@ public final class PortWatch implements AutoCloseable {
             frontEnd.start();
             this.frontEnds.add(frontEnd);
         }
-        if (!workTimeout.isZero()) {
-            var unused = scheduler.scheduleWithFixedDelay(
-                    this::check, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        if (!isAllowed.getAsBoolean()) {
+            check();
         }
+        var unused = scheduler.scheduleWithFixedDelay(
+                this::check, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Closes or reopens the ports, depending on whether there is valid work. */
@@ -58,12 +63,15 @@ public final class PortWatch implements AutoCloseable {
             return;
         }
         try {
-            boolean workAvailable = hasWork.test(workTimeout.toSeconds());
-            if (!workAvailable) {
+            boolean workAvailable = workTimeout.isZero() || hasWork.test(workTimeout.toSeconds());
+            if (!workAvailable || !isAllowed.getAsBoolean()) {
                 if (!suspended) {
                     suspended = true;
-                    LOG.warn("No valid work within workTimeout; closing the mining ports so that miners fail over. "
-                            + "They reopen when the node supplies work");
+                    LOG.warn(
+                            workAvailable
+                                    ? "The main pool has booked nothing within region.maxLag, or has changed its settings; closing the mining ports so that miners fail over"
+                                    : "No valid work within workTimeout; closing the mining ports so that miners fail over. "
+                                            + "They reopen when the node supplies work");
                 }
                 // Repeated on every check, since a connection may have been accepted in the meantime.
                 frontEnds.forEach(FrontEnd::suspend);

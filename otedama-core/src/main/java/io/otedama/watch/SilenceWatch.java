@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 
 /**
  * Publishes {@link PoolEvent.WorkerSilent} and {@link PoolEvent.WorkerResumed} from a periodic scan of the workers, so
@@ -48,6 +49,8 @@ public final class SilenceWatch implements AutoCloseable {
     /** Since when miners have been able to connect without interruption. */
     private long acceptingSinceMillis;
 
+    private ToLongFunction<String> regionCurrentSinceMillis = server -> 0;
+
     /**
      * @param silence how long a worker may go without an accepted share; zero disables the watch
      * @param isAccepting whether miners can connect now
@@ -73,6 +76,15 @@ public final class SilenceWatch implements AutoCloseable {
             var unused = scheduler.scheduleWithFixedDelay(
                     () -> errors.guard("worker silence", this::scan), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
         }
+    }
+
+    /**
+     * Counts no time against a remote worker in which its shares could not arrive. Call before {@link #start}.
+     *
+     * @param currentSinceMillis returns since when a regional server's shares have been arriving on time
+     */
+    public void allowForRegions(ToLongFunction<String> currentSinceMillis) {
+        regionCurrentSinceMillis = currentSinceMillis;
     }
 
     /** Marks the workers that the previous run had reported, so that they are not reported again but can resume. */
@@ -122,7 +134,7 @@ public final class SilenceWatch implements AutoCloseable {
         if (since != null && lastShare > since) {
             silentSince.remove(name);
             events.publish(new PoolEvent.WorkerResumed(now, name, worker.account(), since));
-        } else if (since == null && isSilent(lastShare, now) && !isClosed(worker)) {
+        } else if (since == null && isSilent(lastShare, now) && !mayBeDelayed(worker, now) && !isClosed(worker)) {
             silentSince.put(name, lastShare);
             events.publish(new PoolEvent.WorkerSilent(now, name, worker.account(), lastShare));
         }
@@ -130,6 +142,10 @@ public final class SilenceWatch implements AutoCloseable {
 
     private boolean isSilent(long lastShare, long now) {
         return now - Math.max(lastShare, acceptingSinceMillis) >= silenceMs && now - lastShare < RETIRED_MS;
+    }
+
+    private boolean mayBeDelayed(Worker worker, long now) {
+        return !worker.region().isEmpty() && now - regionCurrentSinceMillis.applyAsLong(worker.region()) < silenceMs;
     }
 
     private boolean isClosed(Worker worker) {

@@ -29,6 +29,8 @@ public final class WatchedWorkers {
         return workers.list().stream()
                 .filter(worker ->
                         worker.isInUse() || nowMillis - worker.statistics().lastShareMillis() <= MAX_IDLE_MS)
+                // Its regional server watches a remote worker; here a backlog would look like a flood.
+                .filter(worker -> worker.region().isEmpty())
                 .map(this::sample)
                 .iterator();
     }

@@ -159,7 +159,7 @@ final class ModelPool implements BooksGate, AutoCloseable {
                 CreditHistory.NONE);
         Downtime none = new Downtime(clock.epochMillis(), clock.epochMillis());
         this.checks = new OutcomeChecks(
-                new OutcomeChecks.Sources(List.of(coin), evidence, tips, this::upstreams, () -> job, none),
+                new OutcomeChecks.Sources(List.of(coin), evidence, tips, this::upstreams, List::of, () -> job, none),
                 clock,
                 Runnable::run);
     }

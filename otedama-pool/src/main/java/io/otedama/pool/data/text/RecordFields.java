@@ -24,6 +24,8 @@ import io.otedama.spi.PayoutScriptRecord;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.RegionBatchRecord;
+import io.otedama.spi.RegionNoteRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.SettlementRecord;
 import io.otedama.spi.ShareRecord;
@@ -87,6 +89,8 @@ public final class RecordFields {
             case ACCOUNT -> account(fields, view(new AccountRecord(), record).account());
             case TRANSFER -> transfer(fields, view(new TransferRecord(), record));
             case SETTLEMENT -> settlement(fields, view(new SettlementRecord(), record));
+            case REGION_BATCH -> regionBatch(fields, view(new RegionBatchRecord(), record));
+            case REGION_NOTE -> regionNote(fields, view(new RegionNoteRecord(), record));
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -404,5 +408,18 @@ public final class RecordFields {
     private static void snapshot(Map<String, Object> fields, SnapshotRecord snapshot) {
         fields.put("stateSequence", snapshot.stateSequence());
         fields.put("digest", snapshot.digest().toString());
+    }
+
+    private static void regionBatch(Map<String, Object> fields, RegionBatchRecord batch) {
+        fields.put("server", batch.origin().server());
+        fields.put("run", Long.toHexString(batch.origin().run()));
+        fields.put("position", batch.position());
+    }
+
+    private static void regionNote(Map<String, Object> fields, RegionNoteRecord note) {
+        fields.put("kind", note.kind().name());
+        fields.put("subject", note.subject());
+        fields.put("run", Long.toHexString(note.span().run()));
+        fields.put("position", note.span().sequence());
     }
 }

@@ -1,0 +1,133 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.RegionBatchRecord;
+import io.otedama.spi.RegionNoteRecord;
+import io.otedama.spi.RegionNoteRecord.Kind;
+import io.otedama.spi.ShareRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the ledger knows about regional servers. In a main pool that is how far their journals are booked, and in a
+ * regional server it is the list of its own runs. Not thread-safe.
+ */
+public final class RegionBook {
+    /**
+     * One start of this regional server. Its records end where the next run begins.
+     *
+     * @param id random, so that two copies of one data directory never share a run
+     * @param isRestored whether it is the first run after a restore
+     */
+    public record OwnRun(long id, long firstSequence, boolean isRestored) {}
+
+    private final Map<String, BookedServer> servers = new TreeMap<>();
+    private final Set<String> addresses = new TreeSet<>();
+    private final List<OwnRun> ownRuns = new ArrayList<>();
+    private String ownName = "";
+
+    /** The origin of the latest batch, to which remote shares belong. */
+    private @Nullable BookedServer current;
+
+    private long lastSentMillis;
+    private volatile long lossAcceptedMillis;
+
+    RegionBook() {}
+
+    void onBatch(RegionBatchRecord batch) {
+        RegionBatchRecord.Origin origin = batch.origin();
+        current = acquire(origin.server());
+        current.onBatch(origin, batch.position());
+        lastSentMillis = Math.min(origin.sentMillis(), batch.epochMillis());
+    }
+
+    void onShare(ShareRecord share) {
+        if (current != null) { // The ledger of a merge-mined coin sees the shares, but not their batches.
+            current.onShare(share.remoteSequence());
+        }
+    }
+
+    void onNote(RegionNoteRecord note) {
+        switch (note.kind()) {
+            case RUN_STARTED, RUN_RESTORED -> {
+                ownName = note.subject();
+                ownRuns.add(new OwnRun(note.span().run(), note.sequence(), note.kind() == Kind.RUN_RESTORED));
+            }
+            case ADDRESS -> addresses.add(note.subject());
+            case GAP -> acquire(note.subject()).onGap(note.span());
+            case REPLACED -> acquire(note.subject()).onReplaced(note.span());
+            case LOSS_ACCEPTED -> {
+                server(note.subject()).onLossAccepted();
+                lossAcceptedMillis = note.epochMillis();
+            }
+        }
+    }
+
+    private BookedServer acquire(String name) {
+        return servers.computeIfAbsent(name, BookedServer::new);
+    }
+
+    /** Returns what is booked of a server, which is nothing if the ledger does not know it. */
+    public BookedServer server(String name) {
+        return Objects.requireNonNullElseGet(servers.get(name), () -> new BookedServer(name));
+    }
+
+    /** Returns the names of the servers that the ledger knows, in alphabetical order. */
+    public List<String> serverNames() {
+        return List.copyOf(servers.keySet());
+    }
+
+    /** Returns every address of this coin that regional servers were ever told to mine to. */
+    public Set<String> addresses() {
+        return Set.copyOf(addresses);
+    }
+
+    /** Returns when the latest booked batch was sent; 0 if there is none. */
+    public long lastSentMillis() {
+        return lastSentMillis;
+    }
+
+    /** Returns when the operator last accepted a loss; 0 if that never happened. Thread-safe. */
+    public long lossAcceptedMillis() {
+        return lossAcceptedMillis;
+    }
+
+    /** Returns the name of the regional server that owns this journal; empty for any other journal. */
+    public String ownName() {
+        return ownName;
+    }
+
+    /** Returns the runs of the regional server that owns this journal, oldest first. */
+    public List<OwnRun> ownRuns() {
+        return List.copyOf(ownRuns);
+    }
+
+    void write(StateWriter out) {
+        out.putAll(servers, (name, server) -> server.write(out.putText(name)));
+        out.putText(current == null ? "" : current.name())
+                .putLong(lastSentMillis)
+                .putLong(lossAcceptedMillis);
+        out.putAll(addresses, out::putText).putText(ownName);
+        out.putAll(
+                ownRuns, run -> out.putLong(run.id).putLong(run.firstSequence).putBoolean(run.isRestored));
+    }
+
+    void read(StateReader in) {
+        for (int i = in.getInt(); i > 0; i--) {
+            acquire(in.getText()).read(in);
+        }
+        current = servers.get(in.getText());
+        lastSentMillis = in.getLong();
+        lossAcceptedMillis = in.getLong();
+        addresses.addAll(in.getList(in::getText));
+        ownName = in.getText();
+        ownRuns.addAll(in.getList(() -> new OwnRun(in.getLong(), in.getLong(), in.getBoolean())));
+    }
+}

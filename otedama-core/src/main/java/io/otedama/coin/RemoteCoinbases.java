@@ -1,0 +1,146 @@
+package io.otedama.coin;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.block.BlockListener.TrackedBlock;
+import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
+import io.otedama.error.NodeException;
+import io.otedama.ledger.BlockBook;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.ChainView;
+import io.otedama.spi.CoinbaseSplitSource;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.traits.FamilyTraits;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The block tracker's view of the chain, in which a block of a regional server appears only if its coinbase pays what
+ * the server has claimed. A block that fails this check ends as an orphan. Thread-safe.
+ */
+final class RemoteCoinbases implements ChainView {
+    private static final String NAME = "regional blocks";
+
+    private final MinedCoin coin;
+    private final BooksGate gate;
+    private final LongSupplier lossAcceptedMillis;
+    private final Map<Hash256, TrackedBlock> unverified = new ConcurrentHashMap<>();
+    private final Set<Hash256> unavailable = ConcurrentHashMap.newKeySet();
+
+    /** The blocks that pay less than claimed, with the time at which each was booked. */
+    private final Map<Hash256, Long> underpaying = new ConcurrentHashMap<>();
+
+    /** @param lossAcceptedMillis blocks that were booked until this time are no longer reported */
+    RemoteCoinbases(CoinContext context, LongSupplier lossAcceptedMillis) {
+        this.coin = context.coin();
+        this.gate = context.gate();
+        this.lossAcceptedMillis = lossAcceptedMillis;
+    }
+
+    /** Call before the tracker watches a block. One that has been credited was verified then. */
+    void onWatch(TrackedBlock block, BlockRecord.Status status) {
+        boolean isCredited = status != BlockRecord.Status.FOUND && status != BlockRecord.Status.ORPHANED;
+        if (block.jobNumber() == BlockRecord.REMOTE_JOB && !isCredited) {
+            unverified.put(block.hash(), block);
+        }
+    }
+
+    @Override
+    public BlockPosition find(Hash256 hash) {
+        BlockPosition position = coin.view().find(hash);
+        TrackedBlock block = unverified.get(hash);
+        if (block != null && position.state() == State.IN_CHAIN) {
+            if (paidBy(block) < block.coinbaseValue()) {
+                BlockBook.Entry entry =
+                        gate.ask(accounting -> accounting.blocks().find(hash));
+                underpaying.put(hash, entry == null ? Long.MAX_VALUE : entry.foundMillis());
+            }
+            unverified.remove(hash);
+        }
+        unavailable.remove(hash);
+        return underpaying.containsKey(hash) ? BlockPosition.STALE : position;
+    }
+
+    @Override
+    public BlockPosition find(Hash256 hash, int height) {
+        return coin.view().find(hash, height);
+    }
+
+    /** Returns what the coinbase pays to the claimed payees. A coin family's block shows at most its total. */
+    private long paidBy(TrackedBlock block) {
+        if (!FamilyTraits.of(coin.chain()).supports(FamilyTraits.Feature.COINBASE_PAYOUTS)) {
+            return coin.view().coinbaseValue(block.hash()).orElse(block.coinbaseValue());
+        }
+        List<PaymentOutput> outputs = outputsOf(block.hash());
+        List<Predicate<byte[]>> payees = gate.ask(accounting -> payeesOf(block, accounting)).stream()
+                .map(this::scriptsOf)
+                .toList();
+        return outputs.stream()
+                .filter(output -> payees.stream().anyMatch(payee -> payee.test(output.script())))
+                .mapToLong(PaymentOutput::amount)
+                .sum();
+    }
+
+    private List<PaymentOutput> outputsOf(Hash256 block) {
+        try {
+            return coin.view()
+                    .block(block)
+                    .flatMap(raw -> ChainCoinbase.outputsOf(raw, !gate.journal().isPoolPaid()))
+                    .orElseThrow(() -> new NodeException("no node has the transactions of block " + block));
+        } catch (NodeException e) {
+            unavailable.add(block);
+            throw e;
+        }
+    }
+
+    private static Set<String> payeesOf(TrackedBlock block, Accounting accounting) {
+        Set<String> payees = new HashSet<>(accounting.regions().addresses());
+        if (block.splitId() == CoinbaseSplitSource.OWNER_SPLIT) {
+            payees.add(accounting.accounts().name(accounting.workers().account(block.workerId())));
+        }
+        return payees;
+    }
+
+    /** Only a login plug-in knows the script of a finder whose account is not an address, so any script may be theirs. */
+    private Predicate<byte[]> scriptsOf(String payee) {
+        Optional<Address> address = Address.tryParse(payee, coin.chain());
+        return script ->
+                address.isEmpty() || Arrays.equals(script, address.get().script());
+    }
+
+    /** Returns a problem, or null if there is none. */
+    @Nullable
+    ComponentHealth health() {
+        long acceptedMillis = lossAcceptedMillis.getAsLong();
+        return underpaying.entrySet().stream()
+                .filter(block -> block.getValue() > acceptedMillis)
+                .findFirst()
+                .map(
+                        block -> ComponentHealth.degraded(
+                                        NAME,
+                                        "block " + block.getKey()
+                                                + " is not credited: its coinbase pays the pool less than a regional server claimed")
+                                .because(
+                                        "a regional server's block does not pay the pool",
+                                        "The log names the server that reported the block. Check that host and its nodes, and"
+                                                + " replace its key if it was compromised. Then run 'regions accept-loss NAME'."))
+                .or(() -> unavailable.stream()
+                        .findFirst()
+                        .map(block -> ComponentHealth.degraded(
+                                        NAME, "block " + block + " is not credited yet: no node supplies its coinbase")
+                                .because(
+                                        "a regional server's block cannot be verified",
+                                        "Add a node that has not pruned the block to nodes, and restart the pool.")))
+                .orElse(null);
+    }
+}

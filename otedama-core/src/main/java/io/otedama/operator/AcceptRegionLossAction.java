@@ -1,0 +1,44 @@
+package io.otedama.operator;
+
+import io.otedama.accounting.BookedServer;
+import io.otedama.error.PoolException;
+import io.otedama.spi.RegionNoteRecord;
+import io.otedama.spi.RegionNoteRecord.Span;
+import java.util.List;
+
+/**
+ * Gives up the shares that a regional server has lost, so that its later ones are booked and health stops reporting the
+ * loss. It also ends the report of blocks that do not pay the pool. Run it on the primary coin's ledger.
+ */
+public record AcceptRegionLossAction(String server) implements OperatorAction<AcceptRegionLossAction.Report> {
+    /**
+     * The period whose shares are given up, in epoch milliseconds. Both ends are 0 if none are known to be missing, and
+     * the start is 0 if nothing of the server was booked before.
+     */
+    public record Report(String server, long fromMillis, long untilMillis) {}
+
+    @Override
+    public Report preview(CoinLedger ledger) {
+        return ledger.gate().ask(accounting -> {
+            List<String> known = accounting.regions().serverNames();
+            if (!known.contains(server)) {
+                throw new PoolException("the ledger has no regional server '" + server + "'. "
+                        + (known.isEmpty() ? "Run this on the main pool" : "Use one of " + String.join(", ", known)));
+            }
+            BookedServer booked = accounting.regions().server(server);
+            Span missing = booked.gap().or(booked::replaced).orElse(Span.NONE);
+            return new Report(server, missing.fromMillis(), missing.untilMillis());
+        });
+    }
+
+    @Override
+    public Report apply(CoinLedger ledger) {
+        Report report = preview(ledger);
+        for (AccountScope.Coin coin : ledger.accountScope().coins()) {
+            coin.gate()
+                    .write(RegionNoteRecord.of(
+                            ledger.clock().epochMillis(), RegionNoteRecord.Kind.LOSS_ACCEPTED, server, Span.NONE));
+        }
+        return report;
+    }
+}

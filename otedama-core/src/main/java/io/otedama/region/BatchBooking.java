@@ -1,0 +1,208 @@
+package io.otedama.region;
+
+import io.otedama.accounting.BookedServer;
+import io.otedama.block.BlockListener.TrackedBlock;
+import io.otedama.coin.CoinAccounting;
+import io.otedama.internal.FutureResults;
+import io.otedama.internal.LittleEndian;
+import io.otedama.pipeline.RemoteBatch;
+import io.otedama.session.Worker;
+import io.otedama.spi.BestShareRecord;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.CoinbaseSplitSource;
+import io.otedama.spi.MergedRecord;
+import io.otedama.spi.RegionBatchRecord;
+import io.otedama.spi.RegionBatchRecord.Origin;
+import io.otedama.spi.RegionBatchRecord.Reward;
+import io.otedama.spi.RegionNoteRecord;
+import io.otedama.spi.RegionNoteRecord.Kind;
+import io.otedama.spi.RegionNoteRecord.Span;
+import io.otedama.spi.ShareRecord;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Books one batch of a regional server. It starts from the ledger's position and skips blocks that the ledger has, so it
+ * can be repeated after any failure.
+ */
+final class BatchBooking {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchBooking.class);
+    private static final int UNKNOWN_WORKER = -1;
+
+    private final MainLedger ledger;
+    private final JournalRange range;
+    private final Origin origin;
+    private final boolean isBacklog;
+    private final long nowMillis;
+    private final List<Worker> acquired = new ArrayList<>();
+
+    // The shares and best shares that are not journaled yet.
+    private final List<BatchEntry> pending = new ArrayList<>();
+    private final List<Reward> rewards = new ArrayList<>();
+    private int backlogHeight;
+
+    private long position;
+
+    private record Start(boolean continues, long position, Optional<RegionNoteRecord> note) {}
+
+    /** @param isBacklog see {@link RegionBatchRecord#backlogHeight} */
+    BatchBooking(MainLedger ledger, String server, JournalRange range, long sentMillis, boolean isBacklog) {
+        this.ledger = ledger;
+        this.range = range;
+        this.origin = new Origin(server, range.run().id(), range.untilMillis(), sentMillis);
+        this.isBacklog = isBacklog;
+        this.nowMillis = ledger.clock().epochMillis();
+    }
+
+    /**
+     * Returns true once the whole range is durable, or false if earlier records are missing.
+     *
+     * @throws io.otedama.error.PoolException if the journal or the ledger fails
+     */
+    boolean book(List<BatchEntry> entries) {
+        Start start = ledger.read(origin.server(), this::startFrom);
+        start.note.ifPresent(ledger.pipeline()::write);
+        position = Math.max(start.position, range.first() - 1);
+        if (start.continues && position < range.last()) {
+            try {
+                entries.stream()
+                        .filter(entry -> entry.sequence() > start.position)
+                        .forEachOrdered(this::add);
+                journalUpTo(range.last());
+            } finally {
+                acquired.forEach(Worker::release);
+            }
+        }
+        return start.continues;
+    }
+
+    private Start startFrom(BookedServer booked) {
+        boolean continues = range.continues(booked);
+        Span missing = new Span(origin.run(), range.first() - 1, booked.untilMillis(), range.untilMillis());
+        Optional<Kind> note = Optional.empty();
+        if (continues && range.last() >= range.first() && range.replacesJournalOf(booked)) {
+            note = Optional.of(Kind.REPLACED);
+        } else if (!continues && range.followsGap() && !booked.gap().equals(Optional.of(missing))) {
+            note = Optional.of(Kind.GAP);
+        }
+        return new Start(
+                continues,
+                booked.position(origin.run()),
+                note.map(kind -> RegionNoteRecord.of(nowMillis, kind, origin.server(), missing)));
+    }
+
+    private void add(BatchEntry entry) {
+        if (entry instanceof BatchEntry.Block block) {
+            journalUpTo(block.sequence() - 1);
+            bookBlock(block);
+            return;
+        }
+        if (entry instanceof BatchEntry.Share share) {
+            int tipHeight = Math.max(1, share.price().height() - 1);
+            if (isBacklog && tipHeight > backlogHeight) {
+                journalUpTo(share.sequence() - 1);
+                backlogHeight = tipHeight;
+            }
+            if (!rewards.contains(share.price().reward())) {
+                rewards.add(share.price().reward());
+            }
+        }
+        pending.add(entry);
+    }
+
+    private void journalUpTo(long sequence) {
+        if (sequence == position) {
+            return;
+        }
+        RemoteBatch batch = new RemoteBatch(origin.server());
+        if (!rewards.isEmpty()) {
+            batch.add(RegionBatchRecord.of(nowMillis, origin, position, backlogHeight, rewards));
+        }
+        for (BatchEntry entry : pending) {
+            if (entry instanceof BatchEntry.Share share) {
+                addShare(batch, share);
+            } else if (entry instanceof BatchEntry.BestShare best) {
+                addBestShare(batch, best);
+            }
+        }
+        if (position < sequence || backlogHeight > 0) {
+            batch.add(RegionBatchRecord.of(nowMillis, origin, sequence, backlogHeight, List.of()));
+        }
+        FutureResults.await(ledger.pipeline().publishRemote(batch), "could not write remote shares to the journal");
+        position = sequence;
+        pending.clear();
+        rewards.clear();
+        backlogHeight = 0;
+    }
+
+    private void addShare(RemoteBatch batch, BatchEntry.Share share) {
+        Worker worker = acquire(share.login());
+        int flags = ShareRecord.remoteFlags(rewards.indexOf(share.price().reward()), share.isBlock());
+        ByteBuffer bytes = LittleEndian.bytes(ShareRecord.BYTES);
+        batch.add(
+                new ShareRecord()
+                        .encode(
+                                bytes,
+                                nowMillis,
+                                share.sequence(),
+                                worker.id(),
+                                flags,
+                                share.hash(),
+                                share.target(),
+                                share.bits()),
+                worker);
+        position = share.sequence();
+    }
+
+    private void addBestShare(RemoteBatch batch, BatchEntry.BestShare best) {
+        Worker worker = acquire(best.login());
+        if (best.difficulty().toBigDecimal().doubleValue()
+                > worker.statistics().bestShares().today(nowMillis)) {
+            ByteBuffer bytes = LittleEndian.bytes(BestShareRecord.BYTES);
+            batch.add(new BestShareRecord().encode(bytes, nowMillis, worker.id(), best.difficulty()), worker);
+        }
+    }
+
+    private void bookBlock(BatchEntry.Block found) {
+        int finder =
+                found.login() == null ? UNKNOWN_WORKER : acquire(found.login()).id();
+        long splitId = found.paysFinder() ? CoinbaseSplitSource.OWNER_SPLIT : CoinbaseSplitSource.POOL_SPLIT;
+        TrackedBlock block = new TrackedBlock(
+                found.hash(), found.height(), BlockRecord.REMOTE_JOB, finder, found.coinbaseValue(), splitId);
+        CoinAccounting coin = ledger.coinOf(found).orElse(null);
+        if (coin == null) {
+            bookRemovedCoin(found.chain(), block);
+        } else if (coin.gate().ask(accounting -> accounting.blocks().find(found.hash()) == null)) {
+            LOG.info(
+                    "Regional server {} has found block {} at height {}",
+                    origin.server(),
+                    found.hash(),
+                    found.height());
+            FutureResults.await(coin.onFound(block), "could not write a remote block to the journal");
+        }
+    }
+
+    /** Like the pool's own immature blocks of such a coin, the block is tracked once the coin is mined again. */
+    private void bookRemovedCoin(String chain, TrackedBlock block) {
+        LOG.warn(
+                "Regional server {} has found block {} of {}, which is not in merged. Add that coin again to credit it",
+                origin.server(),
+                block.hash(),
+                chain);
+        if (ledger.pipeline().merged().stream().anyMatch(coin -> coin.chain().equals(chain))) {
+            ledger.pipeline()
+                    .write(MergedRecord.of(
+                            chain, CoinAccounting.recordOf(nowMillis, block, BlockRecord.Status.FOUND, 0)));
+        }
+    }
+
+    private Worker acquire(BatchEntry.Login login) {
+        Worker worker = ledger.workers().acquireRemote(login.name(), login.owner(), login.isRegistered(), nowMillis);
+        acquired.add(worker);
+        return worker;
+    }
+}

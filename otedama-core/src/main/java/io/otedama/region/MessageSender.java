@@ -1,0 +1,164 @@
+package io.otedama.region;
+
+import io.otedama.internal.SafeClose;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.RegionTransport;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when a regional server sends what, and goes back in its journal when a batch was lost. Not thread-safe. */
+final class MessageSender implements AutoCloseable {
+    /** With the link's tick, this gives at least one message a second. */
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(850);
+
+    /** Enough to fill a link between continents. */
+    private static final int MAX_IN_FLIGHT = 16;
+
+    private final ServerConfig config;
+    private final RegionTransport.Endpoint endpoint;
+    private final long run;
+    private final PoolClock clock;
+    private final ArrayDeque<InFlight> inFlight = new ArrayDeque<>();
+    private @Nullable JournalExport export;
+    private Supplier<ServerReport> report = () -> ServerReport.NONE;
+    private List<Long> accountDigests;
+    private long mainBoot;
+    private long lastNumber;
+    private long dueNs;
+
+    /** Replies up to this message number say nothing about the export's present position. */
+    private long lastNumberBeforeSeek;
+
+    /** Whether only empty batches are sent, until the main pool confirms that it can continue from here. */
+    private boolean isProbing;
+
+    /** Whether the transport has failed, so that the next attempt waits until it is due. */
+    private boolean isPaused;
+
+    /** @param first the first sequence of its batch; 0 if it has none */
+    private record InFlight(long first, CompletableFuture<?> stored) {}
+
+    MessageSender(
+            ServerConfig config,
+            RegionTransport.Endpoint endpoint,
+            long run,
+            List<Long> accountDigests,
+            PoolClock clock) {
+        this.config = config;
+        this.endpoint = endpoint;
+        this.run = run;
+        this.accountDigests = accountDigests;
+        this.clock = clock;
+        this.dueNs = clock.nanoTime();
+    }
+
+    void startExport(JournalExport journal, Supplier<ServerReport> reports) {
+        export = journal;
+        report = reports;
+        lastNumberBeforeSeek = lastNumber;
+        hurry();
+    }
+
+    /** Makes the next message due now. */
+    void hurry() {
+        dueNs = clock.nanoTime();
+    }
+
+    /**
+     * Reacts to a reply, and returns the first sequence that the main pool lacks, if the reply shows it.
+     *
+     * @param differingDigests empty if the account names are complete
+     */
+    OptionalLong onReply(MainReply reply, List<Long> differingDigests) {
+        mainBoot = reply.mainBoot();
+        accountDigests = differingDigests;
+        if (!differingDigests.isEmpty() && reply.message().number() == lastNumber) {
+            hurry();
+        }
+        JournalExport journal = export;
+        if (journal == null || reply.message().number() <= lastNumberBeforeSeek) {
+            return OptionalLong.empty();
+        }
+        long unbooked = journal.firstUnbooked(reply.progress().positions());
+        long before = journal.position();
+        boolean wasProbing = isProbing;
+        isProbing = !reply.progress().isBooked();
+        if (isProbing || unbooked > before) {
+            seek(journal, unbooked);
+        }
+        if (journal.position() != before || isProbing != wasProbing) {
+            hurry();
+        }
+        return OptionalLong.of(unbooked);
+    }
+
+    /** Sends what is due, without waiting for the transport. */
+    void sendDue() {
+        JournalExport journal = export;
+        try {
+            for (int sent = 0; sent < MAX_IN_FLIGHT && hasRoom(); sent++) {
+                boolean isDue = clock.nanoTime() - dueNs >= 0;
+                isPaused &= !isDue;
+                boolean isUrgent = journal != null && !isPaused && !isProbing && journal.fill();
+                if (!isDue && !isUrgent) {
+                    return;
+                }
+                send(journal == null ? null : journal.take(report.get(), clock.epochMillis()));
+            }
+        } catch (RuntimeException e) {
+            retryFrom(journal == null ? 0 : journal.position());
+            throw e;
+        }
+    }
+
+    /** Returns whether the transport has yet to confirm a message. */
+    boolean isSending() {
+        return !inFlight.isEmpty();
+    }
+
+    private void send(ServerMessage.@Nullable Batch batch) {
+        ServerMessage.Stamp stamp = new ServerMessage.Stamp(run, ++lastNumber, clock.epochMillis());
+        ServerMessage message = new ServerMessage(stamp, mainBoot, accountDigests, batch);
+        byte[] bytes = Envelope.TO_MAIN.seal(config.name(), config.key(), message::write);
+        dueNs = clock.nanoTime() + INTERVAL_NS;
+        if (batch != null) {
+            accountDigests = List.of(); // They would fill the topic while the main pool is down.
+        }
+        inFlight.add(new InFlight(batch == null ? 0 : batch.range().first(), endpoint.send(config.name(), bytes)));
+    }
+
+    private boolean hasRoom() {
+        while (!inFlight.isEmpty() && inFlight.getFirst().stored.isDone()) {
+            InFlight oldest = inFlight.removeFirst();
+            if (oldest.stored.isCompletedExceptionally()) {
+                retryFrom(oldest.first);
+            }
+        }
+        return inFlight.size() < MAX_IN_FLIGHT;
+    }
+
+    private void retryFrom(long sequence) {
+        isPaused = true;
+        dueNs = clock.nanoTime() + INTERVAL_NS;
+        if (export != null && sequence > 0) {
+            seek(export, sequence);
+        }
+    }
+
+    private void seek(JournalExport journal, long sequence) {
+        inFlight.clear();
+        lastNumberBeforeSeek = lastNumber;
+        journal.seek(sequence);
+    }
+
+    @Override
+    public void close() {
+        SafeClose.close(export);
+        export = null;
+    }
+}

@@ -1,0 +1,290 @@
+package io.otedama.region;
+
+import io.otedama.RegionStatus;
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.BookedServer;
+import io.otedama.coin.CoinAccounting;
+import io.otedama.error.PoolException;
+import io.otedama.internal.Threads;
+import io.otedama.ledger.StateReader;
+import io.otedama.outcome.RegionTally;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.MetricsSink;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.RegionNoteRecord;
+import io.otedama.spi.RegionTransport;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Receives the messages of a main pool's regional servers on its own thread, books them, and replies. Thread-safe. */
+public final class RegionIntake implements AutoCloseable {
+    private static final String NAME = "regions";
+    private static final long TICK_MS = 25;
+
+    /** How often servers get replies while messages keep arriving. */
+    private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CLOSE_WAIT_MS = 15_000;
+
+    /** Allows for differences between the servers' clocks when stored messages are read again. */
+    private static final long REREAD_MS = 60_000;
+
+    /** A server whose runs are all older finds its position one run at a time. */
+    private static final int REPORTED_RUNS = 16;
+
+    private final MainConfig config;
+    private final SharedSettings settings;
+    private final MainLedger ledger;
+    private final RecentTips tips;
+    private final PoolClock clock;
+    private final long boot;
+    private final RegionTransport.Endpoint endpoint;
+    private final Map<String, ServerMonitor> monitors = new LinkedHashMap<>();
+    private final RecentProblem rejections;
+    private final MetricsSink.Counter rejectedMessages;
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-region-intake");
+    private volatile @Nullable String failure;
+    private volatile boolean isClosing;
+
+    // Used only on the intake's thread.
+    private final AccountNames accounts = new AccountNames();
+
+    /** The run of each server that has delivered everything that it accepted before this pool started. */
+    private final Map<String, Long> caughtUp = new HashMap<>();
+
+    /** The message being booked. It is kept after a failure, because its server may be gone. */
+    private @Nullable Received current;
+
+    private long retryNs;
+    private long refreshNs;
+
+    private record Received(ServerMonitor monitor, ServerMessage message, List<BatchEntry> entries) {
+        String server() {
+            return monitor.server().name();
+        }
+    }
+
+    public RegionIntake(
+            MainConfig config, SharedSettings settings, MainLedger ledger, RecentTips tips, MetricsSink metrics) {
+        this.config = config;
+        this.settings = settings;
+        this.ledger = ledger;
+        this.tips = tips;
+        this.clock = ledger.clock();
+        this.boot = ledger.pipeline().ask(Accounting::bootNumber);
+        this.rejections = new RecentProblem(clock);
+        this.rejectedMessages = metrics.counter(
+                "regions.messages.rejected",
+                "Messages from regional servers that were skipped for their name, signature, size or content");
+        this.retryNs = clock.nanoTime();
+        this.refreshNs = retryNs;
+        config.servers().forEach(server -> monitors.put(server.name(), new ServerMonitor(server, clock)));
+        long lastSentMillis =
+                ledger.pipeline().ask(accounting -> accounting.regions().lastSentMillis());
+        this.endpoint = config.transport().openMain(Math.max(0, lastSentMillis - REREAD_MS));
+    }
+
+    /** Starts booking. The ledger must have a job of this run, by which per-share schemes settle. */
+    public void start() {
+        noteAddress(ledger.coins().get(0), settings.address());
+        ledger.coins().stream()
+                .skip(1)
+                .forEach(coin -> noteAddress(
+                        coin,
+                        settings.mergedAddresses()
+                                .getOrDefault(coin.coin().chain().name(), "")));
+        refreshMonitors();
+        var unused = scheduler.scheduleWithFixedDelay(this::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** A server may find a block for this address long after the settings have changed. */
+    private void noteAddress(CoinAccounting coin, String address) {
+        if (!address.isEmpty()
+                && !coin.gate()
+                        .ask(accounting -> accounting.regions().addresses().contains(address))) {
+            coin.gate()
+                    .write(RegionNoteRecord.of(
+                            clock.epochMillis(), RegionNoteRecord.Kind.ADDRESS, address, RegionNoteRecord.Span.NONE));
+        }
+    }
+
+    private void tick() {
+        if (clock.nanoTime() - retryNs < 0) {
+            return;
+        }
+        try {
+            boolean hasMore;
+            do {
+                hasMore = round();
+                failure = null;
+            } while (hasMore && !isClosing);
+        } catch (RuntimeException | Error e) { // Either would cancel the schedule.
+            failure = e instanceof PoolException ? e.getMessage() : e.toString();
+            retryNs = clock.nanoTime() + SECOND_NS;
+        }
+    }
+
+    /** Books messages for a limited time, answers each sender's latest, and returns whether more may be waiting. */
+    private boolean round() {
+        Map<Long, Runnable> replies = new LinkedHashMap<>();
+        long endNs = clock.nanoTime() + ROUND_NS;
+        boolean hasMore = true;
+        while (hasMore && !isClosing && clock.nanoTime() - endNs < 0) {
+            hasMore = current != null || receive();
+            Received received = current;
+            if (received != null) {
+                boolean isBooked = book(received);
+                replies.put(
+                        received.message.stamp().sender(), () -> reply(received.server(), received.message, isBooked));
+                current = null;
+            }
+        }
+        if (!replies.isEmpty() || clock.nanoTime() - refreshNs >= 0) {
+            refreshMonitors();
+        }
+        replies.values().forEach(Runnable::run);
+        return hasMore;
+    }
+
+    /** Takes the next message, and returns false if there is none. A valid one becomes the current one. */
+    private boolean receive() {
+        byte[] bytes = endpoint.poll();
+        try {
+            current = bytes == null ? null : Envelope.TO_MAIN.open(bytes, this::keyOf, this::decode);
+        } catch (RejectedMessageException e) {
+            rejectedMessages.increment();
+            rejections.report(String.valueOf(e.getMessage()));
+        }
+        return bytes != null;
+    }
+
+    private @Nullable VerifyingKey keyOf(String server) {
+        ServerMonitor monitor = monitors.get(server);
+        return monitor == null ? null : monitor.server().key();
+    }
+
+    private Received decode(String server, StateReader in) {
+        ServerMessage message = ServerMessage.read(in);
+        ServerMessage.Batch batch = message.batch();
+        if (batch != null && !batch.report().chainId().equals(settings.chainId())) {
+            throw new RejectedMessageException("a message from " + server + " has shares of another chain");
+        }
+        return new Received(
+                Objects.requireNonNull(monitors.get(server)),
+                message,
+                batch == null ? List.of() : BatchDecoder.decode(batch.entries(), batch.range()));
+    }
+
+    private boolean book(Received received) {
+        ServerMessage.Stamp stamp = received.message.stamp();
+        ServerMessage.Batch batch = received.message.batch();
+        if (batch == null) {
+            return true;
+        }
+        JournalRange range = batch.range();
+        boolean isBacklog = settings.payout().usesReserve()
+                && caughtUp.getOrDefault(received.server(), 0L) != range.run().id();
+        boolean isBooked = new BatchBooking(ledger, received.server(), range, stamp.sentMillis(), isBacklog)
+                .book(received.entries);
+        if (isBooked && range.isAtEnd() && received.message.mainBoot() == boot) {
+            caughtUp.put(received.server(), range.run().id());
+        }
+        received.monitor.onBatch(
+                stamp, batch, isBooked, tips.contains(batch.report().tip()));
+        return isBooked;
+    }
+
+    private void reply(String server, ServerMessage message, boolean isBooked) {
+        MainReply.Progress progress = ledger.read(server, booked -> progress(booked, message, isBooked));
+        accounts.copyFrom(ledger.workers().accounts());
+        MainReply reply = new MainReply(
+                message.stamp(),
+                boot,
+                progress,
+                ledger.pipeline().refusals().isReserveSpent(),
+                settings,
+                accounts.updateFor(message.accountDigests()));
+        // A lost reply needs no retry, because the server's next message gets a newer one.
+        var unused = endpoint.send(server, Envelope.TO_SERVER.seal(server, config.key(), reply::write));
+    }
+
+    private static MainReply.Progress progress(BookedServer booked, ServerMessage message, boolean isBooked) {
+        Map<Long, Long> positions = booked.recentPositions(REPORTED_RUNS);
+        JournalRange range = message.batch() == null ? null : message.batch().range();
+        if (range != null) {
+            LongStream.of(range.run().id(), range.previousRun())
+                    .filter(run -> booked.position(run) > 0)
+                    .forEach(run -> positions.put(run, booked.position(run)));
+        }
+        return new MainReply.Progress(
+                isBooked,
+                isBooked && range != null ? range.untilMillis() : 0,
+                positions,
+                booked.shares(message.stamp().sender()).orElse(-1));
+    }
+
+    /** Also picks up a loss that the operator has accepted meanwhile. */
+    private void refreshMonitors() {
+        refreshNs = clock.nanoTime() + SECOND_NS;
+        ledger.pipeline()
+                .ask(accounting -> monitors.values().stream()
+                        .collect(Collectors.toMap(
+                                monitor -> monitor,
+                                monitor -> ServerMonitor.Booked.of(
+                                        accounting
+                                                .regions()
+                                                .server(monitor.server().name()),
+                                        monitor.sender()))))
+                .forEach(ServerMonitor::onLedger);
+    }
+
+    /** Returns each server's status, in configuration order. */
+    public List<RegionStatus> statuses() {
+        return monitors.values().stream().map(ServerMonitor::status).toList();
+    }
+
+    public List<RegionTally> tallies() {
+        return monitors.values().stream()
+                .flatMap(monitor -> monitor.tally().stream())
+                .toList();
+    }
+
+    /** Returns since when a server's shares have been arriving on time; 0 for a name that is not configured. */
+    public long currentSinceMillis(String server) {
+        ServerMonitor monitor = monitors.get(server);
+        return monitor == null ? 0 : monitor.currentSinceMillis();
+    }
+
+    /** Registers the health checks of the intake, the transport and each server. */
+    public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
+        health.accept(this::health);
+        health.accept(endpoint::health);
+        monitors.values().forEach(monitor -> health.accept(monitor::health));
+    }
+
+    private ComponentHealth health() {
+        return Optional.ofNullable(failure)
+                .map(detail -> RegionIssue.BOOKING_FAILS.degraded(NAME, detail))
+                .or(() -> rejections.detail().map(detail -> RegionIssue.REJECTED_MESSAGES.degraded(NAME, detail)))
+                .orElseGet(() -> ComponentHealth.up(NAME, "receiving from " + monitors.size() + " regional server(s)"));
+    }
+
+    @Override
+    public void close() {
+        isClosing = true;
+        Threads.shutdownOrInterrupt(scheduler, CLOSE_WAIT_MS);
+        endpoint.close();
+    }
+}

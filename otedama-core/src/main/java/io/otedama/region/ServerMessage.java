@@ -1,0 +1,56 @@
+package io.otedama.region;
+
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message from a regional server to its main pool.
+ *
+ * @param mainBoot the boot number in the latest reply; 0 before the first
+ * @param accountDigests the server's {@link AccountNames#digests}, if they differ from the main pool's; otherwise empty
+ * @param batch null from a server that only asks for the settings
+ */
+record ServerMessage(
+        Stamp stamp,
+        long mainBoot,
+        List<Long> accountDigests,
+        @Nullable Batch batch) {
+    /**
+     * Identifies a message.
+     *
+     * @param sender the run that sends it, which may be exporting an earlier run
+     */
+    record Stamp(long sender, long number, long sentMillis) {
+        void write(StateWriter out) {
+            out.putLong(sender).putLong(number).putLong(sentMillis);
+        }
+
+        static Stamp read(StateReader in) {
+            return new Stamp(in.getLong(), in.getLong(), in.getLong());
+        }
+    }
+
+    /** @param entries the shares and blocks of the range, as {@link BatchEncoder} writes them */
+    @SuppressWarnings("ArrayRecordComponent") // Batches are never compared.
+    record Batch(ServerReport report, JournalRange range, byte[] entries) {}
+
+    void write(StateWriter out) {
+        stamp.write(out);
+        out.putLong(mainBoot).putAll(accountDigests, out::putLong).putBoolean(batch != null);
+        if (batch != null) {
+            batch.report.write(out);
+            batch.range.write(out);
+            out.putBytes(batch.entries);
+        }
+    }
+
+    static ServerMessage read(StateReader in) {
+        return new ServerMessage(
+                Stamp.read(in),
+                in.getLong(),
+                in.getList(in::getLong),
+                in.getBoolean() ? new Batch(ServerReport.read(in), JournalRange.read(in), in.getBytes()) : null);
+    }
+}

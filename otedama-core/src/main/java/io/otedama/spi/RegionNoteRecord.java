@@ -1,0 +1,74 @@
+package io.otedama.spi;
+
+import io.otedama.annotation.Internal;
+import io.otedama.internal.LittleEndian;
+import java.nio.ByteBuffer;
+
+/**
+ * A journal record of an event that concerns regional servers. It changes no balance.
+ *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. Those that a kind does not use are zero.
+ *
+ * <pre>
+ * offset  bytes   field
+ * 24      8       run
+ * 32      8       sequence in the server's journal
+ * 40      8       start of a period
+ * 48      8       end of that period
+ * 56      text    kind
+ * next    text    subject: the server's name, or an address
+ * </pre>
+ */
+@Internal
+public final class RegionNoteRecord extends RecordView {
+    private static final int TEXTS_OFFSET = 56;
+
+    /** The names are stored, and never change. */
+    public enum Kind {
+        /** In a regional server's journal: a run starts with this record. */
+        RUN_STARTED,
+        /** Like {@link #RUN_STARTED}, for the first run after a restore. */
+        RUN_RESTORED,
+        /** The main pool has told its servers to mine to this address. */
+        ADDRESS,
+        /** The server no longer has the records up to the sequence, so its later ones wait for the operator. */
+        GAP,
+        /** The server's journal was restored or wiped, and may have held shares that it had not exported. */
+        REPLACED,
+        /** The operator has accepted the server's losses. */
+        LOSS_ACCEPTED
+    }
+
+    /** A position in a server's journal, and the period before it whose records are missing. */
+    public record Span(long run, long sequence, long fromMillis, long untilMillis) {
+        public static final Span NONE = new Span(0, 0, 0, 0);
+    }
+
+    public RegionNoteRecord() {}
+
+    /** Creates a record in a buffer of its own. */
+    public static RegionNoteRecord of(long epochMillis, Kind kind, String subject, Span span) {
+        ByteBuffer bytes = LittleEndian.bytes(TEXTS_OFFSET + textBytes(kind.name()) + textBytes(subject));
+        RegionNoteRecord record = new RegionNoteRecord();
+        record.beginWithTexts(bytes, RecordType.REGION_NOTE, epochMillis, TEXTS_OFFSET, kind.name(), subject);
+        bytes.putLong(24, span.run).putLong(32, span.sequence);
+        bytes.putLong(40, span.fromMillis).putLong(48, span.untilMillis);
+        return record;
+    }
+
+    public Kind kind() {
+        return Kind.valueOf(text(TEXTS_OFFSET));
+    }
+
+    public String subject() {
+        return text(TEXTS_OFFSET, 1);
+    }
+
+    public Span span() {
+        return new Span(
+                buffer.getLong(offset + 24),
+                buffer.getLong(offset + 32),
+                buffer.getLong(offset + 40),
+                buffer.getLong(offset + 48));
+    }
+}
