@@ -24,6 +24,7 @@
     <module>otedama-stratum</module>
     <module>otedama-stratum-v1</module>
     <module>otedama-p2p</module>
+    <module>otedama-kafka</module>
     <module>otedama-gateway</module>
     <module>otedama-monero</module>
     <module>otedama-testkit</module>
@@ -64,6 +65,7 @@
     <jmh.version>1.37</jmh.version>
     <jna.version>5.18.1</jna.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <kafka.version>4.4.0</kafka.version>
     <logback.version>1.5.38</logback.version>
     <logstash.encoder.version>8.1</logstash.encoder.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -100,6 +102,7 @@
     <json.schema.version>3.0.9</json.schema.version>
     <junit.version>5.14.4</junit.version>
     <prometheus.scraper.version>0.23.0.Final</prometheus.scraper.version>
+    <scala.version>2.13.18</scala.version>
     <selenium.version>4.52.0</selenium.version>
 
     <!-- build -->
@@ -369,6 +372,27 @@
         <groupId>com.icegreen</groupId>
         <artifactId>greenmail</artifactId>
         <version>${greenmail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka_2.13</artifactId>
+        <version>${kafka.version}</version>
+      </dependency>
+      <!-- the libraries of the test broker ask for different versions of these two -->
+      <dependency>
+        <groupId>org.scala-lang</groupId>
+        <artifactId>scala-library</artifactId>
+        <version>${scala.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.scala-lang</groupId>
+        <artifactId>scala-reflect</artifactId>
+        <version>${scala.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>

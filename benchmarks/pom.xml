@@ -39,6 +39,21 @@
     </dependency>
     <dependency>
       <groupId>io.otedama</groupId>
+      <artifactId>otedama-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-kafka</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka_2.13</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
       <artifactId>otedama-storage</artifactId>
     </dependency>
     <dependency>

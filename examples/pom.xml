@@ -47,6 +47,21 @@
       <groupId>net.logstash.logback</groupId>
       <artifactId>logstash-logback-encoder</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-kafka</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka_2.13</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- for high availability: next to the runnable jar, not in it -->
     <dependency>
       <groupId>org.apache.ratis</groupId>

@@ -31,6 +31,10 @@
         </dependency>
         <dependency>
           <groupId>io.otedama</groupId>
+          <artifactId>otedama-kafka</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
           <artifactId>otedama-testkit</artifactId>
         </dependency>
         <dependency>

@@ -52,6 +52,7 @@ module io.otedama.core {
             io.otedama.pool;
     exports io.otedama.internal to
             io.otedama.gateway,
+            io.otedama.kafka,
             io.otedama.monero,
             io.otedama.node,
             io.otedama.node.regtest,

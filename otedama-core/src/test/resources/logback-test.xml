@@ -7,6 +7,7 @@
     </encoder>
   </appender>
   <logger name="org.apache.ratis" level="${otedama.log:-ERROR}" /> <!-- as in the pool: it warns each second of a member that is away -->
+  <logger name="org.apache.kafka" level="${otedama.log:-ERROR}" /> <!-- it warns of every failed connection attempt -->
   <root level="${otedama.log:-WARN}">
     <appender-ref ref="STDERR" />
   </root>

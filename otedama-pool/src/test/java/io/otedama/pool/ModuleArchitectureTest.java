@@ -37,7 +37,7 @@ class ModuleArchitectureTest {
 
     /** The modules other than the core, by the package that each owns. */
     private static final List<String> ADAPTERS =
-            List.of("gateway", "monero", "node", "p2p", REGTEST, "storage", "stratum");
+            List.of("gateway", "kafka", "monero", "node", "p2p", REGTEST, "storage", "stratum");
 
     /** Every package outside the core. Add a new package here first. */
     private static final Set<String> PACKAGES = Set.of(
@@ -50,6 +50,7 @@ class ModuleArchitectureTest {
             "io.otedama.gateway.route",
             "io.otedama.gateway.view",
             "io.otedama.gateway.ws",
+            "io.otedama.kafka",
             "io.otedama.monero",
             "io.otedama.monero.chain",
             "io.otedama.monero.node",
@@ -139,7 +140,7 @@ class ModuleArchitectureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {CORE, "gateway", "monero", "node", "p2p", REGTEST, "storage", "stratum"})
+    @ValueSource(strings = {CORE, "gateway", "kafka", "monero", "node", "p2p", REGTEST, "storage", "stratum"})
     void moduleDependsOnlyOnItselfAndTheCore(String module) {
         noClasses()
                 .that(DescribedPredicate.describe("are of " + module, type -> belongsTo(module, type)))

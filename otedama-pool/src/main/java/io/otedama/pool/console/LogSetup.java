@@ -63,6 +63,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         context.getLogger("com.zaxxer.hikari").setLevel(Level.ERROR);
         context.getLogger("io.netty").setLevel(Level.WARN);
         context.getLogger("org.apache.hc").setLevel(Level.WARN);
+        context.getLogger("org.apache.kafka").setLevel(Level.OFF); // The transport reports each failure once.
         context.getLogger("org.apache.ratis").setLevel(Level.ERROR); // An unreachable cluster node would flood the log.
         // The store itself reports why the library cannot be loaded.
         context.getLogger("org.sqlite.SQLiteJDBCLoader").setLevel(Level.OFF);
