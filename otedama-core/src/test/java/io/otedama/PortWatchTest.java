@@ -86,6 +86,16 @@ class PortWatchTest {
     }
 
     @Test
+    void aRegionalServerThatMustNotMineClosesItsPortsAtOnceEvenWithoutAWorkTimeout() {
+        PortWatch watch =
+                new PortWatch(Duration.ZERO, timeout -> true, () -> false, (where, e, fatal) -> errors.add(e));
+        watch.open(List.of(frontEnd));
+        watch.close();
+
+        assertThat(transitions).containsOnly("closed");
+    }
+
+    @Test
     void workIsFreshWhileRecentOrNodeIsHealthy() {
         VirtualClock clock = new VirtualClock(1_700_000_000);
         JobTable jobs = new JobTable();

@@ -227,6 +227,9 @@ public final class MainPoolLink implements AutoCloseable {
     public void finish(long lastSequence) {
         Threads.shutdownAndWait(scheduler, FINISH_TIMEOUT.toMillis());
         synchronized (this) {
+            if (isClosed) {
+                return;
+            }
             sender.hurry();
             Threads.poll(() -> tickUntil(lastSequence), FINISH_TIMEOUT, POLL_NS);
             if (firstUnbooked > lastSequence) {

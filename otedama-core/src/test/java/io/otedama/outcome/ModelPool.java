@@ -91,6 +91,7 @@ final class ModelPool implements BooksGate, AutoCloseable {
     /** The states of additional, standby upstreams. */
     List<UpstreamState> standby = List.of();
 
+    List<RegionTally> regions = List.of();
     boolean findsBlocks = true;
     volatile boolean isLedgerWedged;
     int height = 100;
@@ -159,7 +160,8 @@ final class ModelPool implements BooksGate, AutoCloseable {
                 CreditHistory.NONE);
         Downtime none = new Downtime(clock.epochMillis(), clock.epochMillis());
         this.checks = new OutcomeChecks(
-                new OutcomeChecks.Sources(List.of(coin), evidence, tips, this::upstreams, List::of, () -> job, none),
+                new OutcomeChecks.Sources(
+                        List.of(coin), evidence, tips, this::upstreams, () -> regions, () -> job, none),
                 clock,
                 Runnable::run);
     }

@@ -15,6 +15,7 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ShareRecord;
 import java.time.Duration;
@@ -91,6 +92,52 @@ class RestoredLedgerTest {
     private void recordSendsAfterRestart() {
         rig.reboot();
         assertThat(rig.runCommand(run -> run.bookSends(List.of())).state()).isEqualTo(State.IDLE);
+    }
+
+    private void remoteShare(long sequence, int tipHeight) throws Exception {
+        long now = rig.clock.epochMillis();
+        RegionBatchRecord.Origin origin = new RegionBatchRecord.Origin("eu", 1, now, now);
+        rig.publish(RegionBatchRecord.of(
+                now, origin, sequence - 1, tipHeight, List.of(new RegionBatchRecord.Reward(PayoutRig.SUBSIDY, 0))));
+        rig.publish(new ShareRecord()
+                .encode(
+                        PayoutRig.bytes(),
+                        now,
+                        sequence,
+                        1,
+                        ShareRecord.remoteFlags(0, false),
+                        new byte[Hash256.BYTES],
+                        ShareTarget.of(Difficulty.ONE, 1),
+                        PayoutRig.BITS));
+        rig.publish(RegionBatchRecord.of(now, origin, sequence, tipHeight, List.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRemoteShareThatIsSentAgainAfterARestoreIsNotPaidAgain(boolean isPaymentBookedFirst) throws Exception {
+        rig.backUp();
+        int paidTip = height - 1;
+        share();
+        remoteShare(1, paidTip);
+        nextBlock();
+        rig.dueRound();
+        assertThat(rig.received(1)).isEqualTo(2 * SHARE);
+        nextBlock();
+        nextBlock();
+        rig.restore();
+        rig.job(height);
+
+        if (isPaymentBookedFirst) {
+            recordSendsAfterRestart();
+        }
+        remoteShare(1, paidTip);
+        remoteShare(2, height - 1);
+        if (!isPaymentBookedFirst) {
+            recordSendsAfterRestart();
+        }
+        nextBlock();
+
+        assertThat(rig.balance(1, Bucket.PAYABLE) + rig.received(1)).isEqualTo(3 * SHARE);
     }
 
     @Test

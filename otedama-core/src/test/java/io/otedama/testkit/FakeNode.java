@@ -16,6 +16,7 @@ import io.otedama.spi.TemplateSource;
 import io.otedama.spi.TemplateUpdate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -33,6 +34,7 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
     private final List<TemplateListener> listeners = new CopyOnWriteArrayList<>();
     private final Map<Hash256, BlockPosition> positions = new ConcurrentHashMap<>();
     public final List<byte[]> submitted = new CopyOnWriteArrayList<>();
+    public final Map<Hash256, byte[]> blocks = new ConcurrentHashMap<>();
     public volatile SubmitResult submitResult = SubmitResult.ACCEPTED;
     public volatile boolean unreachable;
     public volatile Network network = Network.BITCOIN_REGTEST;
@@ -154,5 +156,10 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
     @Override
     public BlockPosition find(Hash256 blockHash) {
         return positions.getOrDefault(blockHash, BlockPosition.UNKNOWN);
+    }
+
+    @Override
+    public Optional<byte[]> block(Hash256 blockHash) {
+        return Optional.ofNullable(blocks.get(blockHash));
     }
 }

@@ -88,6 +88,19 @@ class SilenceWatchTest {
     }
 
     @Test
+    void aLaggingRegionCountsAgainstNoneOfItsWorkers() {
+        long lastShare = share("alice.rig");
+        workers.find("alice.rig").setRegion("eu");
+        long caughtUp = lastShare + SILENCE.multipliedBy(3).toMillis();
+        watch.allowForRegions(server -> Math.min(caughtUp, clock.epochMillis()));
+        scanAfter(SILENCE.multipliedBy(2));
+        scanAfter(SILENCE.multipliedBy(2).minus(MOMENT));
+        long silent = scanAfter(MOMENT);
+
+        assertThat(delivered()).containsExactly(new WorkerSilent(silent, "alice.rig", "alice", lastShare));
+    }
+
+    @Test
     void closedPortsCountAgainstNoWorker() {
         long lastShare = share("alice.rig");
         isAccepting = false;

@@ -1,0 +1,133 @@
+package io.otedama.region;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.Accounts;
+import io.otedama.WorkerSnapshot;
+import io.otedama.account.Account;
+import io.otedama.account.AccountPolicy;
+import io.otedama.account.Logins;
+import io.otedama.accounting.RegionBook;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.internal.ByteArrays;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.RegionTransport;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MainPoolLinkTest extends RegionFixture {
+    @Test
+    void loginsFollowTheMainPoolsAccountsAlsoWhileItIsDown() throws Exception {
+        main.settings = builder -> builder.accounts(AccountPolicy.defaults().withLogins(Logins.NAMES));
+        main.start().pool.accounts().put(Account.named("carol")).join();
+        eu.start().mine("carol.rig", 1);
+        assertThat(eu.login("dave").worker).isNull();
+        assertThat(eu.login(ALICE).worker).isNull();
+
+        Accounts accounts = main.pool.accounts();
+        accounts.put(accounts.find("carol").orElseThrow().withClosed(true)).join();
+        accounts.put(Account.named("dave")).join();
+        rig.await(
+                "the changes",
+                () -> eu.link.accounts().isOpenName("dave")
+                        && !eu.link.accounts().isOpenName("carol"));
+        eu.stop();
+        main.stop();
+
+        eu.start().mine("dave", 1);
+        assertThat(eu.login("carol").worker).isNull();
+        main.start();
+        rig.assertAllBooked();
+        assertThat(main.pool.snapshot().workers()).hasSize(2).allMatch(WorkerSnapshot::registered);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pplns, PT24H", "pps:reserve=100000000000, PT10M"})
+    void miningEndsAfterMaxLagAlsoAcrossARestart(String payout, Duration maxLag) throws Exception {
+        rig.payout = payout;
+        start();
+        rig.broker.setAvailable(false);
+        rig.clock.advance(maxLag.dividedBy(2));
+        assertThat(eu.link.allowsMining()).isTrue();
+        eu.awaitIssue(MainPoolLink.NAME, RegionIssue.MAIN_LAGS);
+        main.awaitIssue("region eu", RegionIssue.SERVER_LAGS);
+
+        rig.clock.advance(maxLag.dividedBy(2).plusSeconds(1));
+        eu.stop();
+        assertThat(eu.start().link.allowsMining()).isFalse();
+        eu.awaitIssue(MainPoolLink.NAME, RegionIssue.NO_CONTACT);
+        rig.broker.setAvailable(true);
+        rig.await("contact", eu.link::allowsMining);
+    }
+
+    @Test
+    void anotherTipAndAServersOwnIssueDegradeTheMainPool() {
+        start();
+        eu.node.health = ComponentHealth.degraded("node", "one daemon is down");
+        main.awaitIssue("region eu", RegionIssue.SERVER_UNHEALTHY);
+        assertThat(main.health("region eu").detail()).contains("one daemon is down");
+
+        main.node.pushBlock(2, 1);
+        rig.await("another tip", () -> {
+            rig.clock.advance(Duration.ofSeconds(3));
+            return !main.pool.regions().get(0).onTip();
+        });
+        main.awaitIssue("region eu", RegionIssue.OTHER_TIP);
+        eu.node.pushBlock(2, 1);
+        rig.await("the same tip", () -> main.pool.regions().get(0).onTip());
+    }
+
+    @Test
+    void aServerOnAnotherChainOrWithOtherLoginsDoesNotStart() {
+        main.start();
+        eu.settings = builder -> eu.node.network = Network.BITCOIN;
+        assertThatThrownBy(eu::start).hasMessageContaining("but the main pool mines");
+        eu.settings = builder -> builder.authenticator(MinerAuthenticator.everybody());
+        assertThatThrownBy(eu::start).hasMessageContaining("the main pool has no login plug-in");
+    }
+
+    @Test
+    void invalidMessagesAreCountedAndStopNobodyElse() throws Exception {
+        start();
+        JournalRange range = new JournalRange(new RegionBook.OwnRun(7, 1, false), 0, 1, 9, 1, false, true);
+        Hash256 chain = Network.BITCOIN_REGTEST.id();
+        byte[] share = BatchCodecTest.oneShare();
+        List<byte[]> messages = List.of(
+                new byte[0],
+                new byte[500],
+                new byte[RegionTransport.MAX_MESSAGE_BYTES + 1],
+                Envelope.TO_MAIN.seal("us", SigningKey.generate(), content(chain, range, share)),
+                Envelope.TO_MAIN.seal("asia", rig.serverKey, content(chain, range, share)),
+                Envelope.TO_SERVER.seal("us", rig.serverKey, content(chain, range, share)),
+                Envelope.TO_MAIN.seal("us", rig.serverKey, content(Network.BITCOIN.id(), range, share)),
+                Envelope.TO_MAIN.seal("us", rig.serverKey, content(chain, range, ByteArrays.concat(share, new byte[] {
+                    BatchEncoder.SHARE
+                }))));
+        try (RegionTransport.Endpoint endpoint = rig.broker.openServer("us")) {
+            messages.forEach(message -> endpoint.send("us", message).join());
+            eu.mine(ALICE, 2);
+
+            rig.assertAllBooked();
+            assertThat(main.pool.snapshot().counters())
+                    .containsEntry("regions.messages.rejected", (long) messages.size());
+            main.awaitIssue("regions", RegionIssue.REJECTED_MESSAGES);
+            endpoint.send("us", Envelope.TO_MAIN.seal("us", rig.serverKey, content(chain, range, share)))
+                    .join();
+            rig.await("the same share in a valid message", () -> main.shares().size() == 3);
+        }
+    }
+
+    private static Consumer<StateWriter> content(Hash256 chain, JournalRange range, byte[] entries) {
+        ServerReport report = new ServerReport(chain, Hash256.ZERO, 0, 0, 0, 0, 0, "");
+        return new ServerMessage(
+                new ServerMessage.Stamp(7, 1, 1), 0, List.of(), new ServerMessage.Batch(report, range, entries))::write;
+    }
+}
