@@ -154,6 +154,9 @@ public final class Accounting implements AutoCloseable {
     }
 
     private void applyBoot(BootRecord boot) {
+        if (state.bootNumber == 0 && boot.supportsRegions()) {
+            state.regions.onFirstBoot(boot.bootNumber());
+        }
         state.bootNumber = boot.bootNumber();
         state.poolName = boot.poolName();
         state.genesis = boot.genesis();
@@ -236,7 +239,7 @@ public final class Accounting implements AutoCloseable {
         state.regions.onBatch(batch);
         state.schemes.rewards().onBatch(batch);
         if (batch.creditsBacklog()) {
-            state.overpayments.creditShares(batch.backlogHeight(), state.schemes::publishTerms);
+            state.overpayments.creditBlock(batch.backlogHeight(), state.schemes::publishTerms);
         } else if (batch.backlogHeight() > 0) {
             state.schemes.publishTerms(); // Credits all earlier shares, which the batch's credit must not include.
         }

@@ -165,17 +165,12 @@ public final class Overpayments {
                 .collect(Collectors.toSet());
     }
 
-    /** Runs the postings of a block's reward, and offsets those that a recorded payment may have paid. */
+    /**
+     * Runs the postings of a block's reward, or of the remote shares that were mined on a block, and offsets those that a
+     * recorded payment may have paid.
+     */
     void creditBlock(int height, Runnable postings) {
-        credit(timing -> height <= timing.newestPaidBlock(), postings);
-    }
-
-    /** Like {@link #creditBlock}, for the per-share credit of remote shares that were mined on a tip of this height. */
-    void creditShares(int tipHeight, Runnable postings) {
-        credit(timing -> tipHeight <= timing.chainHeight(), postings);
-    }
-
-    private void credit(Predicate<Timing> mayHavePaid, Runnable postings) {
+        Predicate<Timing> mayHavePaid = timing -> height <= timing.newestPaidBlock();
         Map<Integer, Long> credits = new HashMap<>();
         matching(mayHavePaid).stream()
                 .flatMap(overpayment -> overpayment.excess().keySet().stream())

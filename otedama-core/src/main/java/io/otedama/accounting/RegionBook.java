@@ -25,8 +25,9 @@ public final class RegionBook {
      *
      * @param id random, so that two copies of one data directory never share a run
      * @param isRestored whether it is the first run after a restore
+     * @param mainLedger the {@linkplain #firstBoot first boot number} of the ledger for which it accepts shares
      */
-    public record OwnRun(long id, long firstSequence, boolean isRestored) {}
+    public record OwnRun(long id, long firstSequence, boolean isRestored, long mainLedger) {}
 
     private final Map<String, BookedServer> servers = new TreeMap<>();
     private final Set<String> addresses = new TreeSet<>();
@@ -36,10 +37,15 @@ public final class RegionBook {
     /** The origin of the latest batch, to which remote shares belong. */
     private @Nullable BookedServer current;
 
+    private long firstBoot;
     private long lastSentMillis;
     private volatile long lossAcceptedMillis;
 
     RegionBook() {}
+
+    void onFirstBoot(long bootNumber) {
+        firstBoot = bootNumber;
+    }
 
     void onBatch(RegionBatchRecord batch) {
         RegionBatchRecord.Origin origin = batch.origin();
@@ -58,7 +64,11 @@ public final class RegionBook {
         switch (note.kind()) {
             case RUN_STARTED, RUN_RESTORED -> {
                 ownName = note.subject();
-                ownRuns.add(new OwnRun(note.span().run(), note.sequence(), note.kind() == Kind.RUN_RESTORED));
+                ownRuns.add(new OwnRun(
+                        note.span().run(),
+                        note.sequence(),
+                        note.kind() == Kind.RUN_RESTORED,
+                        note.span().fromMillis()));
             }
             case ADDRESS -> addresses.add(note.subject());
             case GAP -> acquire(note.subject()).onGap(note.span());
@@ -89,6 +99,14 @@ public final class RegionBook {
         return Set.copyOf(addresses);
     }
 
+    /**
+     * Returns the boot number with which this ledger began; 0 if an older version began it. A ledger that begins again from
+     * nothing has a higher one, and does not know what its predecessor has paid.
+     */
+    public long firstBoot() {
+        return firstBoot;
+    }
+
     /** Returns when the latest booked batch was sent; 0 if there is none. */
     public long lastSentMillis() {
         return lastSentMillis;
@@ -114,9 +132,13 @@ public final class RegionBook {
         out.putText(current == null ? "" : current.name())
                 .putLong(lastSentMillis)
                 .putLong(lossAcceptedMillis);
-        out.putAll(addresses, out::putText).putText(ownName);
+        out.putAll(addresses, out::putText).putText(ownName).putLong(firstBoot);
         out.putAll(
-                ownRuns, run -> out.putLong(run.id).putLong(run.firstSequence).putBoolean(run.isRestored));
+                ownRuns,
+                run -> out.putLong(run.id)
+                        .putLong(run.firstSequence)
+                        .putBoolean(run.isRestored)
+                        .putLong(run.mainLedger));
     }
 
     void read(StateReader in) {
@@ -128,6 +150,7 @@ public final class RegionBook {
         lossAcceptedMillis = in.getLong();
         addresses.addAll(in.getList(in::getText));
         ownName = in.getText();
-        ownRuns.addAll(in.getList(() -> new OwnRun(in.getLong(), in.getLong(), in.getBoolean())));
+        firstBoot = in.getLong();
+        ownRuns.addAll(in.getList(() -> new OwnRun(in.getLong(), in.getLong(), in.getBoolean(), in.getLong())));
     }
 }

@@ -39,8 +39,8 @@ final class MainPoolRole implements RegionRole {
         List<CoinAccounting> coins =
                 accounting.coins().stream().map(RunningCoin::accounting).toList();
         MainLedger ledger = new MainLedger(accounting.pipeline(), engine.workers(), coins, engine.settings().clock);
-        SharedSettings shared = sharedSettings(
-                accounting.primary().coin().chain(), coinbases.splits().perOwner());
+        SharedSettings shared =
+                sharedSettings(accounting.primary(), coinbases.splits().perOwner());
         RegionIntake started =
                 new RegionIntake(config, shared, ledger, tips, engine.meters().sink());
         engine.shutdown().add(ShutdownSequence.Phase.STOP_ACCEPTING_SHARES, started);
@@ -50,9 +50,11 @@ final class MainPoolRole implements RegionRole {
         outcomes.watchRegions(started::tallies);
     }
 
-    private SharedSettings sharedSettings(Network chain, boolean paysFinder) {
+    private SharedSettings sharedSettings(CoinAccounting primary, boolean paysFinder) {
+        Network chain = primary.coin().chain();
         PoolSetup settings = engine.settings();
         return new SharedSettings(
+                primary.gate().ask(ledger -> ledger.regions().firstBoot()),
                 chain.name(),
                 chain.id(),
                 settings.algorithm(chain).name(),

@@ -73,7 +73,7 @@ final class RegionalServerRole implements RegionRole {
                 clock.epochMillis(),
                 isRestored ? Kind.RUN_RESTORED : Kind.RUN_STARTED,
                 link.name(),
-                new Span(link.run(), 0, 0, 0)));
+                new Span(link.run(), 0, link.settings().ledger(), 0)));
     }
 
     /** A server keeps mining when the main pool adds a coin, because stopping would cost far more than that coin earns. */

@@ -271,7 +271,7 @@ final class LaterEarnings implements AutoCloseable {
     /** Regional servers send their shares again after a restore, so the height decides rather than the position. */
     private void attributeBacklog(RegionBatchRecord batch) {
         if (batch.creditsBacklog()) {
-            tallies.values().forEach(tally -> tally.addIf(batch.backlogHeight() > tally.chainHeight, payable));
+            tallies.values().forEach(tally -> tally.addIf(batch.backlogHeight() > tally.newestPaidBlock, payable));
             payable.clear();
         }
     }

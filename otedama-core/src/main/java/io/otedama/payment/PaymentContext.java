@@ -39,6 +39,9 @@ final class PaymentContext {
     /** A hash that no block has. It is not zero, which daemons use for the parent of the genesis block. */
     private static final Hash256 NO_BLOCK = Hash256.ofDisplay("f".repeat(2 * Hash256.BYTES));
 
+    /** Higher than any chain. */
+    private static final int MAX_HEIGHT_STEP = 1 << 28;
+
     private final Wallet wallet;
     private final @Nullable ChainView chain;
     private final PaymentLedger ledger;
@@ -119,6 +122,24 @@ final class PaymentContext {
     /** Returns whether the wallet's chain has reached this height. */
     boolean hasBlockAt(int height) {
         return wallet.isOrphaned(NO_BLOCK, height);
+    }
+
+    /** Returns the height of the wallet's chain, by bisection; {@code known} if it is not higher or the wallet cannot tell. */
+    int walletHeightFrom(int known) {
+        int reached = known;
+        int step = 1;
+        for (; step < MAX_HEIGHT_STEP && hasBlockAt(reached + step); step *= 2) {
+            reached += step;
+        }
+        if (step == MAX_HEIGHT_STEP) {
+            return known + 1; // The wallet reports every unknown block as orphaned, whatever its height.
+        }
+        for (step /= 2; step > 0; step /= 2) {
+            if (hasBlockAt(reached + step)) {
+                reached += step;
+            }
+        }
+        return reached;
     }
 
     static String explainOtherBranch(@Nullable Hash256 block) {

@@ -175,8 +175,8 @@ final class UnbookedTransactions {
         int height = newestBlock.height();
         if (confirmations > 0) {
             height += confirmations - 1;
-        } else if (context.hasBlockAt(height + 1)) { // The journal's last job may have found it.
-            height++;
+        } else { // The journal's last job, or a regional server, may have found the blocks since.
+            height = context.walletHeightFrom(height);
         }
         return Math.max(ledger.history().highestFoundHeight(), height);
     }

@@ -70,13 +70,23 @@ public final class JournalExport implements AutoCloseable {
         return runs.firstKey();
     }
 
-    /** Discards the open batch, and continues at this sequence or, if that is pruned, at the oldest record. */
+    /** Discards the open batch, and continues at this sequence or, if that is too old, at the oldest possible one. */
     void seek(long sequence) {
         close();
-        next = Math.max(sequence, journal.firstSequence());
+        next = Math.max(sequence, Math.max(journal.firstSequence(), firstBookable()));
         followsGap = next > sequence;
         prices = new JobPrices(journal, runs.floorKey(next), next);
         openBatch();
+    }
+
+    /** Returns where the runs end that the main pool rejects because its ledger is newer than theirs. */
+    private long firstBookable() {
+        long ledger = runs.lastEntry().getValue().mainLedger();
+        return runs.descendingMap().values().stream()
+                .takeWhile(run -> run.mainLedger() >= ledger)
+                .mapToLong(OwnRun::firstSequence)
+                .min()
+                .orElseThrow();
     }
 
     /** Adds the available records to the open batch, and returns whether it should be sent at once. */

@@ -10,7 +10,8 @@ import io.otedama.ledger.StateWriter;
  *
  * @param previousRun the run that ends where this one starts; 0 if there is none
  * @param untilMillis the time of the next record, or the time of sending if there is none yet
- * @param followsGap whether the main pool has asked for earlier records, which the server no longer has
+ * @param followsGap whether the main pool has asked for earlier records, which the server no longer has or
+ *     accepted for an earlier ledger
  * @param isAtEnd whether the journal had no further record
  */
 record JournalRange(
@@ -40,6 +41,7 @@ record JournalRange(
         out.putLong(run.id())
                 .putLong(run.firstSequence())
                 .putBoolean(run.isRestored())
+                .putLong(run.mainLedger())
                 .putLong(previousRun);
         out.putLong(first)
                 .putLong(last)
@@ -49,7 +51,7 @@ record JournalRange(
     }
 
     static JournalRange read(StateReader in) {
-        OwnRun run = new OwnRun(in.getLong(), in.getLong(), in.getBoolean());
+        OwnRun run = new OwnRun(in.getLong(), in.getLong(), in.getBoolean(), in.getLong());
         return new JournalRange(
                 run, in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getBoolean(), in.getBoolean());
     }

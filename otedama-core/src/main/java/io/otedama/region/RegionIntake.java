@@ -196,8 +196,10 @@ public final class RegionIntake implements AutoCloseable {
         JournalRange range = batch.range();
         boolean isBacklog = settings.payout().usesReserve()
                 && caughtUp.getOrDefault(received.server(), 0L) != range.run().id();
-        boolean isBooked = new BatchBooking(ledger, received.server(), range, stamp.sentMillis(), isBacklog)
-                .book(received.entries);
+        // An earlier ledger may have paid for its runs, and this one would not know.
+        boolean isBooked = range.run().mainLedger() >= settings.ledger()
+                && new BatchBooking(ledger, received.server(), range, stamp.sentMillis(), isBacklog)
+                        .book(received.entries);
         if (isBooked && range.isAtEnd() && received.message.mainBoot() == boot) {
             caughtUp.put(received.server(), range.run().id());
         }

@@ -16,7 +16,7 @@ enum RegionIssue {
             "two regional servers run under one name",
             "The shares of both are credited. Stop one of them, and give it its own name and an empty data directory."),
     GAP(
-            "a regional server no longer has shares that the ledger lacks",
+            "the ledger lacks shares that a regional server cannot send again",
             "Restore the main pool from a newer backup, or give that server its old journal segments back. To give up those shares and book its later ones, run 'regions accept-loss NAME'."),
     JOURNAL_REPLACED(
             "a regional server was restored or wiped, and may have lost shares",

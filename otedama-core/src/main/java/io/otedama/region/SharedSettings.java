@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings that a regional server takes from its main pool.
  *
+ * @param ledger the boot number with which the main pool's ledger began
  * @param chain the name of the primary chain
  * @param address the pool's address; empty if every coinbase pays its finder in full
  * @param mergedAddresses the pool's address on each merge-mined chain, by chain name
  */
 public record SharedSettings(
+        long ledger,
         String chain,
         Hash256 chainId,
         String algorithm,
@@ -103,7 +105,7 @@ public record SharedSettings(
     }
 
     void write(StateWriter out) {
-        out.putText(chain).putHash(chainId).putText(algorithm).putText(address);
+        out.putLong(ledger).putText(chain).putHash(chainId).putText(algorithm).putText(address);
         out.putAll(mergedAddresses, (name, mergedAddress) -> out.putText(name).putText(mergedAddress));
         out.putText(login.password == null ? "" : login.password.reveal());
         out.putText(login.logins.name()).putBoolean(login.isCustom);
@@ -116,6 +118,7 @@ public record SharedSettings(
 
     static SharedSettings read(StateReader in) {
         return new SharedSettings(
+                in.getLong(),
                 in.getText(),
                 in.getHash(),
                 in.getText(),

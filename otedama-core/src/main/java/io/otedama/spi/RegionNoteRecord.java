@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  * offset  bytes   field
  * 24      8       run
  * 32      8       sequence in the server's journal
- * 40      8       start of a period
+ * 40      8       start of a period; for a run, the first boot number of the main pool's ledger
  * 48      8       end of that period
  * 56      text    kind
  * next    text    subject: the server's name, or an address

@@ -20,11 +20,13 @@ import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ShareRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -113,25 +115,33 @@ class RestoredLedgerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aRemoteShareThatIsSentAgainAfterARestoreIsNotPaidAgain(boolean isPaymentBookedFirst) throws Exception {
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aRemoteShareThatIsSentAgainAfterARestoreIsNotPaidAgain(boolean isPaymentBookedFirst, boolean isConfirmed)
+            throws Exception {
+        rig.hasNodes = false;
+
         rig.backUp();
+        for (int block = 0; block < 5; block++) {
+            nextBlock();
+        }
         int paidTip = height - 1;
         share();
         remoteShare(1, paidTip);
         nextBlock();
         rig.dueRound();
         assertThat(rig.received(1)).isEqualTo(2 * SHARE);
-        nextBlock();
-        nextBlock();
+        if (isConfirmed) {
+            nextBlock();
+        }
+        IntStream.range(0, height).forEach(at -> rig.wallet.blocks.put(at, Sha256d.of(new byte[] {(byte) (at + 1)})));
         rig.restore();
-        rig.job(height);
 
         if (isPaymentBookedFirst) {
             recordSendsAfterRestart();
         }
+        rig.job(height);
         remoteShare(1, paidTip);
-        remoteShare(2, height - 1);
+        remoteShare(2, height);
         if (!isPaymentBookedFirst) {
             recordSendsAfterRestart();
         }

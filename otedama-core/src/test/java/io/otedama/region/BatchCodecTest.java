@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BatchCodecTest {
     private static final BatchEntry.JobPrice PRICE = new BatchEntry.JobPrice(5, new RegionBatchRecord.Reward(50, 2));
     private static final JournalRange RANGE =
-            new JournalRange(new RegionBook.OwnRun(7, 1, false), 0, 1, 100_000, 1, false, true);
+            new JournalRange(new RegionBook.OwnRun(7, 1, false, Long.MAX_VALUE), 0, 1, 100_000, 1, false, true);
 
     /** Returns the entries of a batch whose first record is a share. */
     static byte[] oneShare() {

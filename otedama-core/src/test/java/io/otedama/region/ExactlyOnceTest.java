@@ -11,6 +11,7 @@ import io.otedama.chain.Sha256d;
 import io.otedama.region.RegionRig.Host;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ClientClass;
+import io.otedama.testkit.FaultyJournal;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -163,6 +164,39 @@ class ExactlyOnceTest extends RegionFixture {
         main.awaitUp("region eu");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWipedMainPoolDoesNotBookWhatItsPredecessorMayHavePaid(boolean isBackupFound) throws Exception {
+        start();
+        FaultyJournal backup = main.copyOfJournal(Long.MAX_VALUE);
+        eu.mine(ALICE, 3);
+        rig.assertAllBooked();
+        main.restore(0);
+        restartWithNewSettings();
+        eu.mine(BOB, 2);
+
+        main.awaitIssue("region eu", RegionIssue.GAP);
+        assertThat(main.shares()).isEmpty();
+        if (isBackupFound) {
+            main.stop();
+            rig.broker.clear();
+            main.journal = backup;
+            main.start();
+            restartWithNewSettings();
+        } else {
+            rig.acknowledged.subList(0, 3).clear();
+            main.acceptLoss("eu");
+        }
+        rig.assertAllBooked();
+        main.awaitUp("region eu");
+    }
+
+    private void restartWithNewSettings() {
+        rig.await("new settings", eu.link.outdated()::isDone);
+        eu.kill();
+        eu.start();
+    }
+
     @Test
     void recordsAreKeptForTheRetentionAfterTheyAreBooked() throws Exception {
         rig.keepBooked = Duration.ofDays(2);
@@ -207,7 +241,7 @@ class ExactlyOnceTest extends RegionFixture {
                     server.kill();
                     server.start();
                 }
-                case 1 -> main.restore(random.nextLong(main.journal.durableSequence() + 1));
+                case 1 -> main.restore(random.nextLong(1, main.journal.durableSequence() + 1));
                 case 2 -> rig.broker.clear();
                 case 3 -> rig.assertAllBooked();
                 default -> {}

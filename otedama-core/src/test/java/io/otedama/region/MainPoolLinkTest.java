@@ -97,7 +97,8 @@ class MainPoolLinkTest extends RegionFixture {
     @Test
     void invalidMessagesAreCountedAndStopNobodyElse() throws Exception {
         start();
-        JournalRange range = new JournalRange(new RegionBook.OwnRun(7, 1, false), 0, 1, 9, 1, false, true);
+        JournalRange range =
+                new JournalRange(new RegionBook.OwnRun(7, 1, false, Long.MAX_VALUE), 0, 1, 9, 1, false, true);
         Hash256 chain = Network.BITCOIN_REGTEST.id();
         byte[] share = BatchCodecTest.oneShare();
         List<byte[]> messages = List.of(

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class RemoteCreditTest extends RegionFixture {
     @Test
     void aRemoteBlockPaysTheSharesOfAllServersEvenIfItIsAlreadyMature() throws Exception {
+        rig.payout = "prop";
         start();
         rig.us.start().mine(ALICE, 4);
         main.mine(ALICE, 2);
