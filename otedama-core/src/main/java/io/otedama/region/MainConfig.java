@@ -2,6 +2,7 @@ package io.otedama.region;
 
 import io.otedama.PoolConfig;
 import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.RegionTransport;
@@ -24,6 +25,14 @@ public record MainConfig(RegionTransport transport, SigningKey key, List<Server>
     /** @throws ConfigurationException if a name is repeated, or there are too many */
     public MainConfig {
         servers = List.copyOf(servers);
+        List<ConfigProblem> problems = problemsOf(servers);
+        if (!problems.isEmpty()) {
+            throw new ConfigurationException(problems);
+        }
+    }
+
+    /** Returns the mistakes in a list of servers. */
+    public static List<ConfigProblem> problemsOf(List<Server> servers) {
         ConfigChecks checks = new ConfigChecks("regions.");
         Set<String> names = new HashSet<>();
         for (Server server : servers) {
@@ -38,7 +47,7 @@ public record MainConfig(RegionTransport transport, SigningKey key, List<Server>
                 "servers",
                 "has " + servers.size() + " entries",
                 "Use at most " + MAX_SERVERS);
-        checks.throwIfAny();
+        return checks.problems();
     }
 
     /** Returns what keeps a pool with these settings from having regional servers. */

@@ -1,5 +1,6 @@
 package io.otedama.pool;
 
+import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
 import io.otedama.chain.CoinUnit;
@@ -16,6 +17,7 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.ClusterNode;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.run.PoolRun;
+import io.otedama.pool.run.RegionalServer;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.spi.ComponentHealth;
@@ -27,7 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The life cycle behind {@code run} and {@code Otedama}. A standalone pool runs until it is stopped; a cluster
- * node starts a new pool each time it becomes the leader. One thread calls {@link #run}.
+ * node starts a new pool each time it becomes the leader, and a regional server each time the main pool's settings
+ * change. One thread calls {@link #run}.
  */
 public final class PoolLife {
     private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
@@ -36,12 +39,14 @@ public final class PoolLife {
     private final PoolOptions options;
     private final CommandOutput output;
     private final StopSignal stop;
+    private final @Nullable RegionalServer regionalServer;
     private boolean isNewLedger;
     private volatile @Nullable PoolRun current;
     private volatile @Nullable ClusterNode clusterNode;
 
     /**
-     * Assembles the pool. A cluster node does so later, when it becomes the leader.
+     * Assembles the pool. A cluster node does so later, when it becomes the leader, and a regional server when it has
+     * the main pool's settings.
      *
      * @param options the options from which the settings were loaded
      */
@@ -53,8 +58,9 @@ public final class PoolLife {
         LOG.info(
                 "Starting with nodes {} and payout address {}",
                 settings.coin().nodeNames(),
-                Objects.toString(settings.address(), "none"));
-        if (settings.replica() == null || settings.data() == null) {
+                Objects.toString(settings.address(), settings.region() == null ? "none" : "from the main pool"));
+        regionalServer = settings.region() == null ? null : new RegionalServer(settings, output, stop);
+        if (regionalServer == null && (settings.replica() == null || settings.data() == null)) {
             isNewLedger = EarlierDataCheck.startsNewLedger(settings);
             Optional<ComponentHealth> ignoredLedger = IgnoredLedger.health(settings);
             PoolAssembly assembly = PoolAssembly.of(settings);
@@ -68,9 +74,23 @@ public final class PoolLife {
         return current;
     }
 
-    /** Returns this cluster node, or null until it has joined its cluster. Thread-safe. */
-    public @Nullable ClusterNode clusterNode() {
-        return clusterNode;
+    /** Returns the health of a cluster node or regional server that runs no pool now, or else null. Thread-safe. */
+    public @Nullable PoolHealth healthBetweenRuns() {
+        ClusterNode node = clusterNode;
+        if (node != null) {
+            return node.health();
+        }
+        return regionalServer == null ? null : regionalServer.health();
+    }
+
+    /** Closes what is open, in place of {@link #run}. */
+    public void discard() {
+        PoolRun run = current;
+        if (run == null) {
+            settings.custom().close();
+        } else {
+            run.close();
+        }
     }
 
     /**
@@ -79,6 +99,9 @@ public final class PoolLife {
      * @param onStarted called when miners can connect or this node becomes a follower; possibly more than once
      */
     public int run(Runnable onStarted) throws InterruptedException {
+        if (regionalServer != null) {
+            return runRegionalServer(regionalServer, onStarted);
+        }
         PoolRun standalone = current;
         return standalone == null ? runClusterNode(onStarted) : runPool(standalone, onStarted);
     }
@@ -115,6 +138,30 @@ public final class PoolLife {
         }
     }
 
+    /** Runs one pool for each version of the main pool's settings. */
+    private int runRegionalServer(RegionalServer server, Runnable onStarted) throws InterruptedException {
+        try {
+            PoolAssembly assembly;
+            while ((assembly = server.awaitAssembly()) != null) {
+                PoolRun run = new PoolRun(assembly, output, stop);
+                current = run;
+                int code = runPool(run, () -> {
+                    server.keepPortsOf(run);
+                    onStarted.run();
+                });
+                if (!run.isOutdated()) {
+                    return code;
+                }
+                server.prepareRestart();
+            }
+            return ExitCode.OK;
+        } finally {
+            if (current == null) {
+                discard();
+            }
+        }
+    }
+
     private int runPool(PoolRun run, Runnable onStarted) {
         try (run;
                 PeerListReloader peerReloader = new PeerListReloader(
@@ -127,7 +174,7 @@ public final class PoolLife {
                             Network.named(run.pool().snapshot().network()).orElse(null));
                 }
                 peerReloader.start(run.federation(), settings.federation());
-                new StartReport(settings, options::written).log(run);
+                new StartReport(run.settings(), options::written).log(run);
                 run.shutdownTrigger().join();
                 logShutdown(run);
             }

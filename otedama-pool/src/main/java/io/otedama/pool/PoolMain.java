@@ -30,6 +30,7 @@ import io.otedama.pool.data.LedgerSummaryCommand;
 import io.otedama.pool.data.LedgerVerifyCommand;
 import io.otedama.pool.data.LedgerWithdrawCommand;
 import io.otedama.pool.data.LedgerWriteOffCommand;
+import io.otedama.pool.data.RegionCommands;
 import io.otedama.pool.data.RestoreCommand;
 import io.otedama.pool.data.StoreRebuildCommand;
 import io.otedama.pool.data.account.AccountCommands;
@@ -233,6 +234,7 @@ public final class PoolMain extends CommandGroup {
                 GuardCommands.class,
                 FederationCommands.class,
                 ReplicaCommands.class,
+                RegionCommands.class,
                 DrillCommand.class,
                 Notify.class,
                 ProfileCommand.class);

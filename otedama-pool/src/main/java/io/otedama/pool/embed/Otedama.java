@@ -18,11 +18,11 @@ import io.otedama.pool.PoolLife;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
-import io.otedama.pool.run.ClusterNode;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.region.SigningKey;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.snapshot.FileLedgerStore;
@@ -135,8 +135,19 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     }
 
     /**
+     * Returns the public key of a regional server or main pool, as {@code regions key} prints it.
+     *
+     * @param keyFile usually {@code region.key} in the data directory; created if it does not exist
+     * @throws PoolException if the file cannot be created, is damaged or is accessible to other users
+     */
+    public static String regionKey(Path keyFile) {
+        return SigningKey.loadOrCreate(keyFile).publicKey().hex();
+    }
+
+    /**
      * Starts the pool and returns once miners can connect, or once this cluster node is a follower. From then on the
-     * pool keeps the JVM alive until it is closed or fails. A failed start leaves nothing open.
+     * pool keeps the JVM alive until it is closed or fails. A failed start leaves nothing open. A new regional server
+     * first waits up to {@code startTimeout} for its main pool's settings.
      *
      * @return this pool
      * @throws ConfigurationException when a setting does not fit the daemon's chain
@@ -294,7 +305,8 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
 
     /**
      * Returns the engine, for what this class does not offer: bans, corrections, merge-mined coins and further
-     * listeners. A cluster node has a new one each time it becomes the leader. Close this object, not the engine.
+     * listeners. A cluster node has a new one each time it becomes the leader, and a regional server each time the main
+     * pool's settings change. Close this object, not the engine.
      */
     @Override
     public Pool pool() {
@@ -321,7 +333,10 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     private PoolRun currentRun() {
         PoolRun run = lifecycle.current();
         if (run == null) {
-            throw new IllegalStateException("This cluster node is not the leader: " + health().reasons());
+            throw new IllegalStateException((settings.region() == null
+                            ? "This cluster node is not the leader: "
+                            : "This regional server has not started: ")
+                    + health().reasons());
         }
         return run;
     }
@@ -329,12 +344,14 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     /** Returns the current health, in any state. A follower in a cluster is live but not ready. */
     public PoolHealth health() {
         PoolRun run = lifecycle.current();
-        ClusterNode clusterNode = lifecycle.clusterNode();
+
         PoolState finalState = termination.getNow(null);
         PoolHealth health = run == null ? null : run.pool().health();
-        if (finalState == null && clusterNode != null && (health == null || !health.live())) {
-            // The cluster node keeps running after its pool has stopped on losing the leadership.
-            return clusterNode.health();
+        if (finalState == null && (health == null || !health.live())) {
+            PoolHealth betweenRuns = lifecycle.healthBetweenRuns();
+            if (betweenRuns != null) {
+                return betweenRuns;
+            }
         }
         if (health != null && (finalState == null || finalState == health.state())) {
             return health;
@@ -356,7 +373,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     public void close() {
         stop.request();
         if (!isStartedOrClosed.getAndSet(true)) {
-            Optional.ofNullable(lifecycle.current()).ifPresent(PoolRun::close);
+            lifecycle.discard();
             terminate(PoolState.STOPPED);
         }
         termination.join();

@@ -29,6 +29,7 @@ import io.otedama.spi.CoinNode;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.QueryStore;
+import io.otedama.spi.RegionTransport;
 import io.otedama.spi.Wallet;
 import io.otedama.storage.journal.Durability;
 import io.otedama.stratum.transport.StratumLimits;
@@ -75,6 +76,7 @@ public final class OtedamaBuilder implements PoolLauncher {
     private @Nullable QueryStore store;
     private @Nullable MinerAuthenticator authenticator;
     private @Nullable ErrorHandler errorHandler;
+    private @Nullable RegionTransport regionTransport;
     private boolean closeOnShutdown;
 
     OtedamaBuilder(@Nullable Path file, Map<?, ?> baseSettings, Map<String, String> environment) {
@@ -538,6 +540,26 @@ public final class OtedamaBuilder implements PoolLauncher {
         return set("replica.name", name).merge("replica", new ReplicaOptions(), options);
     }
 
+    /**
+     * Makes this pool a regional server, which sends its shares to a main pool and takes the addresses, payout scheme
+     * and login rules from it. When those change, it restarts its engine. If you passed a node, store or front end as
+     * an object, which cannot be reopened, it terminates as failed instead, and you build a new one.
+     */
+    public OtedamaBuilder region(Consumer<RegionOptions> options) {
+        return merge("region", new RegionOptions(), options);
+    }
+
+    /** Makes this pool the main pool of regional servers: it books their shares and blocks, and pays their miners. */
+    public OtedamaBuilder regions(Consumer<RegionsOptions> options) {
+        return merge("regions", new RegionsOptions(), options);
+    }
+
+    /** Uses your own transport for {@link #region} or {@link #regions} in place of Kafka. It remains yours. */
+    public OtedamaBuilder regionTransport(RegionTransport transport) {
+        regionTransport = Objects.requireNonNull(transport, "regionTransport");
+        return this;
+    }
+
     /** Sets the sizes and threads of the share pipeline. Start from {@link PipelineConfig#forCores}. */
     public OtedamaBuilder pipeline(PipelineConfig pipeline) {
         return set("pipeline", CodeSettings.overlay("pipeline", pipeline));
@@ -574,7 +596,9 @@ public final class OtedamaBuilder implements PoolLauncher {
 
     /**
      * Validates the settings, and opens the data directory and the plug-ins without starting the pool. A cluster node
-     * opens them once it is started. If this fails, the components that you passed as objects remain open and yours:
+     * or regional server opens them once it is started.
+     *
+     * <p>If this fails, the components that you passed as objects remain open and yours:
      * correct the settings and build again, or close them.
      *
      * @throws ConfigurationException listing every invalid setting by its key
@@ -605,7 +629,8 @@ public final class OtedamaBuilder implements PoolLauncher {
     PoolOptions options() {
         PluginSettings.HostObjects host =
                 new PluginSettings.HostObjects(authenticator, List.copyOf(listeners), List.copyOf(metrics));
-        CustomParts parts = new CustomParts(node, wallet, CustomParts.NONE.payments(), store, frontEnds, errorHandler);
+        CustomParts parts = new CustomParts(
+                node, wallet, CustomParts.NONE.payments(), store, frontEnds, errorHandler, regionTransport);
         return PoolOptions.ofHost(file, baseSettings, environment, host).with(settings, parts);
     }
 

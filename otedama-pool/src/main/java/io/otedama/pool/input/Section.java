@@ -54,6 +54,7 @@ public final class Section {
     private final StringValues strings;
     private final Set<String> knownKeys = new LinkedHashSet<>();
     private final Set<String> sections = new HashSet<>();
+    private final Set<String> forbidden = new HashSet<>();
 
     /** @param path the section's key followed by a dot; empty for the root */
     public Section(String path, Map<?, ?> values, Problems problems, EnvironmentText environment) {
@@ -80,12 +81,18 @@ public final class Section {
     }
 
     public boolean has(String name) {
+        if (forbidden.contains(name)) {
+            return false;
+        }
         return raw(name) != null
                 || values.get(name) instanceof CodeSettings.Overlay
                 || environment.settings().has(key(name));
     }
 
     private @Nullable Object raw(String name) {
+        if (forbidden.contains(name)) {
+            return null;
+        }
         knownKeys.add(name);
         Object fromEnvironment = environment.settings().value(key(name), problems);
         Object value = fromEnvironment == null ? values.get(name) : fromEnvironment;
@@ -233,7 +240,7 @@ public final class Section {
     /**
      * Reads a number of seconds or a duration such as {@code 5m}; {@code defaultValue} if the key is absent or invalid.
      */
-    Duration seconds(String name, Duration defaultValue) {
+    public Duration seconds(String name, Duration defaultValue) {
         long seconds = number(name, defaultValue.toSeconds()).asSeconds();
         return seconds == defaultValue.toSeconds() ? defaultValue : Duration.ofSeconds(seconds);
     }
@@ -389,6 +396,16 @@ public final class Section {
         Stream.of(names)
                 .filter(this::has)
                 .forEach(name -> addProblem(name, "has no effect without " + requiredKey, remedy));
+    }
+
+    /** Records a problem for each of these keys that is set. It then counts as absent, so that no other problem follows from it. */
+    public void forbid(String problem, String remedy, String... names) {
+        for (String name : names) {
+            if (has(name)) {
+                addProblem(name, problem, remedy);
+                forbidden.add(name);
+            }
+        }
     }
 
     /** Strips this section's path from an engine key: {@code stratum.limits.idleMillis} becomes {@code idleMillis}. */

@@ -88,6 +88,10 @@ public final class ClusterNode implements AutoCloseable {
         Path data = Objects.requireNonNull(settings.data());
         DataDirectory.requireNoFileInTheWay(data);
         ReplicaEngine.require();
+        if (settings.regions() != null) {
+            var unusedConfig =
+                    settings.regions().open(settings); // Fail now rather than when this node has to take over.
+        }
         boolean isFounder = Files.exists(DataDirectory.FOUNDS_GROUP.in(data));
         ReplicaConfig config = ClusterKey.ofActiveNode(data)
                 .config(
@@ -140,7 +144,7 @@ public final class ClusterNode implements AutoCloseable {
             throw ClusterKey.markRemoved(data);
         }
         output.printResult("replica: " + name + " leads");
-        PoolAssembly assembly = PoolAssembly.of(settings, leaderJournal);
+        PoolAssembly assembly = PoolAssembly.of(settings, leaderJournal, null);
         replica.cannotLead("");
         assembly.pool().addHealth(replica::health);
         leaderJournal.onNote(note -> BlockNotes.recover(assembly.pool(), note));

@@ -3,6 +3,7 @@ package io.otedama.pool.run;
 import io.otedama.account.AccountPolicy;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.settings.MainPoolSettings;
 import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.WalletSettings;
@@ -44,7 +45,20 @@ final class MoneySettings {
             values.put(prefix + "address", normalizeAddress(coin.address()));
             addWallet(values, prefix, coin.wallet());
         }
+        addRegions(values, settings);
         return values;
+    }
+
+    /** Added only when set, so that the settings still match those of a cluster node that runs an older version. */
+    private static void addRegions(Map<String, String> values, PoolSettings settings) {
+        MainPoolSettings regions = settings.regions();
+        if (regions != null) {
+            values.put("regions.keyFile", "public key " + regions.key(settings).publicKey());
+            Map<String, String> keys = new TreeMap<>();
+            regions.servers()
+                    .forEach(server -> keys.put(server.name(), server.key().hex()));
+            values.put("regions.servers", summarize(keys));
+        }
     }
 
     /** Normalizes an address. An all-uppercase address is Bech32, which is case-insensitive. */
@@ -101,9 +115,13 @@ final class MoneySettings {
     private static String summarizeThresholds(PaymentPolicy policy) {
         Map<String, Long> byAccount = new TreeMap<>();
         policy.thresholds().forEach((account, units) -> byAccount.put(normalizeAddress(account), units));
-        return byAccount.isEmpty()
+        return summarize(byAccount);
+    }
+
+    private static String summarize(Map<String, ?> sorted) {
+        return sorted.isEmpty()
                 ? ""
-                : "a list of " + byAccount.size() + " ("
-                        + Integer.toHexString(byAccount.toString().hashCode()) + ")";
+                : "a list of " + sorted.size() + " ("
+                        + Integer.toHexString(sorted.toString().hashCode()) + ")";
     }
 }

@@ -21,6 +21,7 @@ import io.otedama.pool.settings.ShareDifficulty;
 import io.otedama.pool.settings.WalletSettings;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.pool.store.SessionStores;
+import io.otedama.region.MainPoolLink;
 import io.otedama.security.AddressRange;
 import io.otedama.security.RepeatLog;
 import io.otedama.session.PoissonVardiff;
@@ -54,6 +55,7 @@ import org.slf4j.LoggerFactory;
  * @param feedErrors receives errors from fetching block templates
  * @param plugins closed together with the pool
  * @param journal null if the journal is in memory
+ * @param mainPool null unless this is a regional server
  */
 public record PoolAssembly(
         Pool pool,
@@ -63,11 +65,12 @@ public record PoolAssembly(
         @Nullable FederationStatusFile federation,
         WorkFetchErrors feedErrors,
         OpenPlugins plugins,
-        @Nullable ShareJournal journal) {
+        @Nullable ShareJournal journal,
+        @Nullable MainPoolLink mainPool) {
     private static final Logger LOG = LoggerFactory.getLogger(PoolAssembly.class);
 
     /**
-     * Assembles a pool that is not part of a cluster.
+     * Assembles a pool that is neither a cluster node nor a regional server.
      *
      * @throws io.otedama.error.ConfigurationException listing every configuration problem; nothing is left open
      * @throws io.otedama.error.JournalException if the journal is in use or damaged, or its disk fails
@@ -77,7 +80,7 @@ public record PoolAssembly(
             DataDirectory.requireNoFileInTheWay(settings.data());
             DataDirectory.requireStandalone(settings.data());
         }
-        return of(settings, null);
+        return of(settings, null, null);
     }
 
     /** Returns a future that completes when this cluster node loses the leadership. */
@@ -87,23 +90,32 @@ public record PoolAssembly(
                 : new CompletableFuture<>();
     }
 
+    /** Returns a future that completes when this regional server no longer has the main pool's current settings. */
+    CompletableFuture<Void> outdated() {
+        return mainPool == null ? new CompletableFuture<>() : mainPool.outdated();
+    }
+
     /**
-     * Assembles a pool.
+     * Assembles a pool, which owns the given journal and link even if this fails.
      *
-     * @param replicatedJournal the replicated journal, valid while this node is the cluster leader; if null, the pool opens its
-     *     own journal
+     * @param givenJournal a cluster leader's or a regional server's journal; if null, the pool opens its own
      */
-    static PoolAssembly of(PoolSettings settings, @Nullable ReplicatedJournal replicatedJournal) {
+    static PoolAssembly of(
+            PoolSettings settings, @Nullable ShareJournal givenJournal, @Nullable MainPoolLink mainPool) {
         try (OpenedComponents opened = new OpenedComponents()) {
-            opened.addIfCloseable(replicatedJournal);
-            PoolAssembly assembly = assemble(settings, replicatedJournal, opened);
+            opened.addIfCloseable(givenJournal);
+            opened.addIfCloseable(mainPool);
+            PoolAssembly assembly = assemble(settings, givenJournal, mainPool, opened);
             opened.transferOwnership();
             return assembly;
         }
     }
 
     private static PoolAssembly assemble(
-            PoolSettings settings, @Nullable ReplicatedJournal replicatedJournal, OpenedComponents opened) {
+            PoolSettings settings,
+            @Nullable ShareJournal givenJournal,
+            @Nullable MainPoolLink mainPool,
+            OpenedComponents opened) {
         SessionStores.requireAvailable(settings.sessionStore());
         if (settings.http() != null) {
             // Checked now, because HTTP starts only after miners have connected.
@@ -113,8 +125,8 @@ public record PoolAssembly(
         OpenPlugins plugins = opened.add(new OpenPlugins(settings));
         CoinNode custom = settings.custom().node();
         CoinNode node = custom == null ? opened.add(openNode(settings, errors)) : custom;
-        ShareJournal journal = replicatedJournal;
-        if (replicatedJournal == null) {
+        ShareJournal journal = givenJournal;
+        if (givenJournal == null) {
             prefetchNetwork(node);
             if (settings.data() != null) {
                 journal = opened.add(openJournal(settings, settings.data(), settings.durability()));
@@ -130,9 +142,10 @@ public record PoolAssembly(
         if (federation != null) {
             builder.relay(opened.add(federation.federation()));
         }
+        Optional.ofNullable(mainPool).ifPresent(builder::region);
         Pool pool = builder.build();
         plugins.attachTo(pool);
-        return new PoolAssembly(pool, server, settings, http, federation, errors, plugins, journal);
+        return new PoolAssembly(pool, server, settings, http, federation, errors, plugins, journal, mainPool);
     }
 
     /**
@@ -267,6 +280,9 @@ public record PoolAssembly(
                 builder.store(opened.add(
                         CoinStore.ofPool(settings.data(), settings.store()).open()));
             }
+        }
+        if (settings.regions() != null) {
+            builder.regions(settings.regions().open(settings));
         }
         addCustomParts(builder, settings.custom());
     }

@@ -19,6 +19,7 @@ import io.otedama.pool.console.ThreadBreak;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.request.RequestInbox;
 import io.otedama.pool.settings.OpenPort;
+import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.Sv2Port;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.jdbc.PostgresStore;
@@ -47,6 +48,7 @@ public final class PoolRun implements AutoCloseable {
     private volatile @Nullable Throwable httpFailure;
     private boolean startAborted;
     private boolean lostLeadership;
+    private boolean outdated;
     private @Nullable PostgresStore reportStore;
     private @Nullable PoolReporter reporter;
 
@@ -163,6 +165,11 @@ public final class PoolRun implements AutoCloseable {
         return onlyPortProblems ? new PoolException(first.problem() + ". " + first.remedy()) : e;
     }
 
+    /** Returns the settings of this run, which on a regional server include the main pool's. */
+    public PoolSettings settings() {
+        return assembly.settings();
+    }
+
     /** Returns the Stratum server. */
     public StratumServer server() {
         return assembly.server();
@@ -188,15 +195,16 @@ public final class PoolRun implements AutoCloseable {
                 stop.requested(),
                 pool().termination(),
                 assembly.feedErrors().memoryExhausted(),
-                assembly.leadershipLost());
+                assembly.leadershipLost(),
+                assembly.outdated());
     }
 
     /** Drains the pool. */
     @Override
     public void close() {
-        lostLeadership = pool().state() == PoolState.RUNNING
-                && !stop.isRequested()
-                && assembly.leadershipLost().isDone();
+        boolean couldContinue = pool().state() == PoolState.RUNNING && !stop.isRequested();
+        lostLeadership = couldContinue && assembly.leadershipLost().isDone();
+        outdated = couldContinue && assembly.outdated().isDone();
         SafeClose.close(inbox);
         SafeClose.close(assembly.http());
         SafeClose.close(notifier);
@@ -216,6 +224,11 @@ public final class PoolRun implements AutoCloseable {
      */
     public boolean hasLostLeadership() {
         return lostLeadership;
+    }
+
+    /** Returns whether this regional server was closed because the main pool's settings changed. Call after closing. */
+    public boolean isOutdated() {
+        return outdated;
     }
 
     /** Returns the process exit code. Call after closing. */

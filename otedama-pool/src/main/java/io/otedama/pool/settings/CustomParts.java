@@ -7,11 +7,13 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.family.CoinFamilies;
 import io.otedama.family.CoinFamily;
+import io.otedama.internal.SafeClose;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.input.Section;
 import io.otedama.session.FrontEnd;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.QueryStore;
+import io.otedama.spi.RegionTransport;
 import io.otedama.spi.Wallet;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param payments the policy for {@code wallet} on the node's chain, as the {@code payments} section gives it
  * @param frontEnds servers in addition to the Stratum server
+ * @param regionTransport replaces Kafka between regional servers and their main pool
  */
 public record CustomParts(
         @Nullable CoinNode node,
@@ -31,8 +34,10 @@ public record CustomParts(
         Function<Network, PaymentPolicy> payments,
         @Nullable QueryStore store,
         List<FrontEnd> frontEnds,
-        @Nullable ErrorHandler errorHandler) {
-    public static final CustomParts NONE = new CustomParts(null, null, PaymentPolicy::defaults, null, List.of(), null);
+        @Nullable ErrorHandler errorHandler,
+        @Nullable RegionTransport regionTransport) {
+    public static final CustomParts NONE =
+            new CustomParts(null, null, PaymentPolicy::defaults, null, List.of(), null, null);
 
     public CustomParts {
         frontEnds = List.copyOf(frontEnds);
@@ -42,12 +47,12 @@ public record CustomParts(
      * Returns the coin family of the supplied node, and registers its networks. Querying the node may block, so it is
      * queried only if the pool's address does not identify the family.
      */
-    Optional<CoinFamily> familyOfNode(@Nullable String address) {
-        if (node == null || address == null) {
+    Optional<CoinFamily> familyOfNode(@Nullable String address, boolean isRegionalServer) {
+        if (node == null || (address == null && !isRegionalServer)) {
             return Optional.empty();
         }
         List<Optional<CoinFamily>> candidates = Network.known().stream()
-                .filter(chain -> Address.isValid(address, chain))
+                .filter(chain -> address != null && Address.isValid(address, chain))
                 .map(CoinFamilies::of)
                 .distinct()
                 .toList();
@@ -63,21 +68,45 @@ public record CustomParts(
         }
     }
 
+    /** Returns whether a second pool can follow the first, which closes the parts that it owns. */
+    public boolean canBeReopened() {
+        return node == null && wallet == null && store == null && frontEnds.isEmpty();
+    }
+
+    /** Closes the parts that a pool would own, for when none is assembled. */
+    public void close() {
+        frontEnds.forEach(SafeClose::close);
+        SafeClose.close(node);
+        SafeClose.closeWithTimeout(store);
+        SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
+    }
+
     /** Reads the settings that concern these parts, and reports those that conflict with them. */
     CustomParts read(Section root) {
         if (node != null) {
             root.rejectWithout("nodes", "Configure your CoinNode instead", "zmq", "templateProvider", "emptyBlocks");
             root.skip("nodes");
         }
-        if (root.has("replica") && (node != null || wallet != null || store != null || !frontEnds.isEmpty())) {
+        if (root.has("replica") && !canBeReopened()) {
             root.addProblem(
                     "replica",
                     "cannot be combined with a node, wallet, store or front end that is passed as an object, because"
                             + " a cluster node reopens them each time it becomes the leader",
                     "Configure them by URL");
         }
+        if (regionTransport != null && !RegionSettings.isSet(root) && !RegionKeys.isSet(root, MainPoolSettings.KEY)) {
+            root.addProblem(
+                    "regionTransport", "has no effect without region or regions", "Set one of them, or remove it");
+        }
         return wallet == null
                 ? this
-                : new CustomParts(node, wallet, PayingWallet.readForCustom(root), store, frontEnds, errorHandler);
+                : new CustomParts(
+                        node,
+                        wallet,
+                        PayingWallet.readForCustom(root),
+                        store,
+                        frontEnds,
+                        errorHandler,
+                        regionTransport);
     }
 }

@@ -36,6 +36,10 @@ public enum DataDirectory {
     FEDERATION_KEY("federation.key"),
     /** The state of the peer pools, for {@code federation show}. */
     FEDERATION_NOTES("federation.json"),
+    /** The key with which a regional server or a main pool signs its messages. */
+    REGION_KEY("region.key"),
+    /** A regional server's copy of the main pool's settings and account names. */
+    MAIN_POOL_COPY("main-pool.dat"),
     /** Everything that belongs to a cluster node. */
     REPLICA("replica"),
     /** The Raft log and metadata. The journal stays in {@link #JOURNAL}. */

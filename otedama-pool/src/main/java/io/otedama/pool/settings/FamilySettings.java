@@ -87,18 +87,19 @@ public record FamilySettings(
      * only cause a warning here: a pool can start with some of them, and the engine rejects the others.
      */
     static Optional<FamilySettings> readForNode(Section root, CustomParts custom) {
-        return custom.familyOfNode(root.text("address")).map(family -> {
-            unsupportedKeys(root, family)
-                    .forEach((key, problem) -> LOG.warn("The setting {} {}. Remove it", key, problem));
-            if (root.has(WALLET)) {
-                root.addProblem(
-                        WALLET,
-                        "cannot be given by URL when the " + family.name() + " node is passed as an object",
-                        "Set family to " + family.name()
-                                + " and give the nodes by URL, or pass the wallet as an object too");
-            }
-            return withoutWallet(family, Map.of(), List.of());
-        });
+        return custom.familyOfNode(root.text("address"), RegionSettings.isSet(root))
+                .map(family -> {
+                    unsupportedKeys(root, family)
+                            .forEach((key, problem) -> LOG.warn("The setting {} {}. Remove it", key, problem));
+                    if (root.has(WALLET)) {
+                        root.addProblem(
+                                WALLET,
+                                "cannot be given by URL when the " + family.name() + " node is passed as an object",
+                                "Set family to " + family.name()
+                                        + " and give the nodes by URL, or pass the wallet as an object too");
+                    }
+                    return withoutWallet(family, Map.of(), List.of());
+                });
     }
 
     private static FamilySettings withoutWallet(CoinFamily family, Map<String, String> parameters, List<URI> daemons) {

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the entry's key in error messages, such as {@code merged[0]}
  * @param nodes the auxiliary chain's daemons, in order of preference
- * @param address the address on the auxiliary chain that receives its block rewards
+ * @param address the address on the auxiliary chain that receives its block rewards; on a regional server, empty
+ *     until it has the main pool's settings
  * @param wallet pays the miners who gave an address on this chain; null if the pool does not pay
  */
 public record MergedSettings(
@@ -52,18 +53,23 @@ public record MergedSettings(
     /** Reads {@code merged}; a coin without a chain or an address is left out. */
     static List<MergedSettings> read(Section root) {
         return root.sections("merged", "chain", "Give each entry the keys chain, nodes and address, indented").stream()
-                .map(MergedSettings::coin)
+                .map(section -> coin(section, RegionSettings.isSet(root)))
                 .filter(Objects::nonNull)
                 .toList();
     }
 
-    private static @Nullable MergedSettings coin(Section section) {
+    private static @Nullable MergedSettings coin(Section section, boolean isRegionalServer) {
+        if (isRegionalServer) {
+            MainPoolKeys.rejectInCoin(section);
+        }
         Network chain = chain(section);
         List<NodeEndpoint> nodes = NodeReader.nodes(section);
-        String address = section.text("address");
+        String address = isRegionalServer ? "" : section.text("address");
         PaymentPolicy defaults = chain == null ? MergedCoin.defaultPayments() : MergedCoin.defaultPayments(chain);
         PayingWallet wallet = PayingWallet.read(section, defaults);
-        section.require("address", "Give the address that this coin's rewards go to");
+        if (!isRegionalServer) {
+            section.require("address", "Give the address that this coin's rewards go to");
+        }
         section.end();
         return chain == null || address == null
                 ? null

@@ -37,6 +37,15 @@ public record PluginSettings(
         static final HostObjects NONE = new HostObjects(null, List.of(), List.of());
     }
 
+    /** Returns whether a plug-in or the application decides who may log in. */
+    public boolean hasCustomLogin() {
+        return login != null || host.login() != null;
+    }
+
+    PluginSettings withMinerPassword(@Nullable MinerPassword password) {
+        return new PluginSettings(login, listeners, metrics, host, password);
+    }
+
     /**
      * Reads the plug-in settings.
      *

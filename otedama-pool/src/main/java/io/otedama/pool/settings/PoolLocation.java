@@ -207,6 +207,19 @@ public final class PoolLocation {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the file of the key with which this regional server or main pool signs its messages. */
+    public Path regionKeyFile() {
+        Path dataDirectory = data();
+        return read(
+                Map.of(),
+                root -> Objects.requireNonNull(RegionKeys.keyFile(
+                        root.section(
+                                root.section(RegionSettings.KEY).has("keyFile")
+                                        ? RegionSettings.KEY
+                                        : MainPoolSettings.KEY),
+                        dataDirectory)));
+    }
+
     /** Returns whether a settings file is read, as opposed to only options and environment variables. */
     public boolean hasFile() {
         return file() != null;

@@ -6,6 +6,8 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pow.ProofOfWork;
+import io.otedama.region.MainConfig;
+import io.otedama.region.SharedSettings;
 import io.otedama.storage.journal.Durability;
 import io.otedama.stratum.StratumPort;
 import io.otedama.stratum.transport.StratumLimits;
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param merged the merge-mined chains
  * @param federation the peer pools; null without a federation
  * @param replica the high-availability cluster; null for a standalone pool
+ * @param region null unless this is a regional server
+ * @param regions null unless this is the main pool of regional servers
  * @param notifyTargets the recipients of notifications
  * @param plugins the login, listener and metrics plug-ins
  * @param custom the components that an application supplies as objects
@@ -62,6 +66,8 @@ public record PoolSettings(
 
         @Nullable FederationSettings federation,
         @Nullable ReplicaSettings replica,
+        @Nullable RegionSettings region,
+        @Nullable MainPoolSettings regions,
         List<NotifyTarget> notifyTargets,
         PluginSettings plugins,
         CustomParts custom,
@@ -94,15 +100,29 @@ public record PoolSettings(
      * @param chain the chain that the daemons are on; null if none has reported it
      */
     public List<ConfigProblem> problems(@Nullable Network chain) {
-        return problems(chain, true);
+        return problems(chain, true, region != null);
+    }
+
+    /** Returns a regional server's settings with the main pool's values, and only the merged coins that both mine. */
+    public PoolSettings withShared(SharedSettings shared) {
+        List<MergedSettings> mined = merged.stream()
+                .flatMap(aux -> Stream.ofNullable(
+                                shared.mergedAddresses().get(aux.chain().name()))
+                        .map(address -> new MergedSettings(aux.key(), aux.chain(), aux.nodes(), address, null)))
+                .toList();
+        return toBuilder()
+                .engine(shared.applyTo(engine))
+                .merged(mined)
+                .plugins(plugins.withMinerPassword(shared.login().password()))
+                .build();
     }
 
     /**
      * Returns the errors that can be found without a node. Wallets are not checked, because other commands read a file
      * to which {@code run} adds the payout.
      */
-    List<ConfigProblem> problemsAsWritten() {
-        return problems(coin.expectedChain(address()).orElse(null), false);
+    List<ConfigProblem> problemsAsWritten(boolean isRegionalServer) {
+        return problems(coin.expectedChain(address()).orElse(null), false, isRegionalServer);
     }
 
     /** Returns what is probably a mistake on this chain but does not keep the pool from starting. */
@@ -119,16 +139,21 @@ public record PoolSettings(
                 .toList();
     }
 
-    private List<ConfigProblem> problems(@Nullable Network chain, boolean checkWallets) {
+    private List<ConfigProblem> problems(@Nullable Network chain, boolean checkWallets, boolean isRegionalServer) {
         WorkSources sources = upstreams.open();
         List<ConfigProblem> engineProblems =
                 engine.problems(chain, checkWallets && hasWallet(), mergedCoins(checkWallets));
         return Stream.of(
                         sources.applicable(engineProblems, address()),
                         sources.problems(chain, payout() != null),
+                        regions == null
+                                ? List.<ConfigProblem>of()
+                                : MainConfig.problemsOf(engine, sources.usesOwnNodes()),
                         sources.earningsProblems(payout(), address(), !isWithoutNodes(), hasWallet()))
                 .flatMap(List::stream)
                 .map(p -> new ConfigProblem(key(p.key()), p.problem(), p.remedy()))
+                // A regional server's addresses are the main pool's, which has validated them.
+                .filter(p -> !isRegionalServer || !p.key().matches("(merged.*\\.)?address"))
                 .toList();
     }
 

@@ -32,6 +32,8 @@ public final class PoolSettingsBuilder {
     private StratumLimits limits = StratumLimits.defaults();
     private @Nullable FederationSettings federation;
     private @Nullable ReplicaSettings replica;
+    private @Nullable RegionSettings region;
+    private @Nullable MainPoolSettings regions;
     private List<NotifyTarget> notifyTargets = List.of();
     private PluginSettings plugins = PluginSettings.NONE;
     private CustomParts custom = CustomParts.NONE;
@@ -56,6 +58,8 @@ public final class PoolSettingsBuilder {
         limits = from.limits();
         federation = from.federation();
         replica = from.replica();
+        region = from.region();
+        regions = from.regions();
         notifyTargets = from.notifyTargets();
         plugins = from.plugins();
         custom = from.custom();
@@ -142,6 +146,16 @@ public final class PoolSettingsBuilder {
         return this;
     }
 
+    public PoolSettingsBuilder region(@Nullable RegionSettings region) {
+        this.region = region;
+        return this;
+    }
+
+    public PoolSettingsBuilder regions(@Nullable MainPoolSettings regions) {
+        this.regions = regions;
+        return this;
+    }
+
     public PoolSettingsBuilder notifyTargets(List<NotifyTarget> notifyTargets) {
         this.notifyTargets = notifyTargets;
         return this;
@@ -180,6 +194,8 @@ public final class PoolSettingsBuilder {
                 limits,
                 federation,
                 replica,
+                region,
+                regions,
                 notifyTargets,
                 plugins,
                 custom,

@@ -90,6 +90,10 @@ public final class SettingsReader {
 
     PoolSettings read(PluginSettings.@Nullable HostObjects host, CustomParts custom) {
         loadChains(); // Load the chain definitions first, because an address may belong to one of them.
+        boolean isRegionalServer = RegionSettings.isSet(root);
+        if (isRegionalServer) {
+            MainPoolKeys.reject(root, custom);
+        }
         UpstreamSettings upstreams = UpstreamSettings.read(root);
         CoinSettings coin = CoinSettings.read(root, custom, upstreams);
         PoolSettingsBuilder builder = PoolSettings.builder()
@@ -98,12 +102,12 @@ public final class SettingsReader {
                 .coin(custom.wallet() == null ? coin.readWallet(root) : coin)
                 .custom(custom.read(root))
                 .merged(MergedSettings.read(root));
-        readPortsAndStorage(builder, coin.defaultVardiff());
+        readPortsAndStorage(builder, coin.defaultVardiff(), custom);
         builder.plugins(PluginSettings.read(root, host));
         readPlainKeys(builder);
         root.end();
         PoolSettings settings = resolvePortConflicts(builder.build());
-        problems.addForNewKeys(settings.problemsAsWritten());
+        problems.addForNewKeys(settings.problemsAsWritten(isRegionalServer));
         coin.validate(root, settings.address());
         problems.throwIfAny();
         return settings;
@@ -137,7 +141,7 @@ public final class SettingsReader {
                 .limits(keys.limits());
     }
 
-    private void readPortsAndStorage(PoolSettingsBuilder builder, VardiffConfig vardiff) {
+    private void readPortsAndStorage(PoolSettingsBuilder builder, VardiffConfig vardiff, CustomParts custom) {
         Path data = !root.has("data") && root.has("payout") ? defaultDataDirectory : root.path("data");
         if (data == null && !root.has("data")) {
             root.rejectWithout("a journal on disk", "Set data to a directory", "durability", "journal", "sessionStore");
@@ -159,6 +163,8 @@ public final class SettingsReader {
                 .http(http)
                 .federation(federation)
                 .replica(ReplicaSettings.read(root, data))
+                .region(RegionSettings.read(root, data, custom))
+                .regions(MainPoolSettings.read(root, data, custom))
                 .notifyTargets(notifyTargets(data != null));
     }
 
