@@ -17,6 +17,7 @@ import io.otedama.offline.BlockStatements;
 import io.otedama.payment.Payables;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.region.JournalRole;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
@@ -151,6 +152,22 @@ public final class OfflineLedger {
 
     public String poolName() {
         return accounting.poolName();
+    }
+
+    /** Returns the name of the regional server that wrote this journal; empty for any other pool. */
+    public Optional<String> regionalServer() {
+        return Optional.of(accounting.regions().ownName()).filter(name -> !name.isEmpty());
+    }
+
+    /**
+     * Checks that a pool could start on this journal.
+     *
+     * @param server its name if it is a regional server, or else empty
+     * @throws io.otedama.error.JournalException if the journal was written in another role
+     */
+    @Internal
+    public void requireRole(String server) {
+        JournalRole.require(accounting, server);
     }
 
     /** Returns the pool's chain; empty before the first start or if the chain is not built in. */

@@ -74,6 +74,11 @@ public final class MainPoolLink implements AutoCloseable {
         return link;
     }
 
+    /** Returns the saved copy of the settings, without contacting the main pool or writing anything. */
+    public static Optional<SharedSettings> savedSettings(ServerConfig config) {
+        return Optional.ofNullable(new MainPoolCopy(config).settings());
+    }
+
     /**
      * Returns the settings for this run: the saved copy at once, or else the first one that arrives. Later calls return
      * the same.
