@@ -11,14 +11,18 @@ import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.GatewayRun;
 import io.otedama.pool.run.PoolRun;
+import io.otedama.pool.settings.KafkaSettings;
+import io.otedama.pool.settings.MainPoolSettings;
 import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.RegionSettings;
 import io.otedama.pool.settings.ShareDifficulty;
 import io.otedama.pool.settings.Sv2Port;
 import io.otedama.pool.settings.WalletSettings;
 import io.otedama.pow.ProofOfWorks;
+import io.otedama.region.MainConfig;
 import io.otedama.spi.MiningJob;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +56,7 @@ public final class StartReport {
         PoolSnapshot snapshot = run.pool().snapshot();
         LOG.info("Mining {} ({}) with {}", snapshot.network(), snapshot.algorithm(), describeSources());
         LOG.info("{}", describeRewards());
+        logRegions();
         LOG.info(
                 "{}",
                 settings.data() == null
@@ -68,7 +73,7 @@ public final class StartReport {
         Optional<Network> chain = Network.named(snapshot.network());
         runChecks(chain.orElse(null));
         LOG.info("Payouts: {}", describePayouts(chain.orElse(null)));
-        settings.merged().forEach(StartReport::log);
+        settings.merged().forEach(this::logMerged);
         problems.list().forEach(problem -> LOG.warn("{}", problem));
         hints.list().forEach(hint -> LOG.warn("{}", hint));
     }
@@ -84,7 +89,38 @@ public final class StartReport {
         }
     }
 
-    private static void log(MergedSettings coin) {
+    private void logRegions() {
+        MainPoolSettings regions = settings.regions();
+        if (regions != null) {
+            LOG.info(
+                    "Main pool of the regional servers {}, through {}; their region.mainKey is {}",
+                    regions.servers().stream().map(MainConfig.Server::name).toList(),
+                    describeTransport(regions.kafka()),
+                    regions.key(settings).publicKey());
+        }
+        RegionSettings region = settings.region();
+        if (region != null) {
+            LOG.info(
+                    "Regional server {}: shares go to the main pool through {}",
+                    region.name(),
+                    describeTransport(region.kafka()));
+        }
+    }
+
+    private static String describeTransport(@Nullable KafkaSettings kafka) {
+        return kafka == null
+                ? "the application's transport"
+                : "Kafka at " + String.join(",", kafka.brokers()) + " (topics " + kafka.topicPrefix() + ".*)";
+    }
+
+    private void logMerged(MergedSettings coin) {
+        if (settings.region() != null) {
+            LOG.info(
+                    "Merge-mining {} to the main pool's address {}",
+                    coin.chain().name(),
+                    coin.address());
+            return;
+        }
         PayingWallet wallet = coin.wallet();
         LOG.info(
                 "Merge-mining {}: {}",
@@ -107,6 +143,10 @@ public final class StartReport {
     }
 
     String describeRewards() {
+        if (settings.region() != null) {
+            return "The main pool's payout scheme applies"
+                    + (settings.address() == null ? "" : "; its address is " + settings.address());
+        }
         if (settings.payout() == null && !settings.upstreams().entries().isEmpty()) {
             return "Each upstream pays the user that the pool logs in with"
                     + (settings.upstreams().open().usesOwnNodes() ? "; own blocks pay " + settings.address() : "");
@@ -185,6 +225,9 @@ public final class StartReport {
 
     /** Describes how miners are paid, or what prevents it. */
     String describePayouts(@Nullable Network chain) {
+        if (settings.region() != null) {
+            return "by the main pool";
+        }
         if (settings.payout() == null) {
             return "none, because no payout scheme is set";
         }

@@ -102,6 +102,8 @@ class ReferenceTablesTest {
     private static Stream<String> setters(Class<?> builder) {
         return Arrays.stream(builder.getMethods())
                 .filter(setter -> setter.getReturnType() == builder)
+                .filter(setter -> Stream.of(setter.getParameterTypes())
+                        .noneMatch(type -> type.getPackageName().equals("io.otedama.region"))) // Not exported.
                 .map(Method::getName)
                 .distinct();
     }

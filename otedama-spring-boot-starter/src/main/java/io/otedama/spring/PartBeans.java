@@ -9,6 +9,7 @@ import io.otedama.session.FrontEnd;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.QueryStore;
+import io.otedama.spi.RegionTransport;
 import io.otedama.spi.Wallet;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +21,8 @@ import org.springframework.context.ApplicationContext;
 /** Passes to the builder the beans that the pool needs in order to be built. */
 final class PartBeans {
     private static final Logger LOG = LoggerFactory.getLogger(PartBeans.class);
-    private static final List<Class<?>> TYPES =
-            List.of(CoinNode.class, Wallet.class, QueryStore.class, FrontEnd.class, MetricsSink.class);
+    private static final List<Class<?>> TYPES = List.of(
+            CoinNode.class, Wallet.class, QueryStore.class, FrontEnd.class, MetricsSink.class, RegionTransport.class);
 
     private final ApplicationContext context;
     private final List<String> annotated;
@@ -37,6 +38,7 @@ final class PartBeans {
         atMostOne(CoinNode.class).ifPresent(builder::node);
         atMostOne(Wallet.class).ifPresent(builder::wallet);
         atMostOne(QueryStore.class).ifPresent(builder::store);
+        atMostOne(RegionTransport.class).ifPresent(builder::regionTransport);
         names(FrontEnd.class).forEach(name -> builder.frontEnd(context.getBean(name, FrontEnd.class)));
         names(MetricsSink.class).forEach(name -> builder.metrics(context.getBean(name, MetricsSink.class)));
         context.getBeanProvider(MeterRegistry.class)

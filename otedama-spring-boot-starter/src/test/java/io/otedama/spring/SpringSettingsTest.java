@@ -71,6 +71,19 @@ class SpringSettingsTest {
     }
 
     @Test
+    void regionalServersCanBeListedInNumberedVariables() {
+        String key = "01".repeat(32);
+        environment
+                .getPropertySources()
+                .addLast(new SystemEnvironmentPropertySource(
+                        "variables",
+                        Map.of("OTEDAMA_REGIONS_SERVERS_0_NAME", "eu-0", "OTEDAMA_REGIONS_SERVERS_0_KEY", key)));
+
+        assertThat(new SpringSettings(environment).values())
+                .containsOnly(entry("regions.servers[0].name", "eu-0"), entry("regions.servers[0].key", key));
+    }
+
+    @Test
     void distinguishesNullEmptyStringAndEmptyList() throws IOException {
         addYaml("""
                 otedama:

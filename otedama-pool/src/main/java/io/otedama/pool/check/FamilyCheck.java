@@ -71,6 +71,9 @@ final class FamilyCheck implements CoinCheck {
     private Optional<Network> requestTemplate(String key, FamilySettings daemons) {
         try (CoinNode node = daemons.openNode(poolAddress)) {
             Network chain = node.network();
+            if (poolAddress.isEmpty()) { // A regional server whose main pool has not replied.
+                return Optional.of(chain);
+            }
             CompletableFuture<@Nullable TemplateUpdate> firstTemplate = new CompletableFuture<>();
             node.templates().subscribe(firstTemplate::complete);
             node.start();

@@ -12,6 +12,7 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.RegionSettings;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.StorePosition;
@@ -77,6 +78,14 @@ final class JournalCheck {
                         + journalChain.get().name() + ", the nodes are on " + network.name();
                 problems.add(DATA, message, "Name another directory for this pool");
                 return Optional.empty();
+            }
+            RegionSettings region = settings.region();
+            if (region != null || DataDirectory.mayBeRegional(data)) {
+                OfflineLedger ledger = OfflineLedger.latest(journal, snapshots, sequence -> {}, note -> {});
+                problems.tryStep(
+                        DATA,
+                        () -> ledger.requireRole(region == null ? "" : region.name()),
+                        "The pool cannot start until this is fixed");
             }
             PayoutTerms terms = settings.payout();
             if (terms != null && settings.address() == null) {

@@ -47,13 +47,16 @@ public final class PoolCheck {
         // The ports may be held by the program that this pool is going to replace.
         Problems portsInUse = new Problems(options::written);
         try {
-            PoolSettings settings = load();
             Problems hints = new Problems(options::written);
+            RegionCheck regionCheck = new RegionCheck(load(), problems, hints);
+            regionCheck.checkOnline(this::print);
+            PoolSettings settings = regionCheck.effectiveSettings();
             StartCheck startCheck = new StartCheck(settings, problems, hints, this::print);
             startCheck.checkHost(portsInUse);
             JournalCheck journalCheck = new JournalCheck(settings, problems, hints);
             journalCheck.checkStore();
             Network network = startCheck.ofEveryNode();
+            regionCheck.compare(network);
             startCheck.ofNotifications();
             if (network != null) {
                 settings.warnings(network)

@@ -53,9 +53,13 @@ public final class StartCheck {
      * @param keyNames maps a settings key to the form in which the user wrote it
      * @throws io.otedama.error.ConfigurationException listing every problem
      */
-    public static void require(PoolSettings settings, UnaryOperator<String> keyNames) {
+    public static void require(PoolSettings written, UnaryOperator<String> keyNames) {
         Problems problems = new Problems(keyNames);
-        StartCheck check = new StartCheck(settings, problems, new Problems(keyNames));
+        Problems hints = new Problems(keyNames);
+        RegionCheck regionCheck = new RegionCheck(written, problems, hints);
+        regionCheck.checkOffline();
+        PoolSettings settings = regionCheck.effectiveSettings();
+        StartCheck check = new StartCheck(settings, problems, hints);
         check.checkHost(problems);
         Path data = settings.data();
         // Checked only here, because the check command may run before the cluster is created.
@@ -66,7 +70,8 @@ public final class StartCheck {
             });
         }
         Network network = check.checkChain(check.coin.checkAnyNode());
-        var unused = new JournalCheck(settings, problems, check.hints).check(network);
+        regionCheck.compare(network);
+        var unused = new JournalCheck(settings, problems, hints).check(network);
         problems.throwIfAny();
     }
 

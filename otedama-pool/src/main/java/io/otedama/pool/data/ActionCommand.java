@@ -35,7 +35,7 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
     /** Prints the effect of the action. */
     protected abstract void print(R report, Network chain);
 
-    /** Returns the path of the equivalent HTTP route, below {@code /api/v1/admin/}. */
+    /** Returns the path of the equivalent HTTP route, below {@code /api/v1/admin/}; empty if there is none. */
     protected abstract String route();
 
     /** Returns the HTTP method of that route. */
@@ -85,7 +85,8 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
     @Override
     protected final String runningPoolRemedy() {
         return "no pool took the request, and nothing was written. If the pool is starting or busy, repeat the command."
-                + " In a cluster, run it on the leader's host. Or use " + method() + " /api/v1/admin/" + route();
+                + " In a cluster, run it on the leader's host"
+                + (route().isEmpty() ? "" : ". Or use " + method() + " /api/v1/admin/" + route());
     }
 
     @Override

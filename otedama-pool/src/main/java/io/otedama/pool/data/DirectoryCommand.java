@@ -1,5 +1,7 @@
 package io.otedama.pool.data;
 
+import io.otedama.OfflineLedger;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
@@ -12,6 +14,7 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,9 +33,35 @@ public abstract class DirectoryCommand extends PoolCommand {
     @Override
     public final Integer call() {
         try {
+            if (needsBalances()) {
+                rejectRegionalServer();
+            }
             return run();
         } catch (JournalException e) {
             return fail(ExitCode.UNREADABLE, e.getMessage());
+        }
+    }
+
+    /** Returns whether the command reads or changes balances, accounts or payments, which a regional server lacks. */
+    protected boolean needsBalances() {
+        return false;
+    }
+
+    private void rejectRegionalServer() {
+        if (!DataDirectory.mayBeRegional(data())) {
+            return;
+        }
+        try (JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()));
+                LedgerStore snapshots = snapshots()) {
+            Optional<String> server = OfflineLedger.latest(journal, snapshots, progress(journal), output()::note)
+                    .regionalServer();
+            if (server.isPresent()) {
+                throw new ConfigurationException(
+                        "--data",
+                        data() + " belongs to regional server " + server.get()
+                                + ", which keeps no balances, accounts or payments",
+                        "Run this command on the main pool");
+            }
         }
     }
 

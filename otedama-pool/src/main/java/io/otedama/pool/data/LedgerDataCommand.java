@@ -19,6 +19,11 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
     private OfflineCoin coin = OfflineCoin.OWN;
 
     @Override
+    protected boolean needsBalances() {
+        return true;
+    }
+
+    @Override
     protected final int read(JournalReader journal) {
         try {
             coin = coinOption.find(journal, snapshots());

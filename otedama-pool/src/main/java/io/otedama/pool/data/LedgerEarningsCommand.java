@@ -23,6 +23,11 @@ public final class LedgerEarningsCommand extends DataCommand implements ReadingC
     private final CoinOption coinOption = new CoinOption();
 
     @Override
+    protected boolean needsBalances() {
+        return true;
+    }
+
+    @Override
     protected int read(JournalReader journal) {
         Network chain = coinOption.find(journal, snapshots()).requireNetwork(journal, snapshots());
         EarningsReport report = new OfflineTreasury(chain, snapshots(), progress(journal)).earnings(journal);

@@ -33,6 +33,11 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
     private final CoinOption coinOption = new CoinOption();
 
     @Override
+    protected boolean needsBalances() {
+        return true;
+    }
+
+    @Override
     protected int read(JournalReader journal) {
         OfflineCoin coin = coinOption.find(journal, snapshots());
         Network chain = coin.requireNetwork(journal, snapshots());

@@ -84,6 +84,11 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
     }
 
     @Override
+    protected boolean needsBalances() {
+        return false;
+    }
+
+    @Override
     protected int execute(JournalReader journal) {
         CoinVerdict selected = audit(coin(), journal);
         if (isIncomplete) {

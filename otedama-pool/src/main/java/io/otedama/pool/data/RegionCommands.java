@@ -92,7 +92,7 @@ public final class RegionCommands extends CommandGroup {
 
         @Override
         protected String route() {
-            return "regions/" + server + "/accept-loss";
+            return "";
         }
     }
 }

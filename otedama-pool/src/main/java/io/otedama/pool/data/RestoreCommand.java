@@ -86,6 +86,11 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
         files.copy(name -> !name.startsWith(DataDirectory.JOURNAL.in(Path.of(""))));
         Files.move(data.resolve(UNFINISHED_JOURNAL), DataDirectory.JOURNAL.in(data), StandardCopyOption.ATOMIC_MOVE);
         output().printResult("restore: " + Json.pairs(BackupCommand.Copied.of(records, files)));
+        if (DataDirectory.mayBeRegional(data)) {
+            output().printMessage(
+                            "if this is a regional server, stop the original and start it on " + data
+                                    + ". The main pool keeps the shares that it has booked, and reports any that may be lost. The following notes apply to other pools");
+        }
         output().printMessage("make sure that the original pool is no longer running, then start the pool on " + data
                 + ". It holds payouts until every wallet transaction that its ledger lacks is booked or"
                 + " ignored");

@@ -16,6 +16,11 @@ public abstract class StoppedPoolCommand extends DirectoryCommand {
     protected final CoinOption coin = new CoinOption();
 
     @Override
+    protected boolean needsBalances() {
+        return true;
+    }
+
+    @Override
     protected int run() {
         Path journalDirectory = DataDirectory.existingJournal(data());
         requireStopped(runningPoolRemedy());

@@ -4,6 +4,7 @@ import io.otedama.MergedCoinStatus;
 import io.otedama.Pool;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
+import io.otedama.RegionStatus;
 import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Amount;
 import io.otedama.chain.Network;
@@ -14,7 +15,10 @@ import io.otedama.pool.console.TextTable;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.MergedSettings;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.stratum.client.MinerCounts;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -39,29 +43,35 @@ final class Demo extends DemoRun {
     /** The merge-mined chains: Namecoin with Bitcoin, and Dogecoin with Litecoin. */
     private static final List<String> MERGED_CHAINS = List.of("namecoin-regtest", "dogecoin-regtest");
 
-    Demo(DemoSettings settings, CommandOutput output, StopSignal stop) {
+    private final int regionCount;
+
+    /** @param regionCount the number of regional servers, to which the miners then connect; 0 for none */
+    Demo(DemoSettings settings, int regionCount, CommandOutput output, StopSignal stop) {
         super(settings, MILLIS_PER_BLOCK, output, stop);
+        this.regionCount = regionCount;
     }
 
     /** Runs the demo and returns the exit code. */
     int run() {
-        DemoChainParameters parameters = chainParameters(settings.pool().data(), settings.miners());
+        DemoChainParameters parameters =
+                chainParameters(settings.pool().data(), settings.miners() * Math.max(1, regionCount));
         try (DemoChain chain = new DemoChain(settings, parameters, gate);
                 DemoDaemon coin = settings.merged() ? openMerged(parameters) : null) {
             List<MergedSettings> coins = coin == null ? List.of() : List.of(mergedSettings(coin));
-            PoolRun run = new PoolRun(
-                    PoolAssembly.of(
-                            settings.withChain(chain, parameters).merged(coins).build()),
-                    output,
-                    stop);
+            DemoRegions regions = new DemoRegions(settings, regionCount);
+            PoolSettings pool = regions.addTo(
+                    settings.withChain(chain, parameters).merged(coins).build());
+            PoolRun run = new PoolRun(PoolAssembly.of(pool), output, stop);
             List<MergedCoinStatus> merged = List.of();
             PoolSnapshot first = null;
             PoolSnapshot last = null;
-            try (run) {
-                if (run.start()) {
+            try (run;
+                    regions) {
+                if (run.start() && regions.start(pool, output, stop)) {
                     first = run.pool().snapshot();
                     last = mine(
                             run,
+                            regions.runs(),
                             chain,
                             coin == null
                                     ? ""
@@ -79,7 +89,7 @@ final class Demo extends DemoRun {
                 printResultLine(
                         chain.blocks(), accepted, LiveLine.rejected(last) - LiveLine.rejected(first), chain.paid());
             }
-            return run.exitCode();
+            return Math.max(run.exitCode(), regions.exitCode());
         }
     }
 
@@ -102,10 +112,17 @@ final class Demo extends DemoRun {
     }
 
     /** Mines until the demo ends, and returns the pool's final snapshot, or null if the pool failed. */
-    private @Nullable PoolSnapshot mine(PoolRun run, DemoChain chain, String ticker) {
-        try (DemoMiners miners = new DemoMiners(gate, settings, ticker, run.server())) {
-            miners.start();
-            CompletableFuture<?> end = CompletableFuture.anyOf(run.shutdownTrigger(), chain.targetReached);
+    private @Nullable PoolSnapshot mine(PoolRun run, List<PoolRun> regions, DemoChain chain, String ticker) {
+        List<DemoMiners> miners = new ArrayList<>();
+        try {
+            List<CompletableFuture<?>> ends = new ArrayList<>(List.of(run.shutdownTrigger(), chain.targetReached));
+            for (PoolRun server : regions.isEmpty() ? List.of(run) : regions) {
+                miners.add(new DemoMiners(gate, settings.forPool(miners.size()), ticker, server.server()));
+                ends.add(server.shutdownTrigger());
+            }
+            long bookedBefore = bookedShares(run.pool());
+            miners.forEach(DemoMiners::start);
+            CompletableFuture<?> end = CompletableFuture.anyOf(ends.toArray(CompletableFuture[]::new));
             while (!end.isDone() && !Thread.currentThread().isInterrupted()) {
                 pace.update(chain.height());
                 if (output.isTerminal() && run.pool().state() == PoolState.RUNNING) {
@@ -116,11 +133,25 @@ final class Demo extends DemoRun {
                 DemoWaiting.await(REDRAW_INTERVAL, end::isDone);
             }
             gate.close();
-            miners.finish();
+            miners.forEach(DemoMiners::finish);
+            if (!regions.isEmpty()) {
+                long accepted = miners.stream()
+                        .mapToLong(group -> group.sum(MinerCounts::accepted))
+                        .sum();
+                DemoWaiting.await(
+                        SETTLE_TIMEOUT,
+                        () -> run.pool().state() != PoolState.RUNNING
+                                || bookedShares(run.pool()) >= bookedBefore + accepted);
+            }
             return awaitFinalSnapshot(run.pool(), chain);
         } finally {
+            miners.forEach(DemoMiners::close);
             output.endStatusLine();
         }
+    }
+
+    private static long bookedShares(Pool main) {
+        return main.regions().stream().mapToLong(RegionStatus::bookedShares).sum();
     }
 
     /**

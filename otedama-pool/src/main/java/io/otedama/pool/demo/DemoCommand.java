@@ -3,6 +3,7 @@ package io.otedama.pool.demo;
 import io.otedama.chain.Network;
 import io.otedama.internal.HostPorts;
 import io.otedama.pool.console.PoolCommand;
+import io.otedama.pool.console.PoolLogName;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
@@ -78,6 +79,14 @@ public final class DemoCommand extends PoolCommand {
     private int clusterNodes;
 
     @Option(
+            names = "--regions",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "Add N regional servers on the following Stratum ports. The miners connect to them, and the "
+                    + "main pool books their shares. Needs no Kafka. --payout then defaults to pplns. Default 0.")
+    private int regions;
+
+    @Option(
             names = "--merged",
             description = "Merge-mine a second chain (Namecoin with sha256d, Dogecoin with scrypt) and pay miners "
                     + "in both coins. --payout then defaults to pplns.")
@@ -93,8 +102,15 @@ public final class DemoCommand extends PoolCommand {
                             settings, clusterNodes, payout == null ? null : payout.toString(), output(), stopSignal())
                     .run();
         }
+        if (regions > 0) {
+            PoolLogName.install();
+            if (settings.pool().data() == null) {
+                return DemoRun.inTemporaryDirectory(
+                        home -> new Demo(settings.withData(home), regions, output(), stopSignal()).run());
+            }
+        }
         return pools == 1
-                ? new Demo(settings, output(), stopSignal()).run()
+                ? new Demo(settings, regions, output(), stopSignal()).run()
                 : new DemoFederation(settings, pools, output(), stopSignal()).run();
     }
 
@@ -117,6 +133,16 @@ public final class DemoCommand extends PoolCommand {
         requireWithin(problems, "blocks", blocks, 1, MAX_BLOCKS);
         requireWithin(problems, "maturity", maturity, 1, Network.COINBASE_MATURITY);
         requireWithin(problems, "pools", pools, 1, DemoFederation.MAX_POOLS);
+        requireWithin(problems, "regions", regions, 0, DemoRegions.MAX_REGIONS);
+        if (regions > 0
+                && (pools > 1
+                        || clusterNodes > 1
+                        || Stream.of("listeners", "metrics").anyMatch(options.options()::containsKey))) {
+            problems.add(
+                    "regions",
+                    "cannot be combined with --pools, --members, --listeners or --metrics",
+                    "Leave those out");
+        }
         if (clusterNodes != 1) {
             requireWithin(problems, "members", clusterNodes, DemoCluster.MIN_NODES, DemoCluster.MAX_NODES);
             if (merged
@@ -150,7 +176,7 @@ public final class DemoCommand extends PoolCommand {
         if (document.containsKey("authorityKey") || Sv2Port.isSupported()) {
             document.putIfAbsent("sv2", document.get("listen"));
         }
-        if (merged) {
+        if (merged || regions > 0) {
             document.putIfAbsent("payout", "pplns");
         }
         return document;
@@ -163,15 +189,16 @@ public final class DemoCommand extends PoolCommand {
     }
 
     private void checkPorts(Problems problems, PoolSettings pool) {
+        int count = Math.max(regions + 1, Math.max(pools, clusterNodes));
         Sv2Port sv2 = pool.sv2();
         HttpPort http = pool.http();
         Stream.of(pool.listen(), http == null ? null : http.listen(), sv2 == null ? null : sv2.listen())
                 .filter(Objects::nonNull)
-                .filter(address -> address.getPort() + Math.max(pools, clusterNodes) - 1 > HostPorts.MAX_PORT)
+                .filter(address -> address.getPort() + count - 1 > HostPorts.MAX_PORT)
                 .findFirst()
                 .ifPresent(address -> problems.add(
-                        "pools",
-                        "needs " + pools + " consecutive ports starting at " + address.getPort(),
+                        regions > 0 ? "regions" : "pools",
+                        "needs " + count + " consecutive ports starting at " + address.getPort(),
                         "Choose a lower port, or port 0 for free ones"));
     }
 }

@@ -50,7 +50,8 @@ final class DemoMiners implements AutoCloseable {
             @Nullable StratumServer v2) {
         for (int i = 1; i <= settings.miners(); i++) {
             String account = DemoChain.ACCOUNTS.get(i % DemoChain.ACCOUNTS.size());
-            String user = (settings.pool().payout() == null ? "" : account + ".") + "miner-" + i;
+            String user = (settings.pool().payout() == null ? "" : account + ".") + "miner-"
+                    + (settings.poolIndex() * settings.miners() + i);
             user += ticker.isEmpty() ? "" : "." + ticker + "=" + account;
             if (i % 2 == 0 && v2 != null) {
                 Sv2ClientBuilder standard = Sv2Client.builder()

@@ -16,6 +16,7 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.session.VardiffConfig;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,10 @@ record DemoSettings(
             builder.data(DataDirectory.demoPool(pool.data(), index));
         }
         return new DemoSettings(builder.build(), miners, maturity, merged, 0, index);
+    }
+
+    DemoSettings withData(Path data) {
+        return new DemoSettings(pool.toBuilder().data(data).build(), miners, maturity, merged, blocks, poolIndex);
     }
 
     private static InetSocketAddress offsetPort(InetSocketAddress first, int index) {

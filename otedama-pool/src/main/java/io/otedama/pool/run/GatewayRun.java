@@ -296,6 +296,11 @@ public final class GatewayRun implements AutoCloseable {
                 .map(running -> (running.isTls() ? "https://" : "http://") + address(running) + "/");
     }
 
+    /** Returns the port of the open gateway. */
+    int boundPort() {
+        return Objects.requireNonNull(gateway).localAddress().getPort();
+    }
+
     /** Returns the host as it was configured, with the port that was actually bound. */
     private String address(Gateway running) {
         return ListenAddress.format(

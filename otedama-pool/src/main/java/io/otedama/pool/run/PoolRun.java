@@ -180,6 +180,10 @@ public final class PoolRun implements AutoCloseable {
         return assembly.http().url();
     }
 
+    int httpPort() {
+        return assembly.http().boundPort();
+    }
+
     /** Returns null if the journal is in memory. */
     public @Nullable ShareJournal journal() {
         return assembly.journal();

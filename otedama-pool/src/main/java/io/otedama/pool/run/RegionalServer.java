@@ -11,6 +11,7 @@ import io.otedama.region.MainPoolLink;
 import io.otedama.region.SigningKey;
 import io.otedama.region.VerifyingKey;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.FileJournal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,7 +87,8 @@ public final class RegionalServer {
     }
 
     private MainPoolLink openLink(SigningKey key) {
-        MainPoolLink link = region.openLink(settings, key, DataDirectory.MAIN_POOL_COPY.in(data));
+        MainPoolLink link = MainPoolLink.open(
+                region.config(settings, key, DataDirectory.MAIN_POOL_COPY.in(data)), PoolClock.system());
         status = new WaitingStatus(link);
         return link;
     }
@@ -152,7 +154,7 @@ public final class RegionalServer {
 
     /** Makes later runs listen on the ports that this started run has picked, so that its miners can reconnect. */
     public void keepPortsOf(PoolRun run) {
-        settings = settings.toBuilder().listen(run.server().localAddress()).build();
+        settings = BoundPorts.pin(settings, run);
     }
 
     /**

@@ -155,6 +155,14 @@ public enum DataDirectory {
         }
     }
 
+    /**
+     * Returns whether a regional server was ever started here, without the cost of a replay. Only the ledger shows
+     * whether the journal is that server's.
+     */
+    public static boolean mayBeRegional(Path data) {
+        return Files.exists(MAIN_POOL_COPY.in(data));
+    }
+
     /** Returns the data directory of one of a demo's pools, by zero-based index. */
     public static Path demoPool(Path data, int index) {
         return data.resolve("pool-" + (index + 1));

@@ -3,8 +3,8 @@ package io.otedama.pool.settings;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Libraries;
 import io.otedama.kafka.KafkaTransport;
-import io.otedama.pool.input.PropertiesFile;
 import io.otedama.pool.input.Section;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.RegionTransport;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,9 +75,20 @@ public record KafkaSettings(
         return kafka == null ? Objects.requireNonNull(custom.regionTransport()) : kafka.open();
     }
 
-    private RegionTransport open() {
+    /** Tests the brokers, the topics and this side's permissions. Blocks while a broker is unreachable. */
+    public List<ComponentHealth> check() {
+        KafkaTransport transport = (KafkaTransport) open();
+        return section.equals(RegionSettings.KEY) ? transport.checkServer() : transport.checkMain();
+    }
+
+    /**
+     * Creates the transport. No signature names its class, so that this one loads without the optional module.
+     *
+     * @throws ConfigurationException if that module is missing, or the properties file is unusable
+     */
+    public RegionTransport open() {
         Map<String, String> properties =
-                propertiesFile == null ? Map.of() : PropertiesFile.read(section + "." + PROPERTIES, propertiesFile);
+                propertiesFile == null ? Map.of() : KafkaProperties.read(section + "." + PROPERTIES, propertiesFile);
         if (!Libraries.hasClass(KafkaSettings.class, "io.otedama.kafka.KafkaTransport")
                 || !Libraries.hasClass(KafkaSettings.class, "org.apache.kafka.clients.producer.Producer")) {
             throw new ConfigurationException(

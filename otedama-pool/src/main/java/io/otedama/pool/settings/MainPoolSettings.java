@@ -5,7 +5,6 @@ import io.otedama.pool.input.Section;
 import io.otedama.region.MainConfig;
 import io.otedama.region.SigningKey;
 import io.otedama.region.VerifyingKey;
-import io.otedama.spi.RegionTransport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,11 +68,6 @@ public record MainPoolSettings(@Nullable KafkaSettings kafka, Path keyFile, List
         return "";
     }
 
-    /** Returns the transport to the regional servers, without connecting. */
-    public RegionTransport transport(CustomParts custom) {
-        return KafkaSettings.transport(kafka, custom);
-    }
-
     /**
      * Returns the main pool's key. Only a standalone pool creates a missing one.
      *
@@ -91,6 +85,6 @@ public record MainPoolSettings(@Nullable KafkaSettings kafka, Path keyFile, List
 
     /** Returns the engine's form of this section. */
     public MainConfig open(PoolSettings settings) {
-        return new MainConfig(transport(settings.custom()), key(settings), servers);
+        return new MainConfig(KafkaSettings.transport(kafka, settings.custom()), key(settings), servers);
     }
 }

@@ -1,11 +1,9 @@
 package io.otedama.pool.settings;
 
 import io.otedama.pool.input.Section;
-import io.otedama.region.MainPoolLink;
 import io.otedama.region.ServerConfig;
 import io.otedama.region.SigningKey;
 import io.otedama.region.VerifyingKey;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.RegionTransport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,14 +61,13 @@ public record RegionSettings(
     }
 
     /**
-     * Opens a link to the main pool, which the caller closes.
+     * Returns the engine's form of this section.
      *
      * @param copyFile holds the last copy of the main pool's settings; null to neither read nor write one
      */
-    public MainPoolLink openLink(PoolSettings settings, SigningKey key, @Nullable Path copyFile) {
+    public ServerConfig config(PoolSettings settings, SigningKey key, @Nullable Path copyFile) {
         RegionTransport transport = KafkaSettings.transport(kafka, settings.custom());
         Duration keepBooked = Duration.ofDays(settings.journal().days());
-        return MainPoolLink.open(
-                new ServerConfig(name, transport, key, mainKey, maxLag, keepBooked, copyFile), PoolClock.system());
+        return new ServerConfig(name, transport, key, mainKey, maxLag, keepBooked, copyFile);
     }
 }

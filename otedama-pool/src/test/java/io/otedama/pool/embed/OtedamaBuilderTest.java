@@ -16,6 +16,7 @@ import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.testkit.ReservedPort;
 import io.otedama.pool.testkit.SettingsProbe;
 import io.otedama.security.GuardConfig;
 import io.otedama.storage.journal.Durability;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,8 @@ class OtedamaBuilderTest {
     private static final String OTHER_ADDRESS = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
     private static final String DOGE_ADDRESS = "DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr";
     private static final String NODE = "http://u:p@127.0.0.1:1";
+    private static final ReservedPort PORT = new ReservedPort();
+    private static final String KEY = "01".repeat(32);
     private static final String PEER = "a1".repeat(32) + "@127.0.0.1:3340";
 
     /** One top-level key: its value in YAML, and the builder call that means the same. */
@@ -170,6 +174,20 @@ class OtedamaBuilderTest {
                     b -> b.replica(
                             "a", cluster -> cluster.member("a@127.0.0.1:8").votes(false))),
             new Key(
+                    "region",
+                    "{name: eu1, kafka: '" + PORT.address() + "', mainKey: " + KEY + "}",
+                    b -> b.region(r -> r.name("eu1").kafka(PORT.address()).mainKey(KEY))),
+            new Key(
+                    "regions",
+                    "{kafka: '" + PORT.address()
+                            + "', kafkaProperties: c, topicPrefix: t, keyFile: k, servers: [{name: eu1, key: " + KEY
+                            + ", stratum: '" + PORT.address() + "'}]}",
+                    b -> b.regions(r -> r.kafka(PORT.address())
+                            .kafkaProperties(Path.of("c"))
+                            .topicPrefix("t")
+                            .keyFile(Path.of("k"))
+                            .server("eu1", KEY, PORT.address()))),
+            new Key(
                     "pipeline",
                     "{maxBatch: 64}",
                     b -> b.pipeline(PipelineConfig.forCores(Runtime.getRuntime().availableProcessors())
@@ -205,6 +223,11 @@ class OtedamaBuilderTest {
                 .problems();
     }
 
+    @AfterAll
+    static void releasePort() throws IOException {
+        PORT.close();
+    }
+
     @Test
     void everyTopLevelKeyCanBeSetThroughTheBuilder() {
         assertThat(SettingsProbe.keys().keySet().stream().map(key -> key.replaceFirst("[.\\[].*", "")))
@@ -215,7 +238,11 @@ class OtedamaBuilderTest {
     @ParameterizedTest
     @FieldSource("KEYS")
     void builderMethodIsEquivalentToItsYamlKey(Key key) throws IOException {
-        Map<String, String> others = key.name().equals("upstreams") ? Map.of("payout", "~", "wallet", "~") : Map.of();
+        Map<String, String> others = switch (key.name()) {
+            case "upstreams" -> Map.of("payout", "~", "wallet", "~");
+            case "region" -> Map.of("payout", "~", "wallet", "~", "address", "~");
+            default -> Map.of();
+        };
         Map<String, String> all = new HashMap<>(others);
         all.put(key.name(), key.yaml());
         OtedamaBuilder fromFile = file(all);

@@ -22,6 +22,7 @@ import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Schedule;
 import io.otedama.account.Settlement;
 import io.otedama.chain.Hash256;
+import io.otedama.operator.AcceptRegionLossAction;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
@@ -119,7 +120,11 @@ class RequestCodecTest {
             new ResumeTransfersAction(),
             true);
 
-    private static final Map<OperatorAction<?>, Object> REPORT_BY_ACTION = Stream.of(LEDGER_SAMPLES, ACCOUNT_SAMPLES)
+    private static final Map<OperatorAction<?>, Object> REGION_SAMPLES =
+            Map.of(new AcceptRegionLossAction("eu1"), new AcceptRegionLossAction.Report("eu1", 1, 2));
+
+    private static final Map<OperatorAction<?>, Object> REPORT_BY_ACTION = Stream.of(
+                    LEDGER_SAMPLES, ACCOUNT_SAMPLES, REGION_SAMPLES)
             .flatMap(samples -> samples.entrySet().stream())
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.testkit.ReservedPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,26 @@ class MoneySettingsTest {
             """)
     void eachDifferenceIsReportedByKey(String one, String other, String key) throws IOException {
         assertThat(differences(SETTINGS.replace(one, other))).containsExactly(key);
+    }
+
+    @Test
+    void mainPoolsCompareTheirKeyAndTheirServers() throws IOException {
+        try (ReservedPort port = new ReservedPort()) {
+            String plain = SETTINGS.replaceAll("127.0.0.1:[12]", port.address());
+            String regions = plain + "regions: {kafka: '" + port.address()
+                    + "', keyFile: '%s', servers: [{name: eu1, key: %s}]}\n";
+            Map<String, String> first = read(regions.formatted(directory.resolve("a.key"), "a1".repeat(32)));
+            Map<String, String> otherKey = read(regions.formatted(directory.resolve("b.key"), "a1".repeat(32)));
+            Map<String, String> otherServer = read(regions.formatted(directory.resolve("a.key"), "b2".repeat(32)));
+
+            assertThat(read(plain).keySet()).noneMatch(key -> key.startsWith("regions"));
+            assertThat(first.keySet())
+                    .filteredOn(key -> !first.get(key).equals(otherKey.get(key)))
+                    .containsExactly("regions.keyFile");
+            assertThat(first.keySet())
+                    .filteredOn(key -> !first.get(key).equals(otherServer.get(key)))
+                    .containsExactly("regions.servers");
+        }
     }
 
     @Test

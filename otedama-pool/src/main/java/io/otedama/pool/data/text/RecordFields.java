@@ -212,7 +212,12 @@ public final class RecordFields {
     }
 
     private static void share(Map<String, Object> fields, ShareRecord share) {
-        fields.put("job", share.jobNumber());
+        if (share.isRemote()) {
+            fields.put("remoteSequence", share.remoteSequence());
+            fields.put("reward", share.rewardIndex());
+        } else {
+            fields.put("job", share.jobNumber());
+        }
         fields.put("worker", share.workerId());
         fields.put("block", share.isBlock());
         String digits = share.headerHash().toString();
@@ -414,6 +419,13 @@ public final class RecordFields {
         fields.put("server", batch.origin().server());
         fields.put("run", Long.toHexString(batch.origin().run()));
         fields.put("position", batch.position());
+        fields.put("untilMillis", batch.origin().untilMillis());
+        fields.put("backlogHeight", batch.backlogHeight());
+        fields.put(
+                "rewards",
+                batch.rewards().stream()
+                        .map(reward -> orderedMap(List.of("subsidy", "fees"), reward.subsidy(), reward.fees()))
+                        .toList());
     }
 
     private static void regionNote(Map<String, Object> fields, RegionNoteRecord note) {
