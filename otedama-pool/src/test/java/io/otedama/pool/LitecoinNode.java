@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  * One {@code litecoind -regtest}, or a related daemon, on loopback. It keeps its directory and ports across restarts.
  * Use it from one test thread.
  */
-final class LitecoinNode implements AutoCloseable {
-    static final String USER = "u";
-    static final String PASSWORD = "p";
+public final class LitecoinNode implements AutoCloseable {
+    public static final String USER = "u";
+    public static final String PASSWORD = "p";
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final int STOP_TIMEOUT_S = 60;
@@ -47,7 +47,7 @@ final class LitecoinNode implements AutoCloseable {
     }
 
     /** Returns the daemon's RPC URL; {@link #USER} and {@link #PASSWORD} are its credentials. */
-    URI rpcUrl() {
+    public URI rpcUrl() {
         return URI.create("http://" + LOOPBACK + ":" + rpcPort + "/");
     }
 
@@ -161,7 +161,7 @@ final class LitecoinNode implements AutoCloseable {
     }
 
     /** Calls an RPC method, wrapping I/O errors in an unchecked exception. */
-    JsonNode call(String method, Object... parameters) {
+    public JsonNode call(String method, Object... parameters) {
         try {
             return rpc.call(method, parameters);
         } catch (IOException e) {
@@ -169,7 +169,7 @@ final class LitecoinNode implements AutoCloseable {
         }
     }
 
-    JsonNode callWallet(String wallet, String method, Object... parameters) {
+    public JsonNode callWallet(String wallet, String method, Object... parameters) {
         try {
             return rpc.callWallet(wallet, method, parameters);
         } catch (IOException e) {
@@ -177,7 +177,7 @@ final class LitecoinNode implements AutoCloseable {
         }
     }
 
-    String tip() {
+    public String tip() {
         return call("getbestblockhash").asText();
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *   }
  * </pre>
  */
-final class LitecoinRegtest implements AutoCloseable {
+public final class LitecoinRegtest implements AutoCloseable {
     /** From this height, the daemon returns a template only once a peg-in is pending; see {@link #pegIn}. */
     static final int MWEB_HEIGHT = 432;
 
@@ -41,7 +41,7 @@ final class LitecoinRegtest implements AutoCloseable {
     }
 
     /** Starts that many daemons and waits until all are connected. Skips or fails the test when there is no daemon. */
-    static LitecoinRegtest start(Path directory, int count, String... options) {
+    public static LitecoinRegtest start(Path directory, int count, String... options) {
         Path executable = RealNode.requireOrSkip();
         List<String> all =
                 Stream.concat(Stream.of("-upnp=0"), Stream.of(options)).toList();
@@ -67,7 +67,7 @@ final class LitecoinRegtest implements AutoCloseable {
         }
     }
 
-    LitecoinNode node(int index) {
+    public LitecoinNode node(int index) {
         return nodes.get(index);
     }
 
@@ -110,7 +110,7 @@ final class LitecoinRegtest implements AutoCloseable {
     }
 
     /** Waits until all running daemons have the same best block. */
-    void awaitSameTip() {
+    public void awaitSameTip() {
         await().atMost(SYNC_TIMEOUT).pollInterval(POLL).untilAsserted(() -> {
             List<LitecoinNode> up = running();
             if (up.stream().map(LitecoinNode::tip).distinct().count() > 1) {
@@ -129,7 +129,7 @@ final class LitecoinRegtest implements AutoCloseable {
     }
 
     /** Has the daemon itself mine blocks that pay the wallet. */
-    List<String> mine(int index, String wallet, int blocks) {
+    public List<String> mine(int index, String wallet, int blocks) {
         List<String> hashes = new ArrayList<>();
         nodes.get(index)
                 .call("generatetoaddress", blocks, newAddress(index, wallet))
@@ -138,7 +138,7 @@ final class LitecoinRegtest implements AutoCloseable {
     }
 
     /** Returns a fresh {@code rltc1…} address of the wallet. */
-    String newAddress(int index, String wallet) {
+    public String newAddress(int index, String wallet) {
         return nodes.get(index)
                 .callWallet(wallet, "getnewaddress", "", "bech32")
                 .asText();

@@ -15,7 +15,7 @@ import java.util.Map;
 /**
  * A JSON-RPC client for one daemon in tests. It uses one connection per call and throws on every failure. Thread-safe.
  */
-final class LitecoinRpc {
+public final class LitecoinRpc {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int CONNECT_TIMEOUT_MS = 2_000;
     private static final int READ_TIMEOUT_MS = 120_000;
@@ -23,7 +23,7 @@ final class LitecoinRpc {
     private final URI base;
     private final String authorization;
 
-    LitecoinRpc(URI base, String user, String password) {
+    public LitecoinRpc(URI base, String user, String password) {
         this.base = base;
         byte[] credentials = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
         this.authorization = "Basic " + Base64.getEncoder().encodeToString(credentials);
@@ -35,7 +35,7 @@ final class LitecoinRpc {
      * @throws RpcFailure when the daemon responds with an error
      * @throws IOException when it cannot be reached
      */
-    JsonNode call(String method, Object... parameters) throws IOException {
+    public JsonNode call(String method, Object... parameters) throws IOException {
         return post(base, method, parameters);
     }
 
