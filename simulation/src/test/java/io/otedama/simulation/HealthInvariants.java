@@ -111,7 +111,7 @@ final class HealthInvariants {
 
     private boolean isReported(Issue issue) {
         return world.host().isUp()
-                && Issue.of(world.host().health()).stream()
+                && world.withIssuesOfSites(Issue.of(world.host().health())).stream()
                         .anyMatch(other -> other.key().equals(issue.key()));
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class HealthyPoolIT {
     private static final String HEALTHY =
-            "days=61,faults=0,family=false,cluster=false,backups=false,smallCapacity=false,"
+            "days=61,faults=0,family=false,cluster=false,regions=false,backups=false,smallCapacity=false,"
                     + "payer=wallet,fee=100,miners=8,dustMiner=true,threshold=500000000,firstFollowsSuggestions=true,";
 
     @ParameterizedTest

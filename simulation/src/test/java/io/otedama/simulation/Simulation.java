@@ -1,5 +1,6 @@
 package io.otedama.simulation;
 
+import io.otedama.simulation.regions.Regions;
 import io.otedama.simulation.Violation.Kind;
 import io.otedama.simulation.customers.CustomerAccounts;
 import io.otedama.simulation.family.FamilyChain;
@@ -69,7 +70,8 @@ final class Simulation {
                 new FamilyChain(),
                 new BitcoinLikeChain(),
                 new MergedMining(),
-                new Upstreams(),
+                Regions.choice(),
+new Upstreams(),
                 new Cluster(),
                 new Miners(),
                 new Overload(),
@@ -84,7 +86,8 @@ final class Simulation {
                 new ChainFaults(),
                 new Crashes(),
                 new Backups(),
-                new Monitoring());
+                new Monitoring(),
+new Regions());
     }
 
     private Simulation(Scenario scenario, Path directory) {
@@ -184,6 +187,7 @@ final class Simulation {
     private void step() {
         world.advance();
         world.supervise();
+world.fire(World.Hook.STEP_BEGUN);
         world.runTimers();
         boolean hasCurrentWork = world.fleet().awaitWork();
         if (world.host().isUp()) {
@@ -192,11 +196,12 @@ final class Simulation {
                         Kind.ERROR,
                         "the pool has stopped itself: " + world.host().health());
             }
-            issues = Issue.of(world.host().health());
+            List<Issue> ownIssues = Issue.of(world.host().health());
+            issues = world.withIssuesOfSites(ownIssues);
             health.check(issues, hasCurrentWork);
             mine();
             world.fire(World.Hook.AFTER_MINING);
-            world.operator().respondTo(issues);
+            world.operator().respondTo(ownIssues);
         } else {
             health.onDown();
         }

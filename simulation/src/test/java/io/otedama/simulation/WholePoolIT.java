@@ -1,5 +1,7 @@
 package io.otedama.simulation;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class WholePoolIT {
     /** Every optional feature is off, unless a scenario names it again. */
     private static final String PLAIN = "days=1,family=false,cluster=false,merged=false,upstreams=false,http=false,"
-            + "accounts=false,feeMarket=false,smallCapacity=false,backups=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
+            + "regions=false,accounts=false,feeMarket=false,smallCapacity=false,backups=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
 
     private static Result simulate(long seed, String choices, String history) {
         Result result = Shrinker.runOrFail(Scenario.of(seed, PLAIN + choices).withHistory(Event.parse(history)));
@@ -100,11 +102,25 @@ class WholePoolIT {
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator resumes"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"scheme=pplns,merged=true", "scheme=fpps"})
+    void regionalSharesArePaidOnceAlthoughTheMainPoolIsRestoredAfterPayingThem(String scheme) {
+        Result result = simulate(
+                1,
+                scheme + ",regions=true,regionalServers=2,maxLagHours=1,miners=4,backups=true,backupHours=12",
+                "6:lost-topics,8:region-restore,12:broker-outage,14:region-kill,76:restore,92:region-wipe");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("the mining ports are closed"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("are booked again"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("payout book"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("the operator accepts the loss"));
+    }
+
     /** The backup lists a split whose delay a later change has cut off, and the customer returns to it after the restore. */
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
     void aRestoreDoesNotShortenAnAddressDelay() {
-        Result result = Shrinker.runOrFail(Scenario.of(442184784, "").withHistory(Event.parse("359:restore")));
+        Result result = Shrinker.runOrFail(Scenario.of(442184784, "regions=false").withHistory(Event.parse("359:restore")));
 
         assertThat(result.notes()).anyMatch(note -> note.contains("-of-a-thief"));
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator resumes"));

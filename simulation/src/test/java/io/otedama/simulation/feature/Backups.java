@@ -30,6 +30,7 @@ public final class Backups implements Feature {
         // No wallet can tell a restored pool about these payments
         world.on(World.Hook.BOOKED_BY_HAND, this::backUp);
         world.on(World.Hook.WALLET_ADDED, this::backUp);
+        world.on(World.Hook.BEFORE_REGION_LOSS, this::backUp);
         world.addFault("restore", fault -> restore());
         if (world.choices().chance("lateRestores", 40)) {
             // Just before the next backup, the newest one lacks the most credits and payments

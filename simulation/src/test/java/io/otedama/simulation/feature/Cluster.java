@@ -8,7 +8,7 @@ import io.otedama.simulation.world.World;
 public final class Cluster implements Feature {
     @Override
     public void install(World world) {
-        if (!world.choices().chance("cluster", 8)) {
+        if (world.choices().isChosen("regions") || !world.choices().chance("cluster", 8)) {
             return;
         }
         ClusterHost cluster = new ClusterHost(world, world.choices().chance("witness", 50));

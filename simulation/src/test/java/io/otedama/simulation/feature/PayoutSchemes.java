@@ -26,13 +26,17 @@ public final class PayoutSchemes implements Feature {
     public void install(World newWorld) {
         world = newWorld;
         Choices choices = world.choices();
-        canPayInCoinbase = !choices.isChosen("family") && choices.chance("direct", 70);
+        Scheme scheme = choices.pick("scheme", List.of(Scheme.values()));
+        boolean hasRegions = choices.isChosen("regions");
+        canPayInCoinbase = !choices.isChosen("family") && (!hasRegions || scheme == Scheme.SOLO) && choices.chance("direct", 70);
         apply(terms(
-                choices.pick("scheme", List.of(Scheme.values())),
+scheme,
                 choices.pick("window", WINDOWS),
                 choices.pick("fee", FEES),
                 choices.pick("maxFees", MAX_FEES_PERCENT)));
-        world.addFault("change-scheme", this::changeScheme);
+        if (!hasRegions || !canPayInCoinbase) {
+world.addFault("change-scheme", this::changeScheme);
+}
         world.addFault("change-fee", fault -> {
             apply(world.oracle().terms().withFee(FEES.get(fault.nextInt(FEES.size()))));
             world.restart();

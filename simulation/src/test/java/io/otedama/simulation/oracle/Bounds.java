@@ -12,6 +12,10 @@ public record Bounds(long least, long most) {
         return new Bounds(least + other.least, most + other.most);
     }
 
+    Bounds max(Bounds other) {
+        return new Bounds(Math.max(least, other.least), Math.max(most, other.most));
+    }
+
     /** Returns bounds that allow either outcome. */
     Bounds or(Bounds other) {
         return new Bounds(Math.min(least, other.least), Math.max(most, other.most));

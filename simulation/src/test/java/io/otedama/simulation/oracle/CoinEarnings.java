@@ -21,6 +21,10 @@ final class CoinEarnings {
     private final List<Block> blocks = new ArrayList<>();
     private final Map<Share, Block> blocksByFinder = new HashMap<>();
     private final List<Loss> losses = new ArrayList<>();
+    private final List<FinderOutput> finderOutputs = new ArrayList<>();
+
+    /** What a regional server's coinbase pays to its finder, whether or not the main pool ever hears of the block. */
+    private record FinderOutput(String block, String miner, long amount) {}
 
     private static final class Block {
         private final String id;
@@ -74,6 +78,10 @@ final class CoinEarnings {
         blocksByFinder.put(finder, block);
     }
 
+    void paidToFinder(String block, String miner, int feeBasisPoints) {
+        finderOutputs.add(new FinderOutput(block, miner, Fees.deduct(feeBasisPoints, chain.reward(block))));
+    }
+
     Destinations destinations() {
         return destinations;
     }
@@ -108,14 +116,19 @@ final class CoinEarnings {
         }
     }
 
+    /** See {@link Oracle#hasOvertakenRound}. */
+    boolean hasOvertakenRound() {
+        return blocks.stream()
+                .filter(block -> !block.isForgotten)
+                .dropWhile(block -> block.hasMatured || block.finder.terms.scheme() != Terms.Scheme.PROP || chain.confirmations(block.id) == 0)
+                .anyMatch(block -> block.hasMatured);
+    }
+
     void observeLoss() {
         Loss loss = null;
         for (int i = blocks.size() - 1; i >= 0; i--) {
             Block block = blocks.get(i);
-            if (block.hasMatured && !block.isLost) {
-                if (chain.confirmations(block.id) > 0) {
-                    return;
-                }
+            if (block.hasMatured && !block.isLost && chain.confirmations(block.id) == 0) {
                 if (loss == null) {
                     loss = new Loss(chain, destinations);
                     losses.add(loss);
@@ -130,9 +143,15 @@ final class CoinEarnings {
         losses.forEach(Loss::close);
     }
 
+    /** A block that a restored pool has booked again earns a miner the larger of its parts, and never their sum. */
     Bounds earned(String miner) {
+        Map<String, Bounds> byBlock = new HashMap<>();
+        blocks.forEach(block -> byBlock.merge(block.id, earned(block, miner), Bounds::max));
+        finderOutputs.stream()
+                .filter(output -> output.miner.equals(miner) && chain.confirmations(output.block) > 0)
+                .forEach(output -> byBlock.put(output.block, new Bounds(output.amount - ROUNDING, output.amount + ROUNDING)));
         return Stream.concat(
-                        blocks.stream().map(block -> earned(block, miner)),
+                        byBlock.values().stream(),
                         losses.stream().map(loss -> loss.earned(miner)))
                 .reduce(Bounds.ZERO, Bounds::plus);
     }

@@ -13,14 +13,18 @@ import java.util.stream.Stream;
  * Computes what each miner has earned, from the shares that the pool acknowledged and from the chains. It follows the
  * manual, never reads the pool's ledger, and shares no code with the pool.
  */
-public final class Oracle {
+public final class Oracle implements ShareLog {
     /** The pool carries fractions of a base unit from share to share, and drops them when the terms change. */
     private static final long ROUNDING_PER_SHARE = 1;
 
     private final ObservedChain primary;
     private final Map<ObservedChain, CoinEarnings> coins = new LinkedHashMap<>();
     private final List<UpstreamEarnings> upstreams = new ArrayList<>();
-    private final List<Share> allShares = new ArrayList<>();
+    private final List<RegionalShares> regions = new ArrayList<>();
+
+    /** The bookings of each share. A restored pool books a regional share again, and must pay for it only once. */
+    private final List<List<Share>> allShares = new ArrayList<>();
+
     private final List<Terms> allTerms = new ArrayList<>();
     private final List<Fees> allFees = new ArrayList<>();
     private final Map<String, Bounds> gifts = new HashMap<>();
@@ -53,6 +57,12 @@ public final class Oracle {
         UpstreamEarnings earnings = new UpstreamEarnings(allFees);
         upstreams.add(earnings);
         return earnings;
+    }
+
+    public RegionalShares addRegion() {
+        RegionalShares region = new RegionalShares(this);
+        regions.add(region);
+        return region;
     }
 
     /** Sets the terms of the shares that follow. */
@@ -94,18 +104,39 @@ public final class Oracle {
         });
     }
 
+    /**
+     * Returns whether a regional block has matured before a {@code prop} block that was booked earlier. If that one were
+     * orphaned now, its round could not count towards the next block, and the oracle has no other rule.
+     */
+    public boolean hasOvertakenRound(ObservedChain chain) {
+        return coins.get(chain).hasOvertakenRound();
+    }
+
     /** Notes that the pool has had the time to deal with every lost block of a chain, and must pay no more of them. */
     public void closeLosses(ObservedChain chain) {
         coins.get(chain).closeLosses();
     }
 
-    /** Records an acknowledged share for the pool's own chain, with the transaction fees of its job. */
+@Override
     public void share(String miner, long work, long jobFees) {
-        newest = new Share(miner, work, jobFees, terms(), fees(), newest);
-        allShares.add(newest);
+        book(miner, work, jobFees, new ArrayList<>(1));
     }
 
-    /** Records that the last share solved a block. */
+    /** Counts a share under the present terms, and adds it to its earlier bookings. */
+    Share book(String miner, long work, long jobFees, List<Share> bookings) {
+        newest = new Share(miner, work, jobFees, terms(), fees(), newest);
+        if (bookings.isEmpty()) {
+            allShares.add(bookings);
+        }
+        bookings.add(newest);
+        return newest;
+    }
+
+    CoinEarnings earningsOn(ObservedChain chain) {
+        return coins.get(chain);
+    }
+
+@Override
     public void found(ObservedChain chain, String block) {
         coins.get(chain).found(block, newest, newestAtTip);
     }
@@ -134,6 +165,7 @@ public final class Oracle {
             rollbacks.add(() -> upstream.forgetAfter(shares));
         }
         coins.values().forEach(coin -> rollbacks.add(coin.destinations().backup()));
+        regions.forEach(region -> rollbacks.add(region.mainBackup()));
         return () -> {
             newest = newestInBackup;
             newestAtTip = newestInBackup;
@@ -168,13 +200,20 @@ public final class Oracle {
         }
         Stream<Share> kept = newest == null ? Stream.empty() : newest.history();
         return new Bounds(
-                price(kept, miner, -ROUNDING_PER_SHARE), price(allShares.stream(), miner, ROUNDING_PER_SHARE));
+                kept.mapToLong(share -> price(share, miner, -ROUNDING_PER_SHARE)).sum(),
+                allShares.stream().mapToLong(bookings -> highestPrice(bookings, miner)).sum());
     }
 
-    private long price(Stream<Share> shares, String miner, long rounding) {
-        return shares.filter(share -> share.terms.paysPerShare() && share.miner.equals(miner))
-                .mapToLong(share -> price(share) + rounding)
-                .sum();
+    private long highestPrice(List<Share> bookings, String miner) {
+        long highest = 0;
+        for (Share share : bookings) {
+            highest = Math.max(highest, price(share, miner, ROUNDING_PER_SHARE));
+        }
+        return highest;
+    }
+
+    private long price(Share share, String miner, long rounding) {
+        return share.terms.paysPerShare() && share.miner.equals(miner) ? price(share) + rounding : 0;
     }
 
     private long price(Share share) {

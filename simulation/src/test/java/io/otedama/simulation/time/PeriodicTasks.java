@@ -27,12 +27,13 @@ final class PeriodicTasks {
     }
 
     ScheduledExecutorService newScheduler(ThreadFactory threads) {
+        String threadName = threads.newThread(() -> {}).getName();
         return new ScheduledThreadPoolExecutor(1, threads) {
             @Override
             public ScheduledFuture<?> scheduleWithFixedDelay(Runnable body, long first, long delay, TimeUnit unit) {
                 ScheduledFuture<?> handle =
                         super.scheduleWithFixedDelay(body, first == 0 ? 0 : NEVER_NS, NEVER_NS, TimeUnit.NANOSECONDS);
-                tasks.add(new Task(this, handle, body, unit.toNanos(first), unit.toNanos(delay)));
+                tasks.add(new Task(this, threadName, handle, body, unit.toNanos(first), unit.toNanos(delay)));
                 return handle;
             }
 
@@ -49,7 +50,12 @@ final class PeriodicTasks {
         tasks.forEach(Task::runIfDue);
     }
 
-    /** See {@link SimulatedTime#awaitQueuedTasks}. Knows a scheduler once one of its periodic tasks has run. */
+    /** See {@link SimulatedTime#runTasks}. */
+    void runDue(String threadName) {
+        tasks.stream().filter(task -> task.threadName.startsWith(threadName)).forEach(Task::runIfDue);
+    }
+
+    /** See {@link SimulatedTime#awaitQueuedTasks}. */
     void awaitQueued(String threadName) {
         tasks.stream().filter(task -> task.threadName.startsWith(threadName)).forEach(task -> task.run(() -> {}));
     }
@@ -59,12 +65,13 @@ final class PeriodicTasks {
         private final Future<?> handle;
         private final Runnable body;
         private final long delayNs;
+        private final String threadName;
         private long dueNs;
-        private volatile String threadName = "";
 
-        Task(ScheduledExecutorService scheduler, Future<?> handle, Runnable body, long firstNs, long delayNs) {
+        Task(ScheduledExecutorService scheduler, String threadName, Future<?> handle, Runnable body, long firstNs, long delayNs) {
             this.scheduler = scheduler;
-            this.handle = handle;
+            this.threadName = threadName;
+this.handle = handle;
             this.body = body;
             this.delayNs = delayNs;
             this.dueNs = nanoTime.getAsLong() + firstNs;
@@ -74,10 +81,7 @@ final class PeriodicTasks {
             if (nanoTime.getAsLong() - dueNs < 0) {
                 return;
             }
-            run(() -> {
-                threadName = Thread.currentThread().getName();
-                body.run();
-            });
+            run(body);
             dueNs = nanoTime.getAsLong() + delayNs;
         }
 

@@ -69,6 +69,11 @@ public final class SimulatedTime extends Timeline {
         tasks.runDue();
     }
 
+    /** Runs only the due timers of the schedulers whose thread names start with this text, and waits for them. */
+    public void runTasks(String threadName) {
+        tasks.runDue(threadName);
+    }
+
     /** Waits until the schedulers whose thread names start with this text have run what was submitted to them. */
     public void awaitQueuedTasks(String threadName) {
         tasks.awaitQueued(threadName);

@@ -24,6 +24,11 @@ public interface Coin extends ObservedChain, AutoCloseable {
     /** Returns the URL of the node, or of its wallet, for the pool's settings. */
     String url();
 
+    /** Returns the node's URL for one of several servers, whose long polls must not affect each other. */
+    default String urlFor(String server) {
+        return url();
+    }
+
     /** Lets somebody else find the next block. */
     void mineForeignBlock();
 

@@ -46,13 +46,12 @@ final class Daemon implements AutoCloseable {
     private volatile boolean isReachable = true;
     private volatile boolean isCongested;
 
-    /** The tip that the pool last got work for. A long poll that begins after the next block returns at once. */
-    private volatile Hash256 servedTip;
+    /** The tip that each RPC user last got work for. A long poll that begins after the next block returns at once. */
+    private final Map<String, Hash256> servedTips = new ConcurrentHashMap<>();
 
     Daemon(RegtestChain chain) {
         this.chain = chain;
         this.methods = RegtestInternals.rpcMethods(chain);
-        this.servedTip = chain.tip().hash();
         try {
             this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
@@ -63,8 +62,8 @@ final class Daemon implements AutoCloseable {
         server.start();
     }
 
-    String url() {
-        return "http://pool:secret@127.0.0.1:" + server.getAddress().getPort();
+    String url(String user) {
+        return "http://" + user + ":secret@127.0.0.1:" + server.getAddress().getPort();
     }
 
     void setReachable(boolean reachable) {
@@ -124,7 +123,8 @@ final class Daemon implements AutoCloseable {
             if (!isReachable) {
                 return;
             }
-            RpcMethods.Response response = respond(method, request);
+            String credentials = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
+RpcMethods.Response response = respond(credentials, method, request);
             observe(method, request);
             if (isReachable) {
                 byte[] body = Json.write(response.body());
@@ -136,13 +136,13 @@ final class Daemon implements AutoCloseable {
         }
     }
 
-    private RpcMethods.Response respond(String method, JsonNode request) throws InterruptedException {
+    private RpcMethods.Response respond(String credentials, String method, JsonNode request) throws InterruptedException {
         if (method.equals("getblocktemplate") || method.equals("createauxblock")) {
-            servedTip = chain.tip().hash();
+            servedTips.put(credentials, chain.tip().hash());
         }
         if (method.equals("waitfornewblock")) {
             chain.awaitTipChange(
-                    servedTip, Duration.ofMillis(request.at("/params/0").asLong()));
+                    servedTips.getOrDefault(credentials, Hash256.ZERO), Duration.ofMillis(request.at("/params/0").asLong()));
             return RpcMethods.success(
                     request,
                     Json.object().put("hash", chain.tip().hash().toString()).put("height", chain.height()));

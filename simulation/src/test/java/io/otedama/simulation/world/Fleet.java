@@ -1,5 +1,7 @@
 package io.otedama.simulation.world;
 
+import java.util.LinkedHashMap;
+import io.otedama.simulation.oracle.ShareLog;
 import io.otedama.share.ShareVerdict;
 import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.MinerConnection.Job;
@@ -31,6 +33,11 @@ public final class Fleet {
     private final List<Miner> miners = new ArrayList<>();
     private final Map<Miner, MinerConnection> connections = new HashMap<>();
     private final Map<Miner, String> connectionFailures = new HashMap<>();
+    private final Map<Miner, Site> preferredSites = new LinkedHashMap<>();
+
+    /** Lacks the miners that are connected to the pool itself. */
+    private final Map<Miner, Site> connectedSites = new HashMap<>();
+
     private final List<WorkSource> sources = new ArrayList<>();
     private final List<Submission> submissions = new ArrayList<>();
     private final Set<String> switchedOff = new HashSet<>();
@@ -58,6 +65,19 @@ public final class Fleet {
 
     public List<Miner> miners() {
         return miners;
+    }
+
+    /** Points a miner at another site, with the pool itself as its failover. */
+    public void assign(Miner miner, Site site) {
+        preferredSites.put(miner, site);
+    }
+
+    Stream<Site> sites() {
+        return preferredSites.values().stream().distinct();
+    }
+
+    ShareLog shareLogOf(Miner miner) {
+        return connectedSites.containsKey(miner) ? connectedSites.get(miner) : world.oracle();
     }
 
     public void setConnector(MinerConnection.Connector protocol) {
@@ -109,6 +129,11 @@ public final class Fleet {
     public void disconnect() {
         connections.values().forEach(MinerConnection::close);
         connections.clear();
+        connectedSites.clear();
+    }
+
+    public void disconnect(Site site) {
+        miners.stream().filter(miner -> site.equals(connectedSites.get(miner))).forEach(this::drop);
     }
 
     /** Returns whether every active miner has a job on the best tip, after giving the pool time to send one. */
@@ -177,7 +202,8 @@ public final class Fleet {
         Map<Miner, SplittableRandom> randoms = new HashMap<>();
         Map<Miner, Double> nextShare = new HashMap<>();
         for (Miner miner : active()) {
-            randoms.put(miner, world.choices().random(miner.name() + " shares " + world.step()));
+            String place = preferredSites.containsKey(miner) ? " at " + preferredSites.get(miner).name() : "";
+            randoms.put(miner, world.choices().random(miner.name() + place + " shares " + world.step()));
             nextShare.put(miner, gap(miner, randoms.get(miner)));
         }
         while (world.host().isUp() && !nextShare.isEmpty()) {
@@ -242,7 +268,7 @@ public final class Fleet {
     public void submitUnacknowledged() {
         for (Miner miner : List.copyOf(connections.keySet())) {
             Optional<Job> job = job(miner);
-            if (job.isPresent() && job.get().shareWork() < world.coin().blockWork()) {
+            if (!connectedSites.containsKey(miner) && job.isPresent() && job.get().shareWork() < world.coin().blockWork()) {
                 WorkSource source = sourceOf(job.get());
                 long work = job.get().shareWork();
                 LuckBand band = LuckBand.around(work, work, source.targets(job.get()));
@@ -259,9 +285,14 @@ public final class Fleet {
     }
 
     private void connect(Miner miner) {
+        Optional<Site> site = Optional.ofNullable(preferredSites.get(miner)).filter(preferred -> preferred.serves(miner));
+        if (site.isPresent() != connectedSites.containsKey(miner)) {
+            drop(miner);
+        }
         if (!connections.containsKey(miner)) {
             try {
-                connections.put(miner, connector.connect(world.host().stratumAddress(), miner));
+                connections.put(miner, connector.connect(site.map(Site::stratumAddress).orElseGet(world.host()::stratumAddress), miner));
+                site.ifPresent(connected -> connectedSites.put(miner, connected));
             } catch (IOException e) {
                 if (!String.valueOf(e.getMessage()).equals(connectionFailures.put(miner, e.getMessage()))) {
                     world.note(miner.name() + " cannot connect: " + e.getMessage());
@@ -280,6 +311,7 @@ public final class Fleet {
     }
 
     private void drop(Miner miner) {
+        connectedSites.remove(miner);
         Optional.ofNullable(connections.remove(miner)).ifPresent(MinerConnection::close);
     }
 }

@@ -59,9 +59,9 @@ final class OwnWork implements WorkSource {
 
     @Override
     public long onAccepted(Miner miner, Job job, LuckBand band) {
-        world.oracle().share(miner.name(), job.shareWork(), job.fees());
+        world.fleet().shareLogOf(miner).share(miner.name(), job.shareWork(), job.fees());
         noteCappedFees(job);
-        awaitBlocks(job, band);
+        awaitBlocks(miner, job, band);
         return job.shareWork();
     }
 
@@ -75,16 +75,16 @@ final class OwnWork implements WorkSource {
     /** The pool still submits a block that such a share solves, and divides its reward. */
     @Override
     public void onUncredited(Miner miner, Job job, LuckBand band) {
-        world.oracle().share(miner.name(), 0, job.fees());
-        awaitBlocks(job, band);
+        world.fleet().shareLogOf(miner).share(miner.name(), 0, job.fees());
+        awaitBlocks(miner, job, band);
     }
 
-    private void awaitBlocks(Job job, LuckBand band) {
+    private void awaitBlocks(Miner miner, Job job, LuckBand band) {
         List<Coin> solved = coinsOf(job).stream()
                 .filter(coin -> band.meets(coin.blockWork()))
                 .toList();
         for (Coin coin : solved) {
-            if (!SimulatedTime.waitFor(() -> takeNewBlock(coin), SimulatedTime.PATIENCE)) {
+            if (!SimulatedTime.waitFor(() -> takeNewBlock(miner, coin), SimulatedTime.PATIENCE)) {
                 throw new AssertionError("the pool did not submit a block that it found on " + coin.name());
             }
         }
@@ -94,9 +94,9 @@ final class OwnWork implements WorkSource {
     }
 
     /** The pool also resubmits older blocks, for example after a restart. */
-    private boolean takeNewBlock(Coin coin) {
+    private boolean takeNewBlock(Miner miner, Coin coin) {
         Optional<String> block = coin.takeSubmittedBlock().filter(knownBlocks::add);
-        block.ifPresent(id -> world.oracle().found(coin, id));
+        block.ifPresent(id -> world.fleet().shareLogOf(miner).found(coin, id));
         return block.isPresent();
     }
 }

@@ -130,7 +130,12 @@ public final class RegtestCoin implements Coin {
 
     @Override
     public String url() {
-        return daemon.url();
+        return urlFor("pool");
+}
+
+@Override
+public String urlFor(String server) {
+return daemon.url(server);
     }
 
     @Override

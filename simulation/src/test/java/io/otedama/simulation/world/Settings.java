@@ -1,5 +1,7 @@
 package io.otedama.simulation.world;
 
+import java.util.stream.Stream;
+import java.util.function.Consumer;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.embed.Otedama;
@@ -17,6 +19,7 @@ import org.yaml.snakeyaml.Yaml;
 public final class Settings {
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final Entry entry;
+    private Consumer<OtedamaBuilder> customParts = builder -> {};
 
     /** How the operator enters settings. */
     public enum Entry {
@@ -33,6 +36,18 @@ public final class Settings {
     public Settings set(String key, Object value) {
         values.put(key, value);
         return this;
+    }
+
+    /** Adds a part that only code can supply. */
+    public void addPart(Consumer<OtedamaBuilder> part) {
+        customParts = customParts.andThen(part);
+    }
+
+    /** Returns the settings for a server without a ledger, which start with the given keys of these. */
+    public Settings copyOf(String... keys) {
+        Settings copy = new Settings(entry == Entry.BOTH ? Entry.FILE : entry);
+        Stream.of(keys).filter(this::has).forEach(key -> copy.set(key, values.get(key)));
+        return copy;
     }
 
     public boolean has(String key) {
@@ -61,6 +76,7 @@ public final class Settings {
         } else if (entry == Entry.BOTH) {
             repeatInCode(builder);
         }
+        customParts.accept(builder);
         return builder;
     }
 

@@ -1,5 +1,6 @@
 package io.otedama.simulation.world;
 
+import java.util.stream.Stream;
 import io.otedama.PoolCoin;
 import io.otedama.simulation.oracle.Oracle;
 import io.otedama.simulation.time.SimulatedTime;
@@ -75,6 +76,8 @@ public final class World implements AutoCloseable {
         STARTED(true),
         /** The primary chain has a new tip. */
         NEW_TIP(false),
+        /** A step has its foreign blocks, and the supervisor has started the pool if it can. */
+        STEP_BEGUN(false),
         /** Time has passed, and the pool's timers are about to run. */
         BEFORE_TIMERS(true),
         /** The miners have submitted a step's shares. */
@@ -83,6 +86,8 @@ public final class World implements AutoCloseable {
         BOOKED_BY_HAND(false),
         /** The operator has given a wallet to a pool that had none. */
         WALLET_ADDED(false),
+        /** A regional server is about to lose its journal, after which it cannot send its booked shares again. */
+        BEFORE_REGION_LOSS(true),
         BACKED_UP(false),
         /** The pool is about to lose its data directory. */
         BEFORE_RESTORE(true),
@@ -149,6 +154,11 @@ public final class World implements AutoCloseable {
 
     public Host host() {
         return host;
+    }
+
+    /** Returns the pool's issues, followed by those that the other sites report themselves. */
+    public List<Issue> withIssuesOfSites(List<Issue> ownIssues) {
+        return Stream.concat(ownIssues.stream(), fleet.sites().flatMap(site -> site.issues().stream())).toList();
     }
 
     public void setHost(Host servers) {
@@ -335,6 +345,10 @@ public final class World implements AutoCloseable {
 
     /** Replaces the newest blocks of a chain with a longer branch of empty blocks. */
     public void reorganise(Coin coin, int depth) {
+        if (oracle.hasOvertakenRound(coin)) {
+            note("skipped because the rounds of " + coin.name() + " mature out of order");
+            return;
+        }
         note(depth + " blocks of " + coin.name() + " are replaced");
         lastReorganisationStep = step;
         coin.reorganise(depth);

@@ -1,0 +1,10 @@
+package io.otedama.simulation.oracle;
+
+/** Records what one server has acknowledged to its miners. */
+public interface ShareLog {
+    /** Records a share for the pool's own chain, with the transaction fees of its job. */
+    void share(String miner, long work, long jobFees);
+
+    /** Records that the last share solved a block. */
+    void found(ObservedChain chain, String block);
+}

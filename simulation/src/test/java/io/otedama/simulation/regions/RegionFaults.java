@@ -1,0 +1,109 @@
+package io.otedama.simulation.regions;
+
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.World;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
+
+/** The failures of the broker and of regional servers, the issues that they explain, and the remedies. */
+final class RegionFaults implements Feature {
+    private static final int BACKUP_STEPS = 6 * World.STEPS_PER_HOUR;
+    private static final int FIRST_BACKUP_STEP = 4;
+
+    private final Broker broker;
+    private final List<RegionalServer> servers;
+
+    /** The servers whose lost journal the operator has yet to accept. */
+    private final Set<String> replaced = new HashSet<>();
+
+    private Set<String> replacedInBackup = Set.of();
+    private World world;
+
+    RegionFaults(Broker broker, List<RegionalServer> servers) {
+        this.broker = broker;
+        this.servers = servers;
+    }
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        world.addFault("broker-outage", this::beginOutage);
+        world.addFault("lost-topics", fault -> loseTopics());
+        addServerFault("region-kill", (server, fault) -> server.kill(fault.nextBoolean() ? 1 : fault.nextInt(2, 24)));
+        addServerFault("region-wipe", (server, fault) -> replace(server, server::wipe));
+        addServerFault("region-restore", (server, fault) -> replace(server, server.hasBackup() ? server::restore : server::wipe));
+        world.on(World.Hook.AFTER_MINING, () -> {
+            if (world.step() % BACKUP_STEPS == FIRST_BACKUP_STEP && !world.fleet().isStopped()) {
+                servers.stream().filter(RegionalServer::isUp).forEach(RegionalServer::backUp);
+            }
+        });
+        world.on(World.Hook.BACKED_UP, () -> replacedInBackup = Set.copyOf(replaced));
+        world.on(World.Hook.RESTORED, () -> replaced.addAll(replacedInBackup));
+        world.on(World.Hook.STEP_BEGUN, () -> servers.forEach(this::excuseIssues));
+
+        world.operator().on("^If its previous data directory still exists", this::acceptLoss);
+        world.operator().waitsOn("^Check that the server is running", "^Make the transport available again", "^Apply the remedy that the health of that server gives", "^If a component for the regions");
+    }
+
+    private void addServerFault(String name, BiConsumer<RegionalServer, SplittableRandom> action) {
+        world.addFault(name, fault -> {
+            RegionalServer server = servers.get(fault.nextInt(servers.size()));
+            world.note(server.name() + (server.isUp() ? " goes down" : " is down already"));
+            if (server.isUp()) {
+                action.accept(server, fault);
+            }
+        });
+    }
+
+    private void beginOutage(SplittableRandom fault) {
+        if (broker.isAvailable()) {
+            int steps = fault.nextInt(2, 40);
+            world.note("the broker is down for " + steps + " steps");
+            broker.setAvailable(false);
+            world.excuses().allow("^region transport: the broker is unreachable", steps - 1);
+            world.after(steps, () -> broker.setAvailable(true));
+        }
+    }
+
+    /** The servers first send this step's shares, so that they have to notice the loss. */
+    private void loseTopics() {
+        Exchange.send(world.time());
+        servers.forEach(server -> broker.clear(server.name()));
+    }
+
+    private void replace(RegionalServer server, Runnable loss) {
+        replaced.add(server.name());
+        world.fire(World.Hook.BEFORE_REGION_LOSS);
+        loss.run();
+    }
+
+    private void excuseIssues(RegionalServer server) {
+        String component = "^region " + server.name() + ": a regional server";
+        if (!server.hasContact()) {
+            world.excuses().allow(component + "'s shares reach the ledger late|^main pool: the main pool has not booked", 0);
+            world.excuses().allow("^outcomes/credit: shares that a regional server has accepted", 1);
+            if (server.isNearMaxLag()) {
+                world.excuses().allow("^stratum: the Stratum ports are closed|^" + RegionalServer.PORTS_CLOSED, 0);
+            }
+        }
+        if (replaced.contains(server.name())) {
+            world.excuses().allow(component + " was restored or wiped", 0);
+        }
+        if (!server.issues().isEmpty()) { // Those need an excuse of their own.
+            world.excuses().allow(component + " reports a health issue", 1);
+        }
+    }
+
+    private void acceptLoss(Issue issue) {
+        String name = issue.component().substring("region ".length());
+        world.note("the operator accepts the loss of " + name);
+        world.time().runWithTimers(() -> world.host().command("regions", "accept-loss", name));
+        if (world.host().isUp()) {
+            replaced.remove(name);
+        }
+    }
+}
