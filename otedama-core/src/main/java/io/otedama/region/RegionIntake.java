@@ -139,6 +139,8 @@ public final class RegionIntake implements AutoCloseable {
     /** Books messages for a limited time, answers each sender's latest, and returns whether more may be waiting. */
     private boolean round() {
         Map<Long, Runnable> replies = new LinkedHashMap<>();
+        // A busy server's request for account names is seldom its latest message.
+        Map<Long, List<Long>> accountDigests = new HashMap<>();
         long endNs = clock.nanoTime() + ROUND_NS;
         boolean hasMore = true;
         while (hasMore && !isClosing && clock.nanoTime() - endNs < 0) {
@@ -146,8 +148,10 @@ public final class RegionIntake implements AutoCloseable {
             Received received = current;
             if (received != null) {
                 boolean isBooked = book(received);
-                replies.put(
-                        received.message.stamp().sender(), () -> reply(received.server(), received.message, isBooked));
+                long sender = received.message.stamp().sender();
+                List<Long> digests = accountDigests.merge(
+                        sender, received.message.accountDigests(), (older, newer) -> newer.isEmpty() ? older : newer);
+                replies.put(sender, () -> reply(received.server(), received.message, isBooked, digests));
                 current = null;
             }
         }
@@ -208,7 +212,7 @@ public final class RegionIntake implements AutoCloseable {
         return isBooked;
     }
 
-    private void reply(String server, ServerMessage message, boolean isBooked) {
+    private void reply(String server, ServerMessage message, boolean isBooked, List<Long> accountDigests) {
         MainReply.Progress progress = ledger.read(server, booked -> progress(booked, message, isBooked));
         accounts.copyFrom(ledger.workers().accounts());
         MainReply reply = new MainReply(
@@ -217,7 +221,7 @@ public final class RegionIntake implements AutoCloseable {
                 progress,
                 ledger.pipeline().refusals().isReserveSpent(),
                 settings,
-                accounts.updateFor(message.accountDigests()));
+                accounts.updateFor(accountDigests));
         // A lost reply needs no retry, because the server's next message gets a newer one.
         var unused = endpoint.send(server, Envelope.TO_SERVER.seal(server, config.key(), reply::write));
     }
