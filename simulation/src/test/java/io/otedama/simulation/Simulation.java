@@ -1,6 +1,5 @@
 package io.otedama.simulation;
 
-import io.otedama.simulation.regions.Regions;
 import io.otedama.simulation.Violation.Kind;
 import io.otedama.simulation.customers.CustomerAccounts;
 import io.otedama.simulation.family.FamilyChain;
@@ -20,6 +19,7 @@ import io.otedama.simulation.feature.PaymentRemedies;
 import io.otedama.simulation.feature.Payments;
 import io.otedama.simulation.feature.PayoutSchemes;
 import io.otedama.simulation.feature.Upstreams;
+import io.otedama.simulation.regions.Regions;
 import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Feature;
@@ -71,7 +71,7 @@ final class Simulation {
                 new BitcoinLikeChain(),
                 new MergedMining(),
                 Regions.choice(),
-new Upstreams(),
+                new Upstreams(),
                 new Cluster(),
                 new Miners(),
                 new Overload(),
@@ -87,7 +87,7 @@ new Upstreams(),
                 new Crashes(),
                 new Backups(),
                 new Monitoring(),
-new Regions());
+                new Regions());
     }
 
     private Simulation(Scenario scenario, Path directory) {
@@ -187,7 +187,7 @@ new Regions());
     private void step() {
         world.advance();
         world.supervise();
-world.fire(World.Hook.STEP_BEGUN);
+        world.fire(World.Hook.STEP_BEGUN);
         world.runTimers();
         boolean hasCurrentWork = world.fleet().awaitWork();
         if (world.host().isUp()) {

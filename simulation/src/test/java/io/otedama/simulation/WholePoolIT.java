@@ -1,12 +1,12 @@
 package io.otedama.simulation;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Scenarios that together cover every feature. Their seeds are fixed, so that a failure belongs to the
@@ -103,11 +103,15 @@ class WholePoolIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"scheme=pplns,merged=true", "scheme=fpps"})
+    @ValueSource(
+            strings = {"scheme=pplns,merged=true", "scheme=fpps,accounts=true,names=true,miner-5=name,lastSignUpHour=7"
+            })
     void regionalSharesArePaidOnceAlthoughTheMainPoolIsRestoredAfterPayingThem(String scheme) {
         Result result = simulate(
                 1,
-                scheme + ",regions=true,regionalServers=2,maxLagHours=1,miners=4,backups=true,backupHours=12",
+                scheme
+                        + ",regions=true,regionalServers=2,maxLagHours=1,miners=5,dustMiner=false,hardwareFloor=false,declaredMinimum=false,"
+                        + "backups=true,backupHours=12",
                 "6:lost-topics,8:region-restore,12:broker-outage,14:region-kill,76:restore,92:region-wipe");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("the mining ports are closed"));
@@ -120,7 +124,8 @@ class WholePoolIT {
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
     void aRestoreDoesNotShortenAnAddressDelay() {
-        Result result = Shrinker.runOrFail(Scenario.of(442184784, "regions=false").withHistory(Event.parse("359:restore")));
+        Result result =
+                Shrinker.runOrFail(Scenario.of(442184784, "regions=false").withHistory(Event.parse("359:restore")));
 
         assertThat(result.notes()).anyMatch(note -> note.contains("-of-a-thief"));
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator resumes"));

@@ -28,15 +28,16 @@ public final class PayoutSchemes implements Feature {
         Choices choices = world.choices();
         Scheme scheme = choices.pick("scheme", List.of(Scheme.values()));
         boolean hasRegions = choices.isChosen("regions");
-        canPayInCoinbase = !choices.isChosen("family") && (!hasRegions || scheme == Scheme.SOLO) && choices.chance("direct", 70);
+        canPayInCoinbase =
+                !choices.isChosen("family") && (!hasRegions || scheme == Scheme.SOLO) && choices.chance("direct", 70);
         apply(terms(
-scheme,
+                scheme,
                 choices.pick("window", WINDOWS),
                 choices.pick("fee", FEES),
                 choices.pick("maxFees", MAX_FEES_PERCENT)));
         if (!hasRegions || !canPayInCoinbase) {
-world.addFault("change-scheme", this::changeScheme);
-}
+            world.addFault("change-scheme", this::changeScheme);
+        }
         world.addFault("change-fee", fault -> {
             apply(world.oracle().terms().withFee(FEES.get(fault.nextInt(FEES.size()))));
             world.restart();

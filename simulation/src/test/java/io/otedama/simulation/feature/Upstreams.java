@@ -40,7 +40,9 @@ public final class Upstreams implements Feature {
     @Override
     public void install(World newWorld) {
         world = newWorld;
-        if (world.choices().isChosen("family") || world.choices().isChosen("regions") || !world.choices().chance("upstreams", 30)) {
+        if (world.choices().isChosen("family")
+                || world.choices().isChosen("regions")
+                || !world.choices().chance("upstreams", 30)) {
             return;
         }
         Plan plan = world.choices().pick("sources", List.of(Plan.values()));

@@ -120,7 +120,9 @@ final class CoinEarnings {
     boolean hasOvertakenRound() {
         return blocks.stream()
                 .filter(block -> !block.isForgotten)
-                .dropWhile(block -> block.hasMatured || block.finder.terms.scheme() != Terms.Scheme.PROP || chain.confirmations(block.id) == 0)
+                .dropWhile(block -> block.hasMatured
+                        || block.finder.terms.scheme() != Terms.Scheme.PROP
+                        || chain.confirmations(block.id) == 0)
                 .anyMatch(block -> block.hasMatured);
     }
 
@@ -149,10 +151,9 @@ final class CoinEarnings {
         blocks.forEach(block -> byBlock.merge(block.id, earned(block, miner), Bounds::max));
         finderOutputs.stream()
                 .filter(output -> output.miner.equals(miner) && chain.confirmations(output.block) > 0)
-                .forEach(output -> byBlock.put(output.block, new Bounds(output.amount - ROUNDING, output.amount + ROUNDING)));
-        return Stream.concat(
-                        byBlock.values().stream(),
-                        losses.stream().map(loss -> loss.earned(miner)))
+                .forEach(output ->
+                        byBlock.put(output.block, new Bounds(output.amount - ROUNDING, output.amount + ROUNDING)));
+        return Stream.concat(byBlock.values().stream(), losses.stream().map(loss -> loss.earned(miner)))
                 .reduce(Bounds.ZERO, Bounds::plus);
     }
 

@@ -117,7 +117,7 @@ public final class Oracle implements ShareLog {
         coins.get(chain).closeLosses();
     }
 
-@Override
+    @Override
     public void share(String miner, long work, long jobFees) {
         book(miner, work, jobFees, new ArrayList<>(1));
     }
@@ -136,7 +136,7 @@ public final class Oracle implements ShareLog {
         return coins.get(chain);
     }
 
-@Override
+    @Override
     public void found(ObservedChain chain, String block) {
         coins.get(chain).found(block, newest, newestAtTip);
     }
@@ -200,8 +200,11 @@ public final class Oracle implements ShareLog {
         }
         Stream<Share> kept = newest == null ? Stream.empty() : newest.history();
         return new Bounds(
-                kept.mapToLong(share -> price(share, miner, -ROUNDING_PER_SHARE)).sum(),
-                allShares.stream().mapToLong(bookings -> highestPrice(bookings, miner)).sum());
+                kept.mapToLong(share -> price(share, miner, -ROUNDING_PER_SHARE))
+                        .sum(),
+                allShares.stream()
+                        .mapToLong(bookings -> highestPrice(bookings, miner))
+                        .sum());
     }
 
     private long highestPrice(List<Share> bookings, String miner) {

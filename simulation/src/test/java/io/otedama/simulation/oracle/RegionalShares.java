@@ -18,7 +18,8 @@ public final class RegionalShares implements ShareLog {
     /** The main pool's terms at the last contact, by which the server builds its coinbases. */
     private Terms knownTerms;
 
-    private record Entry(String miner, long work, long jobFees, Map<ObservedChain, String> blocks, List<Share> bookings) {}
+    private record Entry(
+            String miner, long work, long jobFees, Map<ObservedChain, String> blocks, List<Share> bookings) {}
 
     RegionalShares(Oracle oracle) {
         this.oracle = oracle;

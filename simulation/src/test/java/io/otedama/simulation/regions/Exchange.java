@@ -87,7 +87,8 @@ final class Exchange {
     }
 
     private String counts() {
-        return server.name() + " has accepted " + server.shares().accepted() + " shares, the ledger has " + status().bookedShares();
+        return server.name() + " has accepted " + server.shares().accepted() + " shares, the ledger has "
+                + status().bookedShares();
     }
 
     private RegionStatus status() {

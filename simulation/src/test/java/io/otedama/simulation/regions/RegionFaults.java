@@ -35,9 +35,12 @@ final class RegionFaults implements Feature {
         world.addFault("lost-topics", fault -> loseTopics());
         addServerFault("region-kill", (server, fault) -> server.kill(fault.nextBoolean() ? 1 : fault.nextInt(2, 24)));
         addServerFault("region-wipe", (server, fault) -> replace(server, server::wipe));
-        addServerFault("region-restore", (server, fault) -> replace(server, server.hasBackup() ? server::restore : server::wipe));
+        addServerFault(
+                "region-restore",
+                (server, fault) -> replace(server, server.hasBackup() ? server::restore : server::wipe));
         world.on(World.Hook.AFTER_MINING, () -> {
-            if (world.step() % BACKUP_STEPS == FIRST_BACKUP_STEP && !world.fleet().isStopped()) {
+            if (world.step() % BACKUP_STEPS == FIRST_BACKUP_STEP
+                    && !world.fleet().isStopped()) {
                 servers.stream().filter(RegionalServer::isUp).forEach(RegionalServer::backUp);
             }
         });
@@ -46,7 +49,12 @@ final class RegionFaults implements Feature {
         world.on(World.Hook.STEP_BEGUN, () -> servers.forEach(this::excuseIssues));
 
         world.operator().on("^If its previous data directory still exists", this::acceptLoss);
-        world.operator().waitsOn("^Check that the server is running", "^Make the transport available again", "^Apply the remedy that the health of that server gives", "^If a component for the regions");
+        world.operator()
+                .waitsOn(
+                        "^Check that the server is running",
+                        "^Make the transport available again",
+                        "^Apply the remedy that the health of that server gives",
+                        "^If a component for the regions");
     }
 
     private void addServerFault(String name, BiConsumer<RegionalServer, SplittableRandom> action) {
@@ -84,7 +92,8 @@ final class RegionFaults implements Feature {
     private void excuseIssues(RegionalServer server) {
         String component = "^region " + server.name() + ": a regional server";
         if (!server.hasContact()) {
-            world.excuses().allow(component + "'s shares reach the ledger late|^main pool: the main pool has not booked", 0);
+            world.excuses()
+                    .allow(component + "'s shares reach the ledger late|^main pool: the main pool has not booked", 0);
             world.excuses().allow("^outcomes/credit: shares that a regional server has accepted", 1);
             if (server.isNearMaxLag()) {
                 world.excuses().allow("^stratum: the Stratum ports are closed|^" + RegionalServer.PORTS_CLOSED, 0);

@@ -1,6 +1,5 @@
 package io.otedama.simulation.regions;
 
-import java.nio.file.Files;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
 import io.otedama.pool.embed.Otedama;
@@ -15,6 +14,7 @@ import io.otedama.simulation.world.Site;
 import io.otedama.simulation.world.World;
 import io.otedama.spi.ComponentHealth;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -109,7 +109,8 @@ final class RegionalServer implements Site {
     boolean isInTouch() {
         return isRunning()
                 && health().components().stream()
-                        .anyMatch(part -> part.component().equals("main pool") && part.status() == ComponentHealth.Status.UP);
+                        .anyMatch(part ->
+                                part.component().equals("main pool") && part.status() == ComponentHealth.Status.UP);
     }
 
     PoolHealth health() {
@@ -122,7 +123,8 @@ final class RegionalServer implements Site {
         hasSettings = true;
         contactStep = world.step();
         Duration usualMaxLag = world.oracle().terms().paysPerShare() ? Duration.ofMinutes(10) : Duration.ofDays(1);
-        mayMineUntilMillis = world.time().epochMillis() + configuredMaxLag.orElse(usualMaxLag).toMillis();
+        mayMineUntilMillis = world.time().epochMillis()
+                + configuredMaxLag.orElse(usualMaxLag).toMillis();
         unknownNames = world.fleet().miners().stream()
                 .map(Miner::name)
                 .filter(world.oracle().destinations(world.coin())::isNamed)
@@ -143,7 +145,8 @@ final class RegionalServer implements Site {
     public boolean serves(Miner miner) {
         return isUp()
                 && !unknownNames.contains(miner.name())
-                && (hasContact() || issues().stream().noneMatch(issue -> issue.key().startsWith(PORTS_CLOSED)));
+                && (hasContact()
+                        || issues().stream().noneMatch(issue -> issue.key().startsWith(PORTS_CLOSED)));
     }
 
     @Override
@@ -156,7 +159,8 @@ final class RegionalServer implements Site {
         return !isUp()
                 ? List.of()
                 : Issue.of(health()).stream()
-                        .map(issue -> new Issue(issue.component(), issue.cause(), issue.remedy(), "on " + name + ": " + issue.detail()))
+                        .map(issue -> new Issue(
+                                issue.component(), issue.cause(), issue.remedy(), "on " + name + ": " + issue.detail()))
                         .toList();
     }
 

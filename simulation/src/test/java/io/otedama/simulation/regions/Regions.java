@@ -40,7 +40,11 @@ public final class Regions implements Feature {
         world.settings().addPart(builder -> builder.regionTransport(broker));
         Map<String, Object> section = world.settings().section("regions");
         section.put("keyFile", keyFile(MAIN).toString());
-        section.put("servers", names.stream().map(name -> Map.of("name", name, "key", publicKey(name))).toList());
+        section.put(
+                "servers",
+                names.stream()
+                        .map(name -> Map.of("name", name, "key", publicKey(name)))
+                        .toList());
         names.forEach(this::addServer);
         assignMiners();
         world.on(World.Hook.STEP_BEGUN, this::exchangeAll);
@@ -53,19 +57,33 @@ public final class Regions implements Feature {
     }
 
     private String publicKey(String owner) {
-        return Commands.run("regions", "key", "--data", keyFile(owner).getParent().toString()).get(0);
+        return Commands.run(
+                        "regions", "key", "--data", keyFile(owner).getParent().toString())
+                .get(0);
     }
 
     private void addServer(String name) {
         Settings settings = world.settings()
                 .copyOf("family", "chains", "firmware", "difficulty", "listen")
-                .set("nodes", world.coin().urlFor(name)).set("http", "off");
+                .set("nodes", world.coin().urlFor(name))
+                .set("http", "off");
         if (world.coins().size() > 1) {
-            settings.set("merged", world.coins().stream().skip(1).map(coin -> Map.of("chain", coin.name(), "nodes", coin.urlFor(name))).toList());
+            settings.set(
+                    "merged",
+                    world.coins().stream()
+                            .skip(1)
+                            .map(coin -> Map.of("chain", coin.name(), "nodes", coin.urlFor(name)))
+                            .toList());
         }
         settings.addPart(builder -> builder.regionTransport(broker));
         Map<String, Object> section = settings.section("region");
-        section.putAll(Map.of("name", name, "mainKey", publicKey(MAIN), "keyFile", keyFile(name).toString()));
+        section.putAll(Map.of(
+                "name",
+                name,
+                "mainKey",
+                publicKey(MAIN),
+                "keyFile",
+                keyFile(name).toString()));
         int hours = world.choices().number("maxLagHours", List.of(0, 0, 1, 4));
         Optional<Duration> maxLag = hours == 0 ? Optional.empty() : Optional.of(Duration.ofHours(hours));
         maxLag.ifPresent(lag -> section.put("maxLag", lag.toSeconds()));

@@ -68,10 +68,16 @@ final class PeriodicTasks {
         private final String threadName;
         private long dueNs;
 
-        Task(ScheduledExecutorService scheduler, String threadName, Future<?> handle, Runnable body, long firstNs, long delayNs) {
+        Task(
+                ScheduledExecutorService scheduler,
+                String threadName,
+                Future<?> handle,
+                Runnable body,
+                long firstNs,
+                long delayNs) {
             this.scheduler = scheduler;
             this.threadName = threadName;
-this.handle = handle;
+            this.handle = handle;
             this.body = body;
             this.delayNs = delayNs;
             this.dueNs = nanoTime.getAsLong() + firstNs;

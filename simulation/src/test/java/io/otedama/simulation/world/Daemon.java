@@ -124,7 +124,7 @@ final class Daemon implements AutoCloseable {
                 return;
             }
             String credentials = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
-RpcMethods.Response response = respond(credentials, method, request);
+            RpcMethods.Response response = respond(credentials, method, request);
             observe(method, request);
             if (isReachable) {
                 byte[] body = Json.write(response.body());
@@ -136,13 +136,15 @@ RpcMethods.Response response = respond(credentials, method, request);
         }
     }
 
-    private RpcMethods.Response respond(String credentials, String method, JsonNode request) throws InterruptedException {
+    private RpcMethods.Response respond(String credentials, String method, JsonNode request)
+            throws InterruptedException {
         if (method.equals("getblocktemplate") || method.equals("createauxblock")) {
             servedTips.put(credentials, chain.tip().hash());
         }
         if (method.equals("waitfornewblock")) {
             chain.awaitTipChange(
-                    servedTips.getOrDefault(credentials, Hash256.ZERO), Duration.ofMillis(request.at("/params/0").asLong()));
+                    servedTips.getOrDefault(credentials, Hash256.ZERO),
+                    Duration.ofMillis(request.at("/params/0").asLong()));
             return RpcMethods.success(
                     request,
                     Json.object().put("hash", chain.tip().hash().toString()).put("height", chain.height()));

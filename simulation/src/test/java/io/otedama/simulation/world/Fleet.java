@@ -1,8 +1,7 @@
 package io.otedama.simulation.world;
 
-import java.util.LinkedHashMap;
-import io.otedama.simulation.oracle.ShareLog;
 import io.otedama.share.ShareVerdict;
+import io.otedama.simulation.oracle.ShareLog;
 import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.MinerConnection.Job;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -202,7 +202,9 @@ public final class Fleet {
         Map<Miner, SplittableRandom> randoms = new HashMap<>();
         Map<Miner, Double> nextShare = new HashMap<>();
         for (Miner miner : active()) {
-            String place = preferredSites.containsKey(miner) ? " at " + preferredSites.get(miner).name() : "";
+            String place = preferredSites.containsKey(miner)
+                    ? " at " + preferredSites.get(miner).name()
+                    : "";
             randoms.put(miner, world.choices().random(miner.name() + place + " shares " + world.step()));
             nextShare.put(miner, gap(miner, randoms.get(miner)));
         }
@@ -268,7 +270,9 @@ public final class Fleet {
     public void submitUnacknowledged() {
         for (Miner miner : List.copyOf(connections.keySet())) {
             Optional<Job> job = job(miner);
-            if (!connectedSites.containsKey(miner) && job.isPresent() && job.get().shareWork() < world.coin().blockWork()) {
+            if (!connectedSites.containsKey(miner)
+                    && job.isPresent()
+                    && job.get().shareWork() < world.coin().blockWork()) {
                 WorkSource source = sourceOf(job.get());
                 long work = job.get().shareWork();
                 LuckBand band = LuckBand.around(work, work, source.targets(job.get()));
@@ -285,13 +289,17 @@ public final class Fleet {
     }
 
     private void connect(Miner miner) {
-        Optional<Site> site = Optional.ofNullable(preferredSites.get(miner)).filter(preferred -> preferred.serves(miner));
+        Optional<Site> site =
+                Optional.ofNullable(preferredSites.get(miner)).filter(preferred -> preferred.serves(miner));
         if (site.isPresent() != connectedSites.containsKey(miner)) {
             drop(miner);
         }
         if (!connections.containsKey(miner)) {
             try {
-                connections.put(miner, connector.connect(site.map(Site::stratumAddress).orElseGet(world.host()::stratumAddress), miner));
+                connections.put(
+                        miner,
+                        connector.connect(
+                                site.map(Site::stratumAddress).orElseGet(world.host()::stratumAddress), miner));
                 site.ifPresent(connected -> connectedSites.put(miner, connected));
             } catch (IOException e) {
                 if (!String.valueOf(e.getMessage()).equals(connectionFailures.put(miner, e.getMessage()))) {

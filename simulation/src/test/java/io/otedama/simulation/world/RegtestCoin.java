@@ -131,11 +131,11 @@ public final class RegtestCoin implements Coin {
     @Override
     public String url() {
         return urlFor("pool");
-}
+    }
 
-@Override
-public String urlFor(String server) {
-return daemon.url(server);
+    @Override
+    public String urlFor(String server) {
+        return daemon.url(server);
     }
 
     @Override

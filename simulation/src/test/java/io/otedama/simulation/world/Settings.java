@@ -1,7 +1,5 @@
 package io.otedama.simulation.world;
 
-import java.util.stream.Stream;
-import java.util.function.Consumer;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.embed.Otedama;
@@ -13,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 
 /** The operator's settings, under the keys of {@code pool.yaml}, and the way in which they reach the pool. */

@@ -1,6 +1,5 @@
 package io.otedama.simulation.world;
 
-import java.util.stream.Stream;
 import io.otedama.PoolCoin;
 import io.otedama.simulation.oracle.Oracle;
 import io.otedama.simulation.time.SimulatedTime;
@@ -24,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * One simulated pool and everything around it. Time passes in steps of ten minutes, each of which begins with a foreign
@@ -158,7 +158,8 @@ public final class World implements AutoCloseable {
 
     /** Returns the pool's issues, followed by those that the other sites report themselves. */
     public List<Issue> withIssuesOfSites(List<Issue> ownIssues) {
-        return Stream.concat(ownIssues.stream(), fleet.sites().flatMap(site -> site.issues().stream())).toList();
+        return Stream.concat(ownIssues.stream(), fleet.sites().flatMap(site -> site.issues().stream()))
+                .toList();
     }
 
     public void setHost(Host servers) {
