@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
@@ -50,10 +51,13 @@ class MetadataTest {
                 .contains("otedama.enabled", "management.health.otedama.enabled");
     }
 
-    @Test
-    void starterAcceptsEveryPropertyInMetadata() {
+    /** A regional server does not read the sections of a main pool, so each role gets its own run. */
+    @ParameterizedTest
+    @ValueSource(strings = {"otedama.region.", "otedama.regions."})
+    void starterAcceptsEveryPropertyInMetadata(String otherRole) {
         Map<String, Object> all = new HashMap<>(Map.of("otedama.no-such-key", "1"));
         PROPERTIES.keySet().forEach(name -> all.put(name, "1"));
+        all.keySet().removeIf(name -> name.startsWith(otherRole));
         all.remove("otedama.difficulty"); // This key is either a number or a section.
         all.remove("otedama.family"); // The other keys are not read if the family is unknown.
         StandardEnvironment environment = new StandardEnvironment();

@@ -3,6 +3,7 @@ package io.otedama.pool.settings;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.BoundedFile;
+import io.otedama.pool.input.EnvironmentText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,9 @@ final class KafkaProperties {
     /** What the lines of a JAAS entry turn into if they are not continued. */
     private static final Pattern JAAS_PART = Pattern.compile("username|password|KafkaClient|.*LoginModule");
 
+    private static final Pattern QUOTED_OR_NO_BREAK_SPACE =
+            Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*+\"|'[^']*+'|\\u00a0");
+
     private static final String FORM = "Write one key=value per line, such as security.protocol=SASL_SSL";
 
     private KafkaProperties() {}
@@ -32,9 +36,7 @@ final class KafkaProperties {
      */
     static Map<String, String> read(String key, Path file) {
         Map<String, String> values = new TreeMap<>();
-        load(key, file)
-                .forEach((name, value) ->
-                        values.put(name.toString(), value.toString().strip()));
+        load(key, file).forEach((name, value) -> values.put(name.toString(), clean(name.toString(), value.toString())));
         if (values.keySet().stream().anyMatch(JAAS_PART.asMatchPredicate())) {
             throw new ConfigurationException(
                     key,
@@ -45,6 +47,20 @@ final class KafkaProperties {
             throw new ConfigurationException(key, file + " has a line that is not a property", FORM);
         }
         return values;
+    }
+
+    /** Removes the quotes and no-break spaces that come with copied text, except where they may be part of a secret. */
+    private static String clean(String name, String value) {
+        if (name.matches(".*\\.(protocol|mechanism|location|type)")) {
+            return EnvironmentText.unquoted(value.replace('\u00a0', ' ').strip());
+        }
+        if (name.equals("sasl.jaas.config")) {
+            return QUOTED_OR_NO_BREAK_SPACE
+                    .matcher(value)
+                    .replaceAll(found -> found.group().length() == 1 ? " " : "$0")
+                    .strip();
+        }
+        return value.strip();
     }
 
     private static Properties load(String key, Path file) {

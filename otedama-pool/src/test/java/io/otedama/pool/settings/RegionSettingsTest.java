@@ -164,11 +164,13 @@ class RegionSettingsTest {
     @ParameterizedTest
     @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "ISO-8859-1,false"})
     void kafkaPropertiesAreReadAsEditorsSaveThem(Charset charset, boolean hasMark) throws IOException {
-        String text = "security.protocol = SASL_SSL \r\n# note\r\nsasl.jaas.config=M required \\\r\n  password=\"é\";";
+        String text =
+                "security.protocol = \"SASL_SSL\" \r\n# note\r\nsasl.jaas.config=M\u00a0required \\\r\n  password=\"é\u00a0\";";
         Path file = Files.writeString(directory.resolve("client"), (hasMark ? "\ufeff" : "") + text, charset);
 
         assertThat(KafkaProperties.read("key", file))
-                .isEqualTo(Map.of("security.protocol", "SASL_SSL", "sasl.jaas.config", "M required password=\"é\";"));
+                .isEqualTo(Map.of(
+                        "security.protocol", "SASL_SSL", "sasl.jaas.config", "M required password=\"é\u00a0\";"));
     }
 
     @ParameterizedTest
