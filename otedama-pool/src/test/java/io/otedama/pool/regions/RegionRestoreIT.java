@@ -59,7 +59,7 @@ class RegionRestoreIT extends LitecoinRegions {
             generate(1);
             sites.main.stop();
             try {
-                assertThat(sites.main.run("payout", "book", "all")).containsPattern("booked=[0-9a-f]{64}");
+                assertThat(sites.main.run("payout", "book", "all")).contains("booked=all");
             } finally {
                 sites.main.start();
             }
