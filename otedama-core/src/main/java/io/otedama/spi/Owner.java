@@ -21,8 +21,7 @@ public final class Owner {
 
     private Owner(String account, byte @Nullable [] script) {
         // The name ends up in journals and database tables.
-        boolean printable = account.chars().allMatch(c -> c >= ' ' && c <= '~');
-        if (account.isEmpty() || account.length() > MAX_ACCOUNT_CHARS || !printable) {
+        if (account.isEmpty() || account.length() > MAX_ACCOUNT_CHARS || !isPrintable(account)) {
             throw new IllegalArgumentException(
                     "an account is 1 to " + MAX_ACCOUNT_CHARS + " printable ASCII characters, not '" + account + "'");
         }
@@ -33,6 +32,16 @@ public final class Owner {
         this.account = account;
         this.script = script;
         this.hash = 31 * account.hashCode() + Arrays.hashCode(script);
+    }
+
+    /** Avoids a stream, because a main pool creates an owner for nearly every remote share. */
+    private static boolean isPrintable(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns an owner without a script. A coinbase or a wallet pays it only if the account is an address. */
