@@ -5,6 +5,8 @@ import io.otedama.bench.bare.BareCommand;
 import io.otedama.bench.cases.AllocationCase;
 import io.otedama.bench.cases.BandwidthCase;
 import io.otedama.bench.cases.BlockCase;
+import io.otedama.bench.cases.RegionExportCase;
+import io.otedama.bench.cases.RegionIntakeCase;
 import io.otedama.bench.cases.RelayCase;
 import io.otedama.bench.cases.RestartCase;
 import io.otedama.bench.cases.SessionsCase;
@@ -44,6 +46,8 @@ import picocli.CommandLine.Command;
             RestartCase.class,
             AllocationCase.class,
             BandwidthCase.class,
+            RegionIntakeCase.class,
+            RegionExportCase.class,
             UpstreamCommand.class,
             AttackCommand.class,
             WithholdingCase.class,
