@@ -423,7 +423,7 @@ public final class PoolBuilder {
      */
     @Internal
     public PoolBuilder region(MainPoolLink link) {
-        setup.mainPool = Objects.requireNonNull(link, "link");
+        setup.mainPool = Objects.requireNonNull(link, "region");
         return this;
     }
 

@@ -148,7 +148,7 @@ class AccountLoginsTest {
 
     @Test
     void aJournalThatAnOlderClusterNodeMustReadTakesNoAccounts() {
-        engine.journal.bootFormat = BootRecord.newestFormat() - 1;
+        engine.journal.bootFormat = 6; // The last format without accounts.
         rig.start();
 
         assertThatThrownBy(() -> rig.put(ALICE)).hasMessageContaining("upgrade every node");
