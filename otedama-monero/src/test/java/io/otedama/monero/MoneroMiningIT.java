@@ -17,6 +17,7 @@ import io.otedama.PoolHealth;
 import io.otedama.Trouble;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.error.NodeException;
 import io.otedama.event.PoolEvent;
 import io.otedama.monero.randomx.RandomX;
 import io.otedama.monero.testkit.MoneroPrograms;
@@ -124,6 +125,24 @@ class MoneroMiningIT {
         await().until(() -> EVENTS.stream()
                 .anyMatch(event -> event instanceof PoolEvent.BlockFound block
                         && block.hash().toString().equals(hash)));
+    }
+
+    @Test
+    void theCoinbaseValueIsWhatTheTemplatePromised() {
+        long promised = daemon.call("get_block_template", Map.of("wallet_address", POOL, "reserve_size", 8))
+                .path("expected_reward")
+                .asLong();
+        daemon.generate(1, POOL);
+        Hash256 block = Hash256.ofDisplay(
+                daemon.call("get_info", Map.of()).path("top_block_hash").asText());
+        try (CoinNode node = new MoneroFamily().node(List.of(daemon.url()), POOL)) {
+            assertThat(promised).isPositive();
+            assertThat(node.chain().coinbaseValue(block)).hasValue(promised);
+            assertThatThrownBy(() -> node.chain().coinbaseValue(Hash256.ZERO))
+                    .as("an empty result would make the main pool trust the claim")
+                    .isInstanceOf(NodeException.class);
+        }
+        await().until(() -> pool.snapshot().job().height() == daemon.height() + 1);
     }
 
     @Test

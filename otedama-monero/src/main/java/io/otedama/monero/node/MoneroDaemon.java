@@ -56,6 +56,10 @@ final class MoneroDaemon implements BlockSubmitter, AutoCloseable {
         return BlockLookup.find(rpc, block, height);
     }
 
+    long reward(Hash256 block) {
+        return BlockLookup.reward(rpc, block);
+    }
+
     /**
      * Submits the block and then looks it up, because the daemon also responds with OK to a duplicate and to a losing
      * sibling.

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -175,11 +176,16 @@ public final class MoneroNode implements CoinNode {
             public BlockPosition find(Hash256 block, int height) {
                 return querySynchronized(daemon -> daemon.find(block, height));
             }
+
+            @Override
+            public OptionalLong coinbaseValue(Hash256 block) {
+                return querySynchronized(daemon -> OptionalLong.of(daemon.reward(block)));
+            }
         };
     }
 
     /** Looks a block up on synchronized daemons only, because a lagging one would report a valid block as unknown. */
-    private BlockPosition querySynchronized(Function<MoneroDaemon, BlockPosition> lookup) {
+    private <T> T querySynchronized(Function<MoneroDaemon, T> lookup) {
         if (pollers.isEmpty()) {
             return callWithFailover(daemons, daemon -> {
                 if (!daemon.status().synced()) {

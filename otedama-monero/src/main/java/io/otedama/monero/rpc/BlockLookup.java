@@ -6,7 +6,7 @@ import io.otedama.error.NodeException;
 import io.otedama.spi.ChainView.BlockPosition;
 import java.util.Map;
 
-/** Finds a block's position in the chain of one {@code monerod}. Each method may throw {@link NodeException}. */
+/** Finds a block's position and reward in the chain of one {@code monerod}. Each method may throw {@link NodeException}. */
 public final class BlockLookup {
     /** From core_rpc_server_error_codes.h. An unknown block hash is reported as an internal error. */
     private static final int INTERNAL_ERROR = -5;
@@ -15,11 +15,9 @@ public final class BlockLookup {
 
     public static BlockPosition find(MoneroRpc daemon, Hash256 block) {
         try {
-            JsonNode header = result(daemon, "get_block_header_by_hash", Map.of("hash", block.toString()))
-                    .path("block_header");
+            JsonNode header = header(daemon, block);
             if (!header.has("orphan_status") || !header.has("depth")) {
-                throw new NodeException(
-                        daemon.name() + " sent an incomplete block header", "Use monerod 0.18 or later", null);
+                throw incompleteHeader(daemon);
             }
             return header.path("orphan_status").asBoolean()
                     ? BlockPosition.STALE
@@ -48,6 +46,24 @@ public final class BlockLookup {
         }
         BlockPosition secondLookup = find(daemon, block); // It may have arrived between the two calls.
         return secondLookup.equals(BlockPosition.UNKNOWN) ? BlockPosition.STALE : secondLookup;
+    }
+
+    /** Returns the sum of the coinbase's outputs, which includes the fees. Throws if the daemon lacks the block. */
+    public static long reward(MoneroRpc daemon, Hash256 block) {
+        JsonNode reward = header(daemon, block).path("reward");
+        if (!reward.isIntegralNumber() || !reward.canConvertToLong()) {
+            throw incompleteHeader(daemon); // Reading it as 0 would orphan a good block.
+        }
+        return reward.longValue();
+    }
+
+    private static JsonNode header(MoneroRpc daemon, Hash256 block) {
+        return result(daemon, "get_block_header_by_hash", Map.of("hash", block.toString()))
+                .path("block_header");
+    }
+
+    private static NodeException incompleteHeader(MoneroRpc daemon) {
+        return new NodeException(daemon.name() + " sent an incomplete block header", "Use monerod 0.18 or later", null);
     }
 
     private static JsonNode result(MoneroRpc daemon, String method, Map<String, ?> parameters) {
