@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Reports each lasting health issue once, and then its resolution, also across a restart or a change of leader. Not
@@ -28,6 +29,7 @@ final class HealthNotifications {
     private static final Duration OUTCOME_GRACE_PERIOD = Duration.ofMinutes(20);
 
     private static final String OUTCOMES = "outcomes";
+    private static final String REGION_PREFIX = "region ";
 
     private final Outbox outbox;
     private final long startMillis;
@@ -51,9 +53,11 @@ final class HealthNotifications {
     }
 
     /**
-     * @param issues the issues in {@code health} that no other cluster node reports
+     * @param ownIssues the issues in {@code health} that no other cluster node reports
      */
-    List<Notification> check(PoolHealth health, List<Trouble> issues, long nowMillis) {
+    List<Notification> check(PoolHealth health, List<Trouble> ownIssues, long nowMillis) {
+        List<Trouble> issues =
+                ownIssues.stream().flatMap(issue -> perServer(issue, health)).toList();
         List<Notification> notifications = new ArrayList<>();
         unhealthySince
                 .keySet()
@@ -70,13 +74,25 @@ final class HealthNotifications {
                 reported.stream().map(ReportedIssue::component).distinct().toList()) {
             if (canDetectRecovery(name, health, nowMillis)
                     && !unhealthySince.containsKey(name)
-                    && issues.stream().map(Trouble::cause).noneMatch(causesOf(name)::contains)) {
+                    && (name.startsWith(REGION_PREFIX)
+                            || issues.stream().map(Trouble::cause).noneMatch(causesOf(name)::contains))) {
                 reported.removeIf(entry -> entry.component.equals(name));
                 notifications.add(recoveryNotification(name, health, nowMillis));
             }
         }
         outbox.reportedIssues(reported);
         return notifications;
+    }
+
+    /** Health merges issues by cause, but one regional server's outage must not hide that of the next. */
+    private static Stream<Trouble> perServer(Trouble issue, PoolHealth health) {
+        if (!issue.component().startsWith(REGION_PREFIX)) {
+            return Stream.of(issue);
+        }
+        return health.components().stream()
+                .filter(server -> server.cause().equals(issue.cause()))
+                .map(server -> new PoolHealth(health.state(), true, true, true, List.of(), List.of(server)))
+                .flatMap(alone -> alone.troubles().stream());
     }
 
     private List<String> causesOf(String component) {

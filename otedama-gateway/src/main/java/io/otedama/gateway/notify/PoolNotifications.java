@@ -2,6 +2,7 @@ package io.otedama.gateway.notify;
 
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
+import io.otedama.RegionStatus;
 import io.otedama.WorkerSnapshot;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
@@ -31,7 +32,7 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
 
     private final HealthNotifications healthNotifications;
     private long startMillis;
-    private long lastScanMillis;
+    private ShareHorizon scanned;
 
     PoolNotifications(Pool pool, Outbox outbox, List<NotifyTarget> targets, long nowMillis) {
         this.pool = pool;
@@ -40,7 +41,7 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
         targets.forEach(target -> offlineThresholds.add(target.workerSilence()));
         offlineThresholds.remove(Duration.ZERO);
         this.startMillis = nowMillis;
-        this.lastScanMillis = nowMillis;
+        this.scanned = new ShareHorizon(nowMillis, Map.of());
         pool.addListener(this);
     }
 
@@ -76,10 +77,18 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
         }
         if (!health.started()) {
             startMillis = nowMillis;
-        } else if (!offlineThresholds.isEmpty() && nowMillis - lastScanMillis >= WORKER_SCAN_MS) {
-            pool.snapshot().workers().forEach(worker -> check(worker, nowMillis, notifications));
-            lastScanMillis = nowMillis;
+        } else if (!offlineThresholds.isEmpty() && nowMillis - scanned.localMillis() >= WORKER_SCAN_MS) {
+            notifications.addAll(scanWorkers(pool.regions(), pool.snapshot().workers(), nowMillis));
         }
+        return notifications;
+    }
+
+    /** The regions must be read before the workers, so that these include every share that counts as booked. */
+    List<Notification> scanWorkers(List<RegionStatus> regions, List<WorkerSnapshot> workers, long nowMillis) {
+        List<Notification> notifications = new ArrayList<>();
+        ShareHorizon horizon = scanned.advancedTo(nowMillis, regions);
+        workers.forEach(worker -> check(worker, horizon, notifications));
+        scanned = horizon;
         return notifications;
     }
 
@@ -87,19 +96,19 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
      * Reports a worker whose time without a share has crossed a threshold since the last check. After a restart, it
      * gets the full time to reconnect.
      */
-    private void check(WorkerSnapshot worker, long nowMillis, List<Notification> notifications) {
+    private void check(WorkerSnapshot worker, ShareHorizon horizon, List<Notification> notifications) {
         long lastShareMillis = worker.lastShareMillis();
         for (Duration threshold : offlineThresholds) {
             long due = Math.max(lastShareMillis, startMillis) + threshold.toMillis();
             if (lastShareMillis > startMillis - Duration.ofDays(1).toMillis()
-                    && due > lastScanMillis
-                    && due <= nowMillis) {
+                    && due > scanned.millis(worker.region())
+                    && due <= horizon.millis(worker.region())) {
                 long minutes = threshold.toMinutes();
                 String time = minutes < 2 ? threshold.toSeconds() + " seconds" : minutes + " minutes";
                 String text = worker.name() + " has sent no share for " + time;
                 Map<String, Object> facts =
                         Map.of("worker", worker.name(), "account", worker.account(), SECONDS, threshold.toSeconds());
-                notifications.add(new Notification(Kind.WORKER_SILENT, nowMillis, text, facts));
+                notifications.add(new Notification(Kind.WORKER_SILENT, horizon.localMillis(), text, facts));
             }
         }
     }

@@ -56,6 +56,17 @@ class HealthNotificationsTest {
     }
 
     @Test
+    void eachRegionalServerIsReportedByItself() {
+        ComponentHealth eu = ComponentHealth.degraded("region eu", "61 s").because("late", "Check it.");
+        ComponentHealth us = eu.named("region us");
+
+        assertThat(pollAt(0, eu)).isEmpty();
+        assertThat(pollAt(30, eu, us)).containsExactly("late. Check it. (region eu: 61 s)");
+        assertThat(pollAt(60, eu, us)).containsExactly("late. Check it. (region us: 61 s)");
+        assertThat(pollAt(61, ComponentHealth.up("region eu", "booked"), us)).containsExactly("region eu: booked");
+    }
+
+    @Test
     void issueAndRecoveryAreReportedOnceAcrossRestarts() {
         assertThat(pollAt(0, DEAD)).isEmpty();
         assertThat(pollAt(30, DEAD)).hasSize(1);
