@@ -88,8 +88,8 @@ function showPool(value) {
   setText(byId("foot-text"), "Powered by Otedama " + sanitize(pool.version ?? ""));
   redraw(byId("links"), pool.links ?? [], () => (pool.links ?? []).map((link) => outLink(link.url, sanitize(link.name))));
   redraw(byId("contact"), pool.site?.contact, () => contactLine(pool.site?.contact));
-  byId("nav-workers").hidden = pool.site?.leaderboard === false && !hasKeyOrToken();
-  byId("nav-payments").hidden = hasNoPayments(pool) && pool.coins?.length === 1;
+  byId("nav-workers").hidden = (pool.site?.leaderboard === false || Boolean(pool.regionalServer)) && !hasKeyOrToken();
+  byId("nav-payments").hidden = Boolean(pool.regionalServer) || (hasNoPayments(pool) && pool.coins?.length === 1);
   poolListeners.forEach((listener) => listener(pool));
   if (isFirstResponse && page) {
     // The page was built before the pool responded, so it lacks the coins and shows errors.

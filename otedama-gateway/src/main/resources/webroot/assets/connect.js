@@ -39,6 +39,12 @@ export function lookupPanel(pool, value = rememberedAccount()) {
   return section("Your stats", h("form", { class: "lookup joined", submit }, input, h("button", { type: "submit", class: "primary" }, "Show")));
 }
 
+/** What a regional server shows in place of earnings; null in any other pool. */
+export function regionalServerPanel(pool) {
+  return pool?.regionalServer ? section("Regional server " + sanitize(pool.regionalServer),
+    h("p", null, "Shares that this server accepts are credited by the main pool. See the main pool's dashboard for workers, balances and payments.")) : null;
+}
+
 /** An embedding application may describe its ports only as text. */
 function endpointsOf({ endpoints = [], stratum = [] }) {
   return endpoints.length > 0 ? endpoints : stratum.map((text) => {
@@ -47,8 +53,17 @@ function endpointsOf({ endpoints = [], stratum = [] }) {
   });
 }
 
-function endpointLabel({ url, port, tls, authorityKey }) {
-  return url ? sanitize(url) : (authorityKey ? "V2 " : tls ? "TLS " : "V1 ") + port;
+/** Servers behind one load balancer share an address, which is offered once, under its host name. */
+function regionEndpoints({ regions = [] }) {
+  return [...new Set(regions.map((region) => region.stratum).filter(Boolean))].map((address) => {
+    const [match, , host, port] = PORT.exec(address) ?? [];
+    const servers = regions.filter((region) => region.stratum === address);
+    return { ...match ? { host, port } : { url: address }, label: servers.length === 1 ? servers[0].name : host };
+  });
+}
+
+function endpointLabel({ label, url, port, tls, authorityKey }) {
+  return label || url ? sanitize(label ?? url) : (authorityKey ? "V2 " : tls ? "TLS " : "V1 ") + port;
 }
 
 function endpointFacts(endpoint) {
@@ -113,12 +128,12 @@ export function connectPanel(context, account) {
   const body = h("div", null, loading());
   const ports = h("div");
   const settings = h("dl", { class: "facts connect" });
-  context.onPool((pool) => redraw(body, [pool.stratum, pool.endpoints, pool.payout, pool.site], () => {
-    const endpoints = endpointsOf(pool);
+  context.onPool((pool) => redraw(body, [pool.stratum, pool.endpoints, pool.regions, pool.payout, pool.site], () => {
+    const endpoints = [...endpointsOf(pool), ...regionEndpoints(pool)];
     const showEndpoint = (index) => redraw(settings, [endpoints[index], pool.payout, pool.site], () => [endpointFacts(endpoints[index]), loginFacts(pool, endpoints[index], account),
       xmrigFact(pool, endpoints[index], account),
       fact("Payout", sanitize(pool.payout || "Rewards go to the pool's own address or account"))]);
-    fill(ports, endpoints.length > 1 && switcher("Port", endpoints.map((endpoint, index) => [index, endpointLabel(endpoint)]), 0, showEndpoint));
+    fill(ports, endpoints.length > 1 && switcher(pool.regions?.length > 0 ? "Port or region" : "Port", endpoints.map((endpoint, index) => [index, endpointLabel(endpoint)]), 0, showEndpoint));
     if (endpoints.length === 0) {
       return h("p", { class: "empty" }, "The pool is not accepting miners at the moment.");
     }

@@ -195,11 +195,12 @@ const STATUS_LABELS = {
   UP: "Up", DEGRADED: "Degraded", DOWN: "Down", READY: "Available", AWAY: "Unavailable", MINING: "Mining",
   ONLINE: "Online", OFFLINE: "Offline", IDLE: "Idle", REJECTED: "Shares rejected", STARTING: "No shares yet", RETIRED: "Inactive",
   ACTIVE: "Mining", STANDBY: "Standby", RECOVERING: "Recovering",
+  NO_CONTACT: "No contact", LAGGING: "Lagging", OTHER_TIP: "On another tip",
   OPEN: "Open", HELD: "Payouts on hold", CLOSED: "Closed", ADDRESS_CHANGE: "Address change pending",
 };
 const TONES = {
   good: ["MATURE", "CREDITED", "CONFIRMED", "UP", "READY", "MINING", "ONLINE", "ACTIVE", "OPEN"],
-  warn: ["DEGRADED", "AWAY", "CANCELLED", "IDLE", "STARTING", "RECOVERING", "HELD", "ADDRESS_CHANGE"],
+  warn: ["DEGRADED", "AWAY", "CANCELLED", "IDLE", "STARTING", "RECOVERING", "HELD", "ADDRESS_CHANGE", "NO_CONTACT", "LAGGING", "OTHER_TIP"],
   bad: ["ORPHANED", "LOST", "CONFLICTED", "DOWN", "OFFLINE", "REJECTED", "CLOSED"],
 };
 

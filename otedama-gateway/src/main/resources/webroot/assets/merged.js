@@ -7,6 +7,10 @@ import { section } from "./parts.js";
 import { DataTable } from "./table.js";
 
 const REFRESH_MS = 15_000;
+const BALANCE_COLUMNS = [
+  { label: "Unpaid", number: true, cell: (mergedCoin) => amount(sum(mergedCoin.payable, mergedCoin.paying), mergedCoin.coin) },
+  { label: "Paid", spot: "g", hint: true, number: true, cell: (mergedCoin) => amount(mergedCoin.paid, mergedCoin.coin) },
+];
 
 export function mergedMiningPanel(context) {
   if (context.coins().length < 2) {
@@ -20,8 +24,7 @@ export function mergedMiningPanel(context) {
       { label: "Network", spot: "c", hint: true, number: true, cell: (mergedCoin) => hashrate(mergedCoin.coin?.networkHashrate) },
       { label: "Effort", number: true, cell: (mergedCoin) => percent(mergedCoin.coin?.roundEffortPercent, 0) },
       { label: "Blocks", spot: "d", hint: true, number: true, cell: (mergedCoin) => integer(mergedCoin.blocks - mergedCoin.orphaned) },
-      { label: "Unpaid", number: true, cell: (mergedCoin) => amount(sum(mergedCoin.payable, mergedCoin.paying), mergedCoin.coin) },
-      { label: "Paid", spot: "g", hint: true, number: true, cell: (mergedCoin) => amount(mergedCoin.paid, mergedCoin.coin) },
+      ...context.pool()?.regionalServer ? [] : BALANCE_COLUMNS,
     ],
   });
   const refresh = () => get("merged", context.signal).then(({ items }) => table.show(items.map((mergedCoin) => ({ ...mergedCoin, coin: context.coin(mergedCoin.ticker) }))), context.showError);

@@ -2,7 +2,7 @@
 import { ownersAddressAlert, settingsAlerts, settingsPanel } from "./account-settings.js";
 import { get } from "./api.js";
 import { chartPanel } from "./chart.js";
-import { connectPanel, lookupPanel } from "./connect.js";
+import { connectPanel, lookupPanel, regionalServerPanel } from "./connect.js";
 import { fill, h, redraw } from "./dom.js";
 import { count, encode, minerHref, safeName, sanitize, shortHash, statusLabel, time, withFullStop } from "./format.js";
 import { coinList, coinPath, CREDITS, paymentListOptions } from "./lists.js";
@@ -18,6 +18,10 @@ const MAX_PROBLEMS_SHOWN = 2;
 const HISTORY_ROWS = 10;
 
 export function minerPage(context, account) {
+  const referral = regionalServerPanel(context.pool());
+  if (referral) {
+    return { title: "Miner", node: [referral] };
+  }
   const path = "miners/" + encode(account);
   const body = h("div", { class: "column" }, loading());
   const subject = h("p", { class: "subject" });

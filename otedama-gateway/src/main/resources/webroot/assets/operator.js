@@ -2,6 +2,7 @@
 import { accountsPanel } from "./accounts.js";
 import { get, hasKeyOrToken, query } from "./api.js";
 import { bansPanel } from "./bans.js";
+import { regionalServerPanel } from "./connect.js";
 import { keysPanel, tokensPanel } from "./credentials.js";
 import { difficultyPanel } from "./difficulty.js";
 import { h, redraw } from "./dom.js";
@@ -20,7 +21,9 @@ export function operatorPanels(context) {
   if (!hasKeyOrToken()) {
     return [signInPanel(context), healthPanels(context).node];
   }
-  return [moneyPanels(context), accountsPanel(context), healthPanels(context).node, difficultyPanel(), bansPanel(context), keysPanel(context), tokensPanel(context)];
+  const referral = regionalServerPanel(context.pool());
+  const ledgerPanels = referral ? [referral] : [moneyPanels(context), accountsPanel(context)];
+  return [...ledgerPanels, healthPanels(context).node, difficultyPanel(), bansPanel(context), keysPanel(context), tokensPanel(context)];
 }
 
 function signInPanel(context) {

@@ -2,12 +2,12 @@
 import { about, amount } from "./amounts.js";
 import { backupsPanel } from "./backups.js";
 import { chartPanel } from "./chart.js";
-import { connectPanel, lookupPanel } from "./connect.js";
+import { connectPanel, lookupPanel, regionalServerPanel } from "./connect.js";
 import { h } from "./dom.js";
 import { count, duration, hashrate, integer, NONE, percent, ratioAsPercent, sanitize, si, wait } from "./format.js";
 import { BLOCKS, coinList, coinSources } from "./lists.js";
 import { mergedMiningPanel } from "./merged.js";
-import { figures, hero } from "./parts.js";
+import { figures, hero, loadOnDemand } from "./parts.js";
 import { isAllUpstream } from "./payout.js";
 import { rankingPanels } from "./rankings.js";
 import { upstreamsPanel } from "./upstreams.js";
@@ -29,7 +29,8 @@ export function overviewPage(context) {
     untitled: true,
     node: [
       banner.node,
-      h("div", { class: "first" }, h("div", { class: "column" }, lookupPanel(context.pool()), connectPanel(context)), h("div", { class: "column" }, chart.node, network.node)),
+      h("div", { class: "first" }, h("div", { class: "column" }, regionalServerPanel(context.pool()) ?? lookupPanel(context.pool()), connectPanel(context)), h("div", { class: "column" }, chart.node, network.node)),
+      context.pool()?.regions?.length > 0 ? loadOnDemand(context, import("./regions.js"), (module) => module.regionsPanel(context)) : null,
       upstreamsPanel(context),
       mergedMiningPanel(context),
       coinList(context, "Recent blocks", coinSources(context, "blocks"), RECENT_BLOCKS, h("p", { class: "more" }, h("a", { href: "#/blocks" }, "All blocks and rounds"))),

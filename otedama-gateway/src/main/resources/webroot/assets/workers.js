@@ -35,10 +35,11 @@ function dropText(drop) {
   return "Its hashrate is " + percent(drop.percent, 0) + " below its usual " + hashrate(drop.usualHashrate) + ". Check its hashboards, fans and power supply.";
 }
 
-function columns(withAccount) {
+function columns(withAccount, withRegion) {
   return [
     { label: "Worker", spot: "a", wide: true, sort: "name", initialOrder: "asc", cell: (worker) => workerLink(worker.name, worker.account, withAccount) },
     { label: "Status", spot: "c", sort: "status", initialOrder: "asc", cell: (worker) => [badge(worker.status), dropBadge(worker), h("span", { class: "phone-only quiet" }, worker.device ? safeName(worker.device) : null)] },
+    ...withRegion ? [{ label: "Region", cell: (worker) => sanitize(worker.region ?? "Main pool") }] : [],
     { label: "Device", cell: (worker) => h("span", { class: "device" }, worker.device ? safeName(worker.device) : NONE) },
     { label: "Hashrate", spot: "b", number: true, sort: "hashrate", initialOrder: "desc", cell: (worker) => hashrate(worker.hashrate?.fiveMinutes) },
     { label: "Best share", spot: "d", hint: "Best", number: true, sort: "bestShare", initialOrder: "desc", cell: (worker) => si(worker.bestEver) },
@@ -52,7 +53,7 @@ function columns(withAccount) {
 /** A table of workers that refreshes periodically. */
 export function workerTable(context, path, withAccount) {
   const order = withAccount ? { sort: "hashrate", order: "desc" } : { sort: "status", order: "asc" };
-  const table = new PagedTable(context, { path, caption: "Workers", columns: columns(withAccount), empty: "No workers yet.", ...order });
+  const table = new PagedTable(context, { path, caption: "Workers", columns: columns(withAccount, context.pool()?.regions?.length > 0), empty: "No workers yet.", ...order });
   table.load();
   context.every(REFRESH_MS, () => table.refresh());
   return table;
@@ -93,7 +94,8 @@ export function workerPage(context, fullName) {
       ["difficulty", "Difficulty", si(worker.fixedDifficulty ?? worker.difficulty), worker.fixedDifficulty ? "set by the operator" : "of the last share"],
     ]);
     chart.setLiveRate(worker.hashrate?.fiveMinutes);
-    redraw(details, [worker.device, worker.difficultyExplanation], () => [
+    redraw(details, [worker.device, worker.region, worker.difficultyExplanation], () => [
+      worker.region ? fact("Region", sanitize(worker.region)) : null,
       fact("Device", worker.device ? sanitize(worker.device) : context.pool()?.site?.devices === false ? "Not published" : "Not reported"), fact("Full name", h("code", null, sanitize(fullName))),
       fact("Why this difficulty?", sanitize(worker.difficultyExplanation))]);
   };

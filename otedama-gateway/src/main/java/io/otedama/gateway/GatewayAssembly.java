@@ -33,6 +33,7 @@ import io.otedama.gateway.route.OtherPoolsRoutes;
 import io.otedama.gateway.route.PayoutRoutes;
 import io.otedama.gateway.route.PoolRoutes;
 import io.otedama.gateway.route.PublicPoolRoutes;
+import io.otedama.gateway.route.RegionRoutes;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventTimes;
@@ -56,6 +57,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -139,7 +141,11 @@ final class GatewayAssembly implements AutoCloseable {
                 : parts.requestLimit();
         return new ApiContext(
                 coins,
-                new AccessRule(config.access(), views::site, coins::canonicalName, pool::knownAccounts),
+                new AccessRule(
+                        config.access(),
+                        views::site,
+                        coins::canonicalName,
+                        coins.own().role()::knownAccounts),
                 authenticator,
                 new Watchers(pool::knownAccounts),
                 new FailureThrottle(parts.clock(), config.limits().refusedCredentials()),
@@ -150,6 +156,8 @@ final class GatewayAssembly implements AutoCloseable {
     }
 
     private List<ApiRoute> routes(GatewayConfig config, GatewayParts parts, PoolViews views) {
+        Supplier<String> metrics =
+                () -> RegionMetrics.of(pool.regions()) + parts.metrics().get();
         Stream<ApiRoute> routes = Stream.of(
                         new PoolRoutes(pool, views).routes(),
                         new MinerRoutes(views, history, charts).routes(),
@@ -159,11 +167,12 @@ final class GatewayAssembly implements AutoCloseable {
                         new PayoutRoutes(parts.clock()).routes(),
                         new LedgerRoutes(pool, parts.clock()).routes(),
                         ledgerFeed.routes(),
+                        new RegionRoutes(pool).routes(),
                         new AccountRoutes(pool, parts.clock()).routes(),
                         new KeyRoutes(authenticator, parts.clock()).routes(),
-                        new MetaRoutes(events, new HealthProbe(pool, parts.clock()), parts.metrics(), config.access())
-                                .routes())
-                .flatMap(List::stream);
+                        new MetaRoutes(events, new HealthProbe(pool, parts.clock()), metrics, config.access()).routes())
+                .flatMap(List::stream)
+                .map(route -> RegionRoutes.restrict(route, views.coin().role()));
         return pool.elsewhere().isEmpty()
                 ? routes.toList()
                 : routes.map(route -> route.permission().isAdmin() ? route.withHandler(this::rejectAsReadOnly) : route)

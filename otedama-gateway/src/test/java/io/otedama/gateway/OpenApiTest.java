@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 class OpenApiTest {
     private static final OpenApiDocument DOCUMENT = new OpenApiDocument();
     private static final String LIVE = "GET /api/v1/live";
+    private static final String ACCEPT_LOSS = "POST /api/v1/admin/regions/{server}/accept-loss";
     private static final String NETWORK = "198.51.100.0/24";
 
     private static GatewayRig rig;
@@ -92,6 +93,7 @@ class OpenApiTest {
                 "luck",
                 "backups",
                 "upstreams",
+                "regions",
                 "merged",
                 "hashrate",
                 "payments")) {
@@ -218,6 +220,12 @@ class OpenApiTest {
         get(admin + "keys");
         get(admin + "tokens");
         addCase("DELETE", admin + "keys/{id}", admin + "keys/0123456789ab", null, 404);
+        addCase(
+                "POST",
+                admin + "regions/{server}/accept-loss",
+                admin + "regions/eu1/accept-loss",
+                "{\"dryRun\":true}",
+                409);
         addCase("POST", admin + "tokens", admin + "tokens", "{\"scopes\":[\"read\"],\"seconds\":60}", 201);
         addCase("DELETE", admin + "tokens/{id}", admin + "tokens/some-id", null, 204);
     }
@@ -264,6 +272,17 @@ class OpenApiTest {
         }
     }
 
+    private static void checkRegions(Map<String, Set<String>> seen) {
+        try (RegionsRig regions = new RegionsRig()) {
+            for (String path : List.of("/api/v1/regions", "/api/v1/pool", "/api/v1/workers")) {
+                check(regions.main, "GET " + path, path, null, 200);
+                check(regions.eu, "GET " + path, path, null, 200);
+            }
+            check(regions.main, ACCEPT_LOSS, "/api/v1/admin/regions/eu1/accept-loss", "{}", 200);
+            seen.put(ACCEPT_LOSS, Set.of("200"));
+        }
+    }
+
     private static Case carols(String operation, @Nullable String body, int status) {
         return new Case(operation, operation.split(" ", 2)[1].replaceAll("\\{[a-z]+}", "carol"), body, status);
     }
@@ -289,6 +308,7 @@ class OpenApiTest {
         checkPaymentActions(seen);
         checkLedgerActions(seen);
         checkAccountActions(seen);
+        checkRegions(seen);
         Set<String> operations = DOCUMENT.operations();
         operations.remove(LIVE);
         assertThat(seen.keySet()).as("operations with a case").isEqualTo(operations);

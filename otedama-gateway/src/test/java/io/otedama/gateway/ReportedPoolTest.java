@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
+import io.otedama.RegionStatus;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.PublicAccess;
@@ -131,6 +132,16 @@ class ReportedPoolTest {
         assertThat(reported.elsewhere().orElseThrow().credentials())
                 .doesNotContain(local.adminKey.substring(local.adminKey.lastIndexOf('_')))
                 .doesNotContain("\"d\"");
+    }
+
+    @Test
+    void regionalServersAreShown() {
+        local.source.extraRegions = List.of(new RegionStatus("eu1", "", true, 3, 1e9, 7, true, 1_500, 42));
+
+        await().atMost(TIMEOUT).until(reported::regions, local.source.extraRegions::equals);
+        assertThat(remote.get("/api/v1/regions").body())
+                .isEqualTo(local.get("/api/v1/regions").body());
+        assertThat(remote.get("/metrics").body()).contains("otedama_regions_lag_seconds{server=\"eu1\"} 1.5\n");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.otedama.PoolCoin;
 import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
+import io.otedama.RegionStatus;
 import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Difficulty;
 import io.otedama.event.PoolEvent;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Wraps a real pool and adds a fake guard, any number of extra workers, and events on demand. */
 final class RigSource implements PoolSource {
@@ -34,6 +36,7 @@ final class RigSource implements PoolSource {
     private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
     volatile List<WorkerSnapshot> extraWorkers = List.of();
     volatile List<SourceView> sources = List.of();
+    volatile List<RegionStatus> extraRegions = List.of();
     volatile Map<String, List<AccountIssue>> issues = Map.of();
 
     /** Whether corrections leave the ledger alone, as they must if other tests share the pool. */
@@ -67,6 +70,11 @@ final class RigSource implements PoolSource {
     /** Publishes an event as if it came from the pool. */
     void publish(PoolEvent event) {
         listeners.forEach(listener -> listener.onEvent(event));
+    }
+
+    @Override
+    public List<RegionStatus> regions() {
+        return Stream.concat(pool.regions().stream(), extraRegions.stream()).toList();
     }
 
     @Override

@@ -113,7 +113,9 @@ class WebrootTest {
     @Test
     void everyModuleIsUsedAndTheGatewayHasRoomForAllFiles() {
         Set<String> reachable = firstVisit();
-        imports(DYNAMIC_IMPORT, "assets/app.js").forEach(module -> addWithImports(module, reachable));
+        firstVisit().stream()
+                .flatMap(file -> imports(DYNAMIC_IMPORT, file))
+                .forEach(module -> addWithImports(module, reachable));
         assertThat(reachable).containsExactlyInAnyOrderElementsOf(FILES.keySet());
         assertThat(FILES.size() + OTHER_FILES).isLessThanOrEqualTo(StaticPages.MAX_FILES);
     }

@@ -97,7 +97,7 @@ class MonitoringPagesIT {
         });
         Map<String, String> always = new TreeMap<>(documented);
         always.keySet().removeAll(OPTIONAL_METRICS);
-        always.keySet().removeIf(name -> name.startsWith("otedama_upstream_"));
+        always.keySet().removeIf(name -> name.startsWith("otedama_upstream_") || name.startsWith("otedama_region"));
         // Some metrics appear only after the node's first responses.
         Awaitility.await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
             Map<String, String> scraped = scraped();
@@ -176,6 +176,7 @@ class MonitoringPagesIT {
         documented.remove("node/HOST:PORT");
         documented.remove("federation/pool KEY");
         documented.remove("merged/CHAIN");
+        documented.remove("region NAME");
         String code =
                 SourceTree.ofRepository().main().stream().map(JavaSource::text).collect(Collectors.joining());
         assertThat(documented)

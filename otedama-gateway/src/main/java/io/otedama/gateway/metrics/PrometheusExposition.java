@@ -39,7 +39,7 @@ public final class PrometheusExposition implements AutoCloseable {
     /** The content type of {@link #scrape()}. */
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    /** The maximum number of components and parts to export. Only the parts of the largest component can exceed it. */
+    /** The maximum number of components and parts to export. Only regions and the largest component can exceed it. */
     static final int MAX_COMPONENTS = 64;
 
     /** The maximum number of numeric facts to export per component. */
@@ -138,7 +138,8 @@ public final class PrometheusExposition implements AutoCloseable {
         List<MultiGauge.Row<?>> factRows = new ArrayList<>();
         health.components().stream()
                 // Smallest first, so that the largest component cannot crowd out the others.
-                .sorted(Comparator.comparingInt(component -> component.parts().size()))
+                .sorted(Comparator.comparing(PrometheusExposition::isRegion)
+                        .thenComparingInt(component -> component.parts().size()))
                 .forEach(component -> addComponent(component.component(), component, statuses, factRows));
         status.register(statuses, true);
         facts.register(factRows, true);
@@ -148,6 +149,11 @@ public final class PrometheusExposition implements AutoCloseable {
                 .forEach(issue -> issueRows.add(
                         row(issue.component(), issue.cause(), issue.remedy(), 1 - value(issue.status()))));
         issues.register(issueRows.isEmpty() ? List.of(row("", "", "", 0)) : issueRows, true);
+    }
+
+    /** There may be more regional servers than exported components, and they have metrics of their own. */
+    private static boolean isRegion(ComponentHealth health) {
+        return health.component().startsWith("region ");
     }
 
     private static MultiGauge.Row<?> row(String component, String cause, String remedy, double weight) {

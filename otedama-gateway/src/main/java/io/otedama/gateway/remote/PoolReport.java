@@ -6,6 +6,7 @@ import io.otedama.MergedCoinStatus;
 import io.otedama.OfflineCoin;
 import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
+import io.otedama.RegionStatus;
 import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param newest the latest events, oldest first
  * @param outlooks null in a report from an older version
  * @param sources null in a report from an older version
+ * @param regions null in a report from an older version
  */
 record PoolReport(
         long at,
@@ -52,7 +54,8 @@ record PoolReport(
         long events,
         List<PoolEvent> newest,
         @Nullable List<CoinOutlook> outlooks,
-        @Nullable List<SourceView> sources) {
+        @Nullable List<SourceView> sources,
+        @Nullable List<RegionStatus> regions) {
     /**
      * The pool-wide figures of a pool snapshot. They are small, so they are published every second.
      */

@@ -191,7 +191,8 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
                 count,
                 eventsCopy,
                 pool.outlooks(),
-                pool.sources());
+                pool.sources(),
+                pool.regions());
     }
 
     /** Writes a final report for the stopping pool, and stops the thread. */

@@ -7,6 +7,7 @@ import io.otedama.OfflineCoin;
 import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
+import io.otedama.RegionStatus;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
@@ -229,6 +230,11 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     @Override
     public List<SourceView> sources() {
         return Optional.ofNullable(latest).map(PoolReport::sources).orElse(List.of());
+    }
+
+    @Override
+    public List<RegionStatus> regions() {
+        return Optional.ofNullable(latest).map(PoolReport::regions).orElse(List.of());
     }
 
     @Override

@@ -125,8 +125,8 @@ public final class LedgerRoutes {
         long amount = request.bodyNumber("amount")
                 .orElseThrow(() -> ApiRequest.badRequest("the body needs 'amount' in base units"));
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
-        return validated(() -> Reply.ok(
-                perform(request, new WithdrawalAction(new Withdrawal(account, amount, reason, reference(request))))));
+        return validated(() -> Reply.ok(perform(
+                pool, request, new WithdrawalAction(new Withdrawal(account, amount, reason, reference(request))))));
     }
 
     private static @Nullable String reference(ApiRequest request) {
@@ -140,7 +140,7 @@ public final class LedgerRoutes {
                 .orElseThrow(() -> ApiRequest.badRequest("'block' must be a block hash of 64 hexadecimal digits"));
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         Reversal reversal = validated(() -> new Reversal(block, reason));
-        return Reply.ok(perform(request, new ReversalAction(reversal)));
+        return Reply.ok(perform(pool, request, new ReversalAction(reversal)));
     }
 
     private Reply earnings(ApiRequest request) {
@@ -157,7 +157,7 @@ public final class LedgerRoutes {
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         Assignment assignment = validated(() -> Assignment.parse(txid, address, from, to, reason))
                 .withAdditional(request.bodyFlag("additional"));
-        return Reply.ok(perform(request, new AssignmentAction(assignment)));
+        return Reply.ok(perform(pool, request, new AssignmentAction(assignment)));
     }
 
     private Reply writeOff(ApiRequest request) {
@@ -167,14 +167,14 @@ public final class LedgerRoutes {
         String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         WriteOff writeOff = validated(() -> WriteOff.parse(address, from, to, reason));
-        return Reply.ok(perform(request, new WriteOffAction(writeOff)));
+        return Reply.ok(perform(pool, request, new WriteOffAction(writeOff)));
     }
 
     private Reply bookPayment(ApiRequest request) {
         Hash256 txid = txid(request);
         Map<String, Long> amounts = request.bodyAmounts("amounts");
         long deductedFee = request.bodyNumber("deductedFee").orElse(0L);
-        long total = perform(request, new HandPaymentAction(txid, amounts, deductedFee));
+        long total = perform(pool, request, new HandPaymentAction(txid, amounts, deductedFee));
         return Reply.ok(new BookedPayment(txid.toString(), amounts.size(), total, !request.bodyFlag("dryRun")));
     }
 
@@ -193,8 +193,8 @@ public final class LedgerRoutes {
     }
 
     /** Applies the action, or only previews it if the body sets {@code dryRun}. */
-    private <R> R perform(ApiRequest request, OperatorAction<R> action) {
-        OperatorLedger ledger = treasury(request).operatorLedger();
+    static <R> R perform(PoolSource pool, ApiRequest request, OperatorAction<R> action) {
+        OperatorLedger ledger = coinOf(pool, request).treasury().operatorLedger();
         return request.bodyFlag("dryRun") ? ledger.preview(action) : ledger.apply(action);
     }
 

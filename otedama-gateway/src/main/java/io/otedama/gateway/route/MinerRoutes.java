@@ -340,6 +340,7 @@ public final class MinerRoutes {
      */
     private MinerView.@Nullable Balance balance(ApiRequest request, CoinViews coin, String address) {
         return request.access().allows(Permission.ACCOUNT, request.caller(), address)
+                        && !coin.role().isRegionalServer()
                 ? coin.query()
                         .map(store ->
                                 MinerView.Balance.of(store.account(address).orElse(null)))

@@ -5,6 +5,7 @@ import io.otedama.CoinOutlook;
 import io.otedama.LedgerCorrections;
 import io.otedama.OfflineCoin;
 import io.otedama.PoolHealth;
+import io.otedama.RegionStatus;
 import io.otedama.account.AddressChange;
 import io.otedama.account.Logins;
 import io.otedama.account.RegisteredAccount;
@@ -52,6 +53,7 @@ public final class CoinViews {
     private static final String NAMES_ARE_PRIVATE = "A named account is visible only with its watcher link or a token";
 
     private final PoolSource pool;
+    private final RegionalRole role;
     private final CoinList.Source source;
     private final EventTimes eventTimes;
     private final Cached<RecentRounds> rounds;
@@ -60,6 +62,7 @@ public final class CoinViews {
 
     CoinViews(PoolSource pool, CoinList.Source source, EventTimes eventTimes, PoolClock clock) {
         this.pool = pool;
+        this.role = new RegionalRole(pool);
         this.source = source;
         this.eventTimes = eventTimes;
         this.clock = clock;
@@ -97,6 +100,14 @@ public final class CoinViews {
      */
     PoolHealth health() {
         return pool.health();
+    }
+
+    public RegionalRole role() {
+        return role;
+    }
+
+    List<RegionStatus> regions() {
+        return pool.regions();
     }
 
     public Optional<PoolQuery> query() {
@@ -196,7 +207,8 @@ public final class CoinViews {
             return Optional.empty();
         }
 
-        MinerView.Balance balanceView = store == null ? null : MinerView.Balance.of(storedAccount.orElse(null));
+        MinerView.Balance balanceView =
+                store == null || role.isRegionalServer() ? null : MinerView.Balance.of(storedAccount.orElse(null));
         return Optional.of(MinerDetailView.of(
                 totals.view(balanceView),
                 prospects(totals, balanceView),
@@ -231,6 +243,7 @@ public final class CoinViews {
         RegisteredAccount registered = pool.knownAccounts().directory().find(miner.account());
         Integer ownFee = registered == null ? null : registered.settings().feeBasisPoints();
         CoinOutlook coin = outlook()
+                .filter(local -> !role.isRegionalServer())
                 .map(usual -> ownFee == null ? usual : usual.withFee(ownFee))
                 .orElse(null);
         long now = clock.epochMillis();

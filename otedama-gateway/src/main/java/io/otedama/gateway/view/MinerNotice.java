@@ -46,6 +46,8 @@ public record MinerNotice(
                 "This pool has no wallet to pay " + (name.length > 1 ? name[1] + " balances" : "balances")
                         + " from. They stay owed until the operator pays them.";
             case "store", "report" -> "Statistics and balances shown here may be out of date.";
+            case RegionalRole.COMPONENT ->
+                down ? "This server is not accepting miners at the moment. Use another region." : null;
             case "merged" -> "Merged mining is interrupted. The main coin is mined as usual.";
             case "node", "work" -> hasWork ? null : NO_WORK;
             case "stratum" ->

@@ -11,6 +11,7 @@ import io.otedama.PoolCoin;
 import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
+import io.otedama.RegionStatus;
 import io.otedama.annotation.Internal;
 import io.otedama.event.PoolListener;
 import io.otedama.payment.PayoutRun;
@@ -94,6 +95,12 @@ public interface PoolSource {
     /** Returns the status of each work source; empty without upstreams. */
     default List<SourceView> sources() {
         return engine().map(SourceView::allOf).orElse(List.of());
+    }
+
+    /** Returns the status of each regional server; empty unless this is a main pool. Does not block. */
+    @Internal
+    default List<RegionStatus> regions() {
+        return engine().map(Pool::regions).orElse(List.of());
     }
 
     /** Returns the status of the merge-mined coins. */

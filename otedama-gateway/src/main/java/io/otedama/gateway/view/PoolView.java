@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param notices the effect of those issues on miners
  * @param coins the pool's own coin, followed by the merge-mined ones
  * @param logins what miners log in with: "addresses", "names" or "both"
+ * @param regionalServer the name of this regional server; null in any other pool
  */
 public record PoolView(
         String name,
@@ -55,7 +56,12 @@ public record PoolView(
         List<CoinView> coins,
         List<StratumEndpoint> endpoints,
         Site site,
-        String logins) {
+        String logins,
+        List<RegionAddress> regions,
+        @Nullable String regionalServer) {
+
+    /** Where miners reach a regional server. {@code stratum} is {@code HOST:PORT}, or empty if none is configured. */
+    public record RegionAddress(String name, String stratum) {}
 
     /**
      * Blocks found relative to blocks expected.

@@ -61,6 +61,7 @@ public final class PoolViews {
         PoolSource.About poolInfo = about.get();
         PoolCard card = poolInfo.card();
         PoolHealth health = coin.health();
+        String regionalServer = coin.role().serverName().orElse(null);
         Collection<MinerTotals> miners = picture.miners().values();
         return new PoolView(
                 Objects.requireNonNullElse(card.site().name(), card.name()),
@@ -83,7 +84,7 @@ public final class PoolViews {
                 count(snapshot, EnumSet.of(BlockRecord.Status.IN_CHAIN, BlockRecord.Status.MATURE)),
                 snapshot.earned(),
                 luck(),
-                card.payout(),
+                regionalServer == null ? card.payout() : "By the main pool",
                 poolInfo.startedAt(),
                 card.version(),
                 card.stratum(),
@@ -101,7 +102,11 @@ public final class PoolViews {
                         .toList(),
                 card.endpoints(),
                 PoolView.Site.of(card.site()),
-                coin.logins().name().toLowerCase(Locale.ROOT));
+                coin.logins().name().toLowerCase(Locale.ROOT),
+                coin.regions().stream()
+                        .map(region -> new PoolView.RegionAddress(region.name(), region.stratum()))
+                        .toList(),
+                regionalServer);
     }
 
     private static @Nullable Long workAgeSeconds(PoolHealth health) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the worker is not earning and what to do about it; null if {@code status} needs no explanation
  * @param device its user agent; null if it sent none, has not logged in since the pool started, or is not published
  * @param hashrateDrop null unless it is online and clearly slower than usual
+ * @param region the regional server that accepted its latest share; null if this pool did
  */
 public record WorkerView(
         String name,
@@ -27,7 +28,8 @@ public record WorkerView(
         WorkerStatus status,
         @Nullable String reason,
         @Nullable String device,
-        @Nullable HashrateDrop hashrateDrop) {
+        @Nullable HashrateDrop hashrateDrop,
+        @Nullable String region) {
 
     static WorkerView of(WorkerSnapshot worker, long multiplier, long nowMillis) {
         WorkerStatus status = WorkerStatus.of(worker, nowMillis);
@@ -46,7 +48,8 @@ public record WorkerView(
                 status,
                 status.reason(worker.activity()),
                 device.isBlank() ? null : device,
-                HashrateDrop.of(worker, multiplier, nowMillis));
+                HashrateDrop.of(worker, multiplier, nowMillis),
+                worker.region().isEmpty() ? null : worker.region());
     }
 
     public WorkerView withoutDevice() {
@@ -64,7 +67,8 @@ public record WorkerView(
                 status,
                 reason,
                 null,
-                hashrateDrop);
+                hashrateDrop,
+                region);
     }
 
     /**
