@@ -215,6 +215,7 @@ class PackagingTest {
                 "packaging/compose.yaml",
                 "packaging/kubernetes.yaml",
                 "packaging/kubernetes-members.yaml",
+                "packaging/kubernetes-regions.yaml",
                 "pom.xml"
             })
     void containerFilesUseOnlyExistingSettings(String file) throws IOException {
