@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class MoneySettings {
     private MoneySettings() {}
 
-    /** Returns the values by settings key. A setting that is not set has an empty value. */
+    /** Returns the values by settings key. A setting that is not set has an empty value, because nodes compare only the keys that both have. */
     static Map<String, String> of(PoolSettings settings) {
         Map<String, String> values = new HashMap<>();
         values.put("address", normalizeAddress(Objects.toString(settings.address(), "")));
@@ -49,16 +49,15 @@ final class MoneySettings {
         return values;
     }
 
-    /** Added only when set, so that the settings still match those of a cluster node that runs an older version. */
     private static void addRegions(Map<String, String> values, PoolSettings settings) {
         MainPoolSettings regions = settings.regions();
+        Map<String, String> keys = new TreeMap<>();
         if (regions != null) {
             values.put("regions.keyFile", "public key " + regions.key(settings).publicKey());
-            Map<String, String> keys = new TreeMap<>();
             regions.servers()
                     .forEach(server -> keys.put(server.name(), server.key().hex()));
-            values.put("regions.servers", summarize(keys));
         }
+        values.put("regions.servers", summarize(keys));
     }
 
     /** Normalizes an address. An all-uppercase address is Bech32, which is case-insensitive. */
@@ -73,15 +72,9 @@ final class MoneySettings {
         }
     }
 
-    /** Defaults are left out, so that the settings still match those of a cluster node that runs an older version. */
     private static void addAccounts(Map<String, String> values, AccountPolicy policy) {
-        AccountPolicy defaults = AccountPolicy.defaults();
-        if (policy.logins() != defaults.logins()) {
-            values.put("accounts.logins", policy.logins().name().toLowerCase(Locale.ROOT));
-        }
-        if (!policy.addressDelay().equals(defaults.addressDelay())) {
-            values.put("accounts.addressDelay", policy.addressDelay().toSeconds() + " s");
-        }
+        values.put("accounts.logins", policy.logins().name().toLowerCase(Locale.ROOT));
+        values.put("accounts.addressDelay", policy.addressDelay().toSeconds() + " s");
     }
 
     private static void addWallet(Map<String, String> values, String prefix, @Nullable WalletSettings wallet) {
@@ -97,16 +90,12 @@ final class MoneySettings {
         values.put(prefix + "interval", policy.interval().toSeconds() + " s");
         values.put(prefix + "fee", policy.feePayer() == FeePayer.WALLET ? "pool" : "miners");
         values.put(prefix + "maxFee", String.valueOf(policy.maxFee()));
-        // Added only when set, so that the settings still match those of a cluster node that runs an older version.
         FeeRate rate = policy.feeRate();
-        if (!rate.isEstimated()) {
-            values.put(prefix + "feeRate", String.valueOf(rate.unitsPerKilobyte()));
-        } else if (!rate.equals(PaymentPolicy.defaults().feeRate())) {
+        values.put(prefix + "feeRate", rate.isEstimated() ? "" : String.valueOf(rate.unitsPerKilobyte()));
+        if (rate.isEstimated()) {
             values.put(prefix + "feeTarget", String.valueOf(rate.targetBlocks()));
         }
-        if (policy.maxFeeRate() > 0) {
-            values.put(prefix + "maxFeeRate", String.valueOf(policy.maxFeeRate()));
-        }
+        values.put(prefix + "maxFeeRate", policy.maxFeeRate() > 0 ? String.valueOf(policy.maxFeeRate()) : "");
         values.put(prefix + "confirmations", String.valueOf(policy.confirmations()));
         values.put(prefix + "approval", policy.approval().name().toLowerCase(Locale.ROOT));
     }

@@ -64,13 +64,23 @@ class MoneySettingsTest {
             Map<String, String> otherKey = read(regions.formatted(directory.resolve("b.key"), "a1".repeat(32)));
             Map<String, String> otherServer = read(regions.formatted(directory.resolve("a.key"), "b2".repeat(32)));
 
-            assertThat(read(plain).keySet()).noneMatch(key -> key.startsWith("regions"));
+            assertThat(read(plain)).containsEntry("regions.servers", "");
             assertThat(first.keySet())
                     .filteredOn(key -> !first.get(key).equals(otherKey.get(key)))
                     .containsExactly("regions.keyFile");
             assertThat(first.keySet())
                     .filteredOn(key -> !first.get(key).equals(otherServer.get(key)))
                     .containsExactly("regions.servers");
+        }
+    }
+
+    @Test
+    void aSettingThatOnlyOneNodeHasIsADifference() throws IOException {
+        assertThat(differences(SETTINGS + "accounts: {logins: both, addressDelay: 60}\n"))
+                .containsExactlyInAnyOrder("accounts.logins", "accounts.addressDelay");
+        for (String key : List.of("feeRate", "feeTarget", "maxFeeRate")) {
+            assertThat(differences(SETTINGS.replace("interval: 60", "interval: 60, " + key + ": 1000")))
+                    .containsExactly("payments." + key);
         }
     }
 
