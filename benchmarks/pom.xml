@@ -57,6 +57,11 @@
       <artifactId>otedama-storage</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.otedama</groupId>
       <artifactId>otedama-stratum</artifactId>
     </dependency>

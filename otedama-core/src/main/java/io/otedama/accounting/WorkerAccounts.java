@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.internal.IdTable;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -7,7 +8,6 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.WorkerRecord;
 import java.util.Map;
 import java.util.TreeMap;
-import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 
@@ -18,7 +18,7 @@ import org.agrona.collections.IntHashSet;
  */
 public final class WorkerAccounts implements ShareOwners {
     private final AccountTable accounts;
-    private final Int2IntHashMap accountById = new Int2IntHashMap(-1);
+    private final IdTable accountById = new IdTable();
     private final Int2ObjectHashMap<String> names = new Int2ObjectHashMap<>();
     private final IntHashSet registered = new IntHashSet();
     private final WorkerRecord record = new WorkerRecord();
@@ -32,7 +32,7 @@ public final class WorkerAccounts implements ShareOwners {
         record.wrap(view);
         names.put(record.workerId(), record.workerName());
         // Payout windows rely on a worker id never changing its account.
-        if (!accountById.containsKey(record.workerId())) {
+        if (accountById.get(record.workerId()) == IdTable.ABSENT) {
             accountById.put(record.workerId(), accounts.acquire(record.account()));
             if (record.isRegistered()) {
                 registered.add(record.workerId());
@@ -63,9 +63,12 @@ public final class WorkerAccounts implements ShareOwners {
 
     /** The account of a registered name is stored as its complement, so that a state without any keeps its bytes. */
     void write(StateWriter out) {
-        out.putAll(
-                names(),
-                (id, name) -> out.putInt(id).putText(name).putInt(isRegistered(id) ? ~account(id) : account(id)));
+        out.putInt(names.size());
+        names.keySet().stream()
+                .mapToInt(Integer::intValue)
+                .sorted()
+                .forEachOrdered(
+                        id -> out.putInt(id).putText(name(id)).putInt(isRegistered(id) ? ~account(id) : account(id)));
     }
 
     void read(StateReader in) {

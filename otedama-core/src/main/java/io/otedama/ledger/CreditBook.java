@@ -2,8 +2,8 @@ package io.otedama.ledger;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Work;
+import io.otedama.internal.IdTable;
 import java.util.Arrays;
-import org.agrona.collections.Int2IntHashMap;
 
 /**
  * Credited work and shares per worker, and their total. Sums are unsigned 128-bit integers in plain arrays, so that a
@@ -13,7 +13,7 @@ import org.agrona.collections.Int2IntHashMap;
  */
 @Internal
 public final class CreditBook {
-    private final Int2IntHashMap rowByWorker = new Int2IntHashMap(-1);
+    private final IdTable rowByWorker = new IdTable();
     private int[] workerIds = new int[64];
     private final WorkSums work = new WorkSums(); // Indexed by row.
     private long[] shares = new long[64];

@@ -71,6 +71,10 @@ public final class WorkerTable {
      */
     public Worker acquireRemote(String name, Owner owner, boolean isRegistered, long nowMillis) {
         Worker existing = byName.get(name);
+        if (existing != null && existing.isJournaled() && !needsNewId(existing, owner, isRegistered)) {
+            existing.retain(); // Needs no lock: a journaled id stays valid even if its worker is evicted meanwhile.
+            return existing;
+        }
         if (existing == null && byName.size() >= maxWorkers) {
             makeRoom(nowMillis);
         }

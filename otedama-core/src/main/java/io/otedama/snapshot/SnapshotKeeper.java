@@ -46,6 +46,9 @@ public final class SnapshotKeeper implements AutoCloseable {
     /** The number of snapshots that a start-up may need: the newest, and the one that it was verified against. */
     public static final int KEPT = 2;
 
+    /** A larger ledger is saved after proportionally more records, so that saving it costs less than replaying them. */
+    private static final int SMALL_STATE_BYTES = 4 << 20;
+
     private static final long POLL_MS = 1_000;
 
     /** The delay before a failed snapshot is retried. */
@@ -74,6 +77,7 @@ public final class SnapshotKeeper implements AutoCloseable {
     private volatile long lastSequence;
     private volatile long lastMillis;
     private volatile long retryAtMillis;
+    private volatile int sizeFactor = 1;
 
     /**
      * Creates a keeper that is not yet started.
@@ -136,7 +140,7 @@ public final class SnapshotKeeper implements AutoCloseable {
     void snapshotIfDue() {
         long now = clock.epochMillis();
         long records = journal.durableSequence() - lastSequence;
-        boolean due = records >= policy.records()
+        boolean due = records / sizeFactor >= policy.records()
                 || (records > 0 && now - lastMillis >= TimeUnit.MILLISECONDS.convert(policy.interval()));
         if (due && !suspended && now >= retryAtMillis) {
             trySnapshot();
@@ -196,6 +200,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         LedgerSnapshot reloaded = readBack(snapshot);
         BooksMarker.write(pipeline, clock.epochMillis(), snapshot.sequence(), snapshot.digest());
         lastSequence = snapshot.sequence();
+        sizeFactor = Math.max(1, snapshot.state().length / SMALL_STATE_BYTES);
         lastMillis = clock.epochMillis();
         health = ComponentHealth.up(NAME, "the latest snapshot is at record " + lastSequence + ", verified");
         LOG.info("snapshot of record {} taken and verified, {} bytes", lastSequence, snapshot.state().length);

@@ -9,7 +9,7 @@ import java.time.Duration;
  * clean shutdown.
  *
  * @param records the number of journal records after which the next snapshot is taken; a start-up may have to replay
- *     about that many
+ *     about that many. It is multiplied by the size of a large ledger, in units of 4 MiB
  * @param interval the time after which the next snapshot is taken, provided that a record has been written since the
  *     last one
  */

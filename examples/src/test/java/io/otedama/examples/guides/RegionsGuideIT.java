@@ -54,7 +54,8 @@ class RegionsGuideIT extends GuideRunner {
         main.fillIn("PUBLIC_KEY_OF_US1", key(us, usKey));
         broker.awaitOutput("Kafka Server started");
 
-        main.saveSettings("nodes: " + Daemon.URL + "\naddress: bc1q…\npayout: pplns\nmanualPayments: true\ndata: pool\n" + mainSettings.text());
+        main.saveSettings("nodes: " + Daemon.URL + "\naddress: bc1q…\npayout: pplns\nmanualPayments: true\ndata: pool\n"
+                + mainSettings.text());
         main.run(page.inline("otedama-pool check --config pool")).assertShows(mainCheck.text());
         RunningPool pool = main.startPool("otedama-pool run");
 
@@ -78,7 +79,10 @@ class RegionsGuideIT extends GuideRunner {
 
         await().until(() -> pool.get("blocks").findValuesAsText("status"), List.of("IN_CHAIN", "IN_CHAIN")::equals);
         JsonNode shown = new ObjectMapper().readTree(status.text());
-        assertThat(pool.get("regions").at("/items/0").fieldNames()).toIterable().hasSize(shown.size()).allMatch(shown::has);
+        assertThat(pool.get("regions").at("/items/0").fieldNames())
+                .toIterable()
+                .hasSize(shown.size())
+                .allMatch(shown::has);
         assertThat(main.run(acceptLoss.text()).output()).contains("accept-loss: server=eu1");
     }
 
