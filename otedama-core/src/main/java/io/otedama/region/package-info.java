@@ -1,11 +1,9 @@
 /**
  * Regional servers and the main pool that books their shares.
  *
- * <pre>
- * regional server                                               main pool
- * journal -> JournalExport -> MainPoolLink --ServerMessage--> RegionIntake -> BatchBooking -> pipeline
- *            MainPoolCopy  <-              <---MainReply-----              -> ServerMonitor -> health
- * </pre>
+ * <p>In a regional server, {@code JournalExport} cuts the journal into batches, {@code MainPoolLink} sends them, and
+ * {@code MainPoolCopy} keeps what the replies contain. In the main pool, {@code RegionIntake} receives the batches,
+ * {@code BatchBooking} passes them to the share pipeline, and {@code ServerMonitor} derives each server's health.
  *
  * <p>A server sends a numbered message at least once a second, with the next range of its journal, which may be empty.
  * The main pool books a range only if it continues what is booked of that run, and a run only after the one before it.
