@@ -20,6 +20,7 @@ class RegionOutageIT extends LitecoinRegions {
         mineShares(sites.us, bob, 3);
         sites.awaitBooked();
         try (ShareMiner miner = connect(sites.eu, alice)) {
+            int logStart = sites.eu.process().err().length(); // On a busy host, the first connection may time out.
             sites.broker.kill();
             await().during(OUTAGE)
                     .atMost(OUTAGE.plusMinutes(5))
@@ -30,7 +31,8 @@ class RegionOutageIT extends LitecoinRegions {
             sites.eu.awaitIssue(UNREACHABLE);
             sites.main.awaitIssue(UNREACHABLE);
             assertThat(sites.eu.isReady()).isTrue();
-            assertThat(sites.eu.process().err()).containsOnlyOnce("Reconnecting because " + UNREACHABLE);
+            assertThat(sites.eu.process().err().substring(logStart))
+                    .containsOnlyOnce("Reconnecting because " + UNREACHABLE);
 
             sites.broker.restart();
 

@@ -61,6 +61,7 @@ class RegionPayoutIT extends LitecoinRegions {
         try (RegtestChain doge = RegtestChain.builder()
                         .network(Network.named("dogecoin-regtest").orElseThrow())
                         .proofOfWork(new ScryptProofOfWork())
+                        .transactionsPerBlock(0) // Their fees would differ between templates.
                         .mergedChainId(98)
                         .build();
                 RegtestServer daemon = RegtestServer.start(doge)) {
