@@ -90,7 +90,7 @@ public final class SampleRegion implements AutoCloseable {
                 now,
                 RegionNoteRecord.Kind.RUN_STARTED,
                 config.name(),
-                new RegionNoteRecord.Span(run, 0, settings.ledger(), 0)));
+                new RegionNoteRecord.Span(run, 1, settings.ledger(), 0)));
         PlainJob job = new PlainJob(JOB, Hash256.ZERO, MockNodeConfig.DIFFICULTY_1_BITS);
         journal.append(new JobRecord().encode(bytes, now, job, SUBSIDY + FEES, SUBSIDY, 0));
         journal.flush();

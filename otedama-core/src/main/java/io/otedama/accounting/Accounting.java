@@ -76,6 +76,7 @@ public final class Accounting implements AutoCloseable {
     private final JobRecord job = new JobRecord();
 
     private final CreditedShare credited;
+    private final RemoteCredits remoteCredits;
 
     /** Creates an empty ledger. The journal is re-read to find the shares that leave a payout window. */
     public Accounting(JournalSource journal) {
@@ -85,6 +86,7 @@ public final class Accounting implements AutoCloseable {
     public Accounting(JournalSource journal, PostingListener postings) {
         state = new LedgerState(journal, postings);
         credited = new CreditedShare(state.workers::name);
+        remoteCredits = new RemoteCredits(state);
     }
 
     /**
@@ -98,6 +100,7 @@ public final class Accounting implements AutoCloseable {
             throw new IllegalStateException("record " + sequence + " after " + state.lastSequence);
         }
         state.ledger.begin(sequence);
+        remoteCredits.before(record);
         switch (record.type()) {
             case SHARE -> applyShare(record);
             case BLOCK -> applyBlock(record);
@@ -116,7 +119,7 @@ public final class Accounting implements AutoCloseable {
             case SPLIT -> state.splits.add((SplitRecord) new SplitRecord().wrap(record));
             case PAYMENT_INTENT -> state.decisions.apply((PaymentIntentRecord) new PaymentIntentRecord().wrap(record));
             case PAYMENT_STATUS -> state.decisions.apply((PaymentStatusRecord) new PaymentStatusRecord().wrap(record));
-            case CONFIG -> state.decisions.apply((ConfigRecord) new ConfigRecord().wrap(record));
+            case CONFIG -> applyConfig((ConfigRecord) new ConfigRecord().wrap(record));
             case CORRECTION -> applyCorrection((CorrectionRecord) new CorrectionRecord().wrap(record));
             case WITHDRAWAL -> state.decisions.apply((WithdrawalRecord) new WithdrawalRecord().wrap(record));
             case REVERSAL -> applyReversal((ReversalRecord) new ReversalRecord().wrap(record));
@@ -126,7 +129,7 @@ public final class Accounting implements AutoCloseable {
             case ACCOUNT -> applyAccount((AccountRecord) new AccountRecord().wrap(record));
             case TRANSFER -> state.decisions.apply((TransferRecord) new TransferRecord().wrap(record));
             case SETTLEMENT -> state.decisions.apply((SettlementRecord) new SettlementRecord().wrap(record));
-            case REGION_BATCH -> applyBatch((RegionBatchRecord) new RegionBatchRecord().wrap(record));
+            case REGION_BATCH -> remoteCredits.onBatch((RegionBatchRecord) new RegionBatchRecord().wrap(record));
             case REGION_NOTE -> state.regions.onNote((RegionNoteRecord) new RegionNoteRecord().wrap(record));
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
@@ -190,6 +193,9 @@ public final class Accounting implements AutoCloseable {
         if (state.rules.supportsAccounts()) {
             state.transfers.onNote(note);
         }
+        if (state.rules.supportsRegions() && note.kind() == PaymentNoteRecord.Kind.RESTORED) {
+            state.regions.onRestored(state.accounts.size());
+        }
     }
 
     private void applyAccount(AccountRecord record) {
@@ -235,14 +241,12 @@ public final class Accounting implements AutoCloseable {
         }
     }
 
-    private void applyBatch(RegionBatchRecord batch) {
-        state.regions.onBatch(batch);
-        state.schemes.rewards().onBatch(batch);
-        if (batch.creditsBacklog()) {
-            state.overpayments.creditBlock(batch.backlogHeight(), state.schemes::publishTerms);
-        } else if (batch.backlogHeight() > 0) {
-            state.schemes.publishTerms(); // Credits all earlier shares, which the batch's credit must not include.
+    private void applyConfig(ConfigRecord config) {
+        if (state.rules.supportsRegions()
+                && !config.scheme().equals(terms().map(PayoutTerms::scheme).orElse(""))) {
+            state.regions.onSchemeChanged(config.epochMillis());
         }
+        state.decisions.apply(config);
     }
 
     private void applyShare(RecordView record) {
@@ -273,7 +277,9 @@ public final class Accounting implements AutoCloseable {
         }
         state.blocks.apply(block);
         int finder = state.workers.account(block.workerId());
-        if (block.status() == Status.MATURE) {
+        if (block.status() == Status.MATURE && block.jobNumber() == BlockRecord.REMOTE_JOB) {
+            remoteCredits.credit(block.height(), () -> state.lifecycle.onRecord(block, finder));
+        } else if (block.status() == Status.MATURE) {
             state.overpayments.creditBlock(block.height(), () -> state.lifecycle.onRecord(block, finder));
         } else {
             state.lifecycle.onRecord(block, finder);

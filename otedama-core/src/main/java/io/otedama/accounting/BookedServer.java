@@ -27,6 +27,7 @@ public final class BookedServer {
     private long untilMillis;
     private @Nullable Span gap;
     private @Nullable Span replaced;
+    private @Nullable Span repriced;
 
     private static final class Run {
         private final long id;
@@ -63,12 +64,17 @@ public final class BookedServer {
         replaced = new Span(missing.run(), missing.sequence(), fromMillis, missing.untilMillis());
     }
 
+    void onRepriced(Span period) {
+        repriced = period;
+    }
+
     void onLossAccepted() {
         gap().ifPresent(missing -> {
             advance(missing.run(), missing.sequence());
             latest.isIncomplete = true;
         });
         gap = null;
+        repriced = null;
         replaced = null;
     }
 
@@ -128,6 +134,11 @@ public final class BookedServer {
         return Optional.ofNullable(replaced);
     }
 
+    /** Returns the period whose work was booked under a later scheme, until the operator accepts that. */
+    public Optional<Span> repriced() {
+        return Optional.ofNullable(repriced);
+    }
+
     void write(StateWriter out) {
         out.putAll(
                 runs.values(),
@@ -138,6 +149,7 @@ public final class BookedServer {
         out.putLong(untilMillis);
         writeSpan(out, gap);
         writeSpan(out, replaced);
+        writeSpan(out, repriced);
     }
 
     void read(StateReader in) {
@@ -149,6 +161,7 @@ public final class BookedServer {
         untilMillis = in.getLong();
         gap = readSpan(in);
         replaced = readSpan(in);
+        repriced = readSpan(in);
     }
 
     private static void writeSpan(StateWriter out, @Nullable Span span) {

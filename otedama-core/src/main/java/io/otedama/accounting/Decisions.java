@@ -148,6 +148,10 @@ final class Decisions {
         schemes.publishTerms();
     }
 
+    void onRepeatableCredit(int namedAccount, long amount) {
+        repeatedTransfers.onCredit(namedAccount, amount);
+    }
+
     void apply(TransferRecord transfer) {
         if (transfers.onTransfer(transfer)) {
             repeatedTransfers.onTransfer(transfer);

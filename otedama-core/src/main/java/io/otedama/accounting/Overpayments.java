@@ -132,6 +132,15 @@ public final class Overpayments {
         return byPayment.isEmpty();
     }
 
+    /** Returns whether a recorded payment may have paid for work at this height. */
+    boolean mayHavePaid(int height) {
+        return !matching(isAfter(height)).isEmpty();
+    }
+
+    private static Predicate<Timing> isAfter(int height) {
+        return timing -> height <= timing.newestPaidBlock();
+    }
+
     private Plan ofCredit(int account, long amount) {
         return new Plan(Map.of(account, amount)).offsetOwnExcess(any -> true, false);
     }
@@ -170,7 +179,7 @@ public final class Overpayments {
      * recorded payment may have paid.
      */
     void creditBlock(int height, Runnable postings) {
-        Predicate<Timing> mayHavePaid = timing -> height <= timing.newestPaidBlock();
+        Predicate<Timing> mayHavePaid = isAfter(height);
         Map<Integer, Long> credits = new HashMap<>();
         matching(mayHavePaid).stream()
                 .flatMap(overpayment -> overpayment.excess().keySet().stream())

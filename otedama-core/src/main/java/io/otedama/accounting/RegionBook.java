@@ -2,11 +2,14 @@ package io.otedama.accounting;
 
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
 import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.RegionNoteRecord;
 import io.otedama.spi.RegionNoteRecord.Kind;
 import io.otedama.spi.ShareRecord;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +32,9 @@ public final class RegionBook {
      */
     public record OwnRun(long id, long firstSequence, boolean isRestored, long mainLedger) {}
 
+    private static final Set<RecordType> BACKLOG_ENDS =
+            EnumSet.of(RecordType.REGION_BATCH, RecordType.BOOT, RecordType.JOB);
+
     private final Map<String, BookedServer> servers = new TreeMap<>();
     private final Set<String> addresses = new TreeSet<>();
     private final List<OwnRun> ownRuns = new ArrayList<>();
@@ -37,6 +43,9 @@ public final class RegionBook {
     /** The origin of the latest batch, to which remote shares belong. */
     private @Nullable BookedServer current;
 
+    private int openBacklogHeight;
+    private int accountsAtRestore = Integer.MAX_VALUE;
+    private long schemeChangedMillis;
     private long firstBoot;
     private long lastSentMillis;
     private volatile long lossAcceptedMillis;
@@ -51,7 +60,43 @@ public final class RegionBook {
         RegionBatchRecord.Origin origin = batch.origin();
         current = acquire(origin.server());
         current.onBatch(origin, batch.position());
+        openBacklogHeight = batch.backlogHeight();
         lastSentMillis = Math.min(origin.sentMillis(), batch.epochMillis());
+    }
+
+    /**
+     * Returns the {@linkplain RegionBatchRecord#backlogHeight backlog height} of the shares that this record credits when
+     * it is applied next; otherwise 0. That is the record after their batch, or a later one if a failure cut the batch short.
+     */
+    public int backlogCreditedBy(RecordView record) {
+        return openBacklogHeight > 0 && BACKLOG_ENDS.contains(record.type()) ? openBacklogHeight : 0;
+    }
+
+    void onBacklogCredited() {
+        openBacklogHeight = 0;
+    }
+
+    void onRestored(int accounts) {
+        accountsAtRestore = accounts;
+    }
+
+    /** Returns the first account number that the latest restored backup lacks. */
+    int accountsAtRestore() {
+        return accountsAtRestore;
+    }
+
+    void onSchemeChanged(long epochMillis) {
+        schemeChangedMillis = epochMillis;
+    }
+
+    /** Returns when another payout scheme last took effect; 0 if that never happened. */
+    public long schemeChangedMillis() {
+        return schemeChangedMillis;
+    }
+
+    /** Returns whether this ledger has ever had regional servers, which may send it old work after a restore. */
+    public boolean hasServers() {
+        return !addresses.isEmpty() || !servers.isEmpty();
     }
 
     void onShare(ShareRecord share) {
@@ -66,13 +111,14 @@ public final class RegionBook {
                 ownName = note.subject();
                 ownRuns.add(new OwnRun(
                         note.span().run(),
-                        note.sequence(),
+                        note.span().sequence(),
                         note.kind() == Kind.RUN_RESTORED,
                         note.span().fromMillis()));
             }
             case ADDRESS -> addresses.add(note.subject());
             case GAP -> acquire(note.subject()).onGap(note.span());
             case REPLACED -> acquire(note.subject()).onReplaced(note.span());
+            case REPRICED -> acquire(note.subject()).onRepriced(note.span());
             case LOSS_ACCEPTED -> {
                 server(note.subject()).onLossAccepted();
                 lossAcceptedMillis = note.epochMillis();
@@ -133,6 +179,7 @@ public final class RegionBook {
                 .putLong(lastSentMillis)
                 .putLong(lossAcceptedMillis);
         out.putAll(addresses, out::putText).putText(ownName).putLong(firstBoot);
+        out.putInt(openBacklogHeight).putInt(accountsAtRestore).putLong(schemeChangedMillis);
         out.putAll(
                 ownRuns,
                 run -> out.putLong(run.id)
@@ -151,6 +198,9 @@ public final class RegionBook {
         addresses.addAll(in.getList(in::getText));
         ownName = in.getText();
         firstBoot = in.getLong();
+        openBacklogHeight = in.getInt();
+        accountsAtRestore = in.getInt();
+        schemeChangedMillis = in.getLong();
         ownRuns.addAll(in.getList(() -> new OwnRun(in.getLong(), in.getLong(), in.getBoolean(), in.getLong())));
     }
 }

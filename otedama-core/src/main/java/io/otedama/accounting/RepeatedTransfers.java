@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /**
  * Keeps a named account from being paid twice if a payment to it was booked without being charged to it, as when the
  * backup is older than the account. The {@linkplain Overpayments excess} is then the address's, so a credit that may be a
- * repeat is offset when a transfer takes it there. Such credits are corrections, and a balance that the account adopted.
+ * repeat is offset when a transfer takes it there. Such credits are corrections, regional work that is sent again, and a balance that the account adopted.
  * A correction is offset at once if the account lists the address by then, so what happens here is {@linkplain LateOffsets
  * reported separately}. Not thread-safe.
  */

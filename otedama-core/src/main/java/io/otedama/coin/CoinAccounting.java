@@ -405,7 +405,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
      */
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
         health.accept(() -> coin.labelled(tracker.health(this::isLossResolved)));
-        health.accept(() -> coin.labelled(lateBlocks.health()));
+        health.accept(this::lateBlocksHealth);
         health.accept(() -> coin.labelled(remoteCoinbases.health()));
         health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());
         health.accept(() ->
@@ -415,6 +415,11 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(() -> coin.labelled(unpaidBalances.offsetHealth()));
 
         health.accept(() -> coin.labelled(payouts == null ? untrackedPayments.get() : payouts.health()));
+    }
+
+    /** Returns the problem with a block of an earlier run, or null if there is none. */
+    public @Nullable ComponentHealth lateBlocksHealth() {
+        return coin.labelled(lateBlocks.health());
     }
 
     /** Stops payments first, then block tracking. */

@@ -6,6 +6,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.ledger.BlockBook;
+import io.otedama.payout.PayoutBook;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ChainView;
@@ -35,6 +36,11 @@ final class RemoteCoinbases implements ChainView {
     private final BooksGate gate;
     private final LongSupplier lossAcceptedMillis;
     private final Map<Hash256, TrackedBlock> unverified = new ConcurrentHashMap<>();
+
+    /** The unverified blocks whose latest check failed. */
+    private final Set<Hash256> undetermined = ConcurrentHashMap.newKeySet();
+
+    /** Those of them that are in the chain, but that no node supplies. */
     private final Set<Hash256> unavailable = ConcurrentHashMap.newKeySet();
 
     /** The blocks that pay less than claimed, with the time at which each was booked. */
@@ -57,6 +63,36 @@ final class RemoteCoinbases implements ChainView {
 
     @Override
     public BlockPosition find(Hash256 hash) {
+        BlockPosition position;
+        try {
+            position = verifiedPosition(hash);
+        } catch (RuntimeException e) {
+            if (unverified.containsKey(hash)) {
+                undetermined.add(hash);
+            }
+            throw e;
+        }
+        undetermined.remove(hash);
+        return position.confirmations() >= coin.maturity() && wouldTakeUndeterminedRound(hash)
+                ? BlockPosition.inChain(coin.maturity() - 1)
+                : position;
+    }
+
+    /** A block that matures keeps the rounds of earlier blocks that are not in the chain, and such a block may be. */
+    private boolean wouldTakeUndeterminedRound(Hash256 hash) {
+        return !undetermined.isEmpty()
+                && gate.ask(accounting -> {
+                    PayoutBook book = accounting.book();
+                    return book != null
+                            && book.isRoundBased()
+                            && accounting.blocks().list().stream()
+                                    .map(BlockBook.Entry::hash)
+                                    .takeWhile(earlier -> !earlier.equals(hash))
+                                    .anyMatch(undetermined::contains);
+                });
+    }
+
+    private BlockPosition verifiedPosition(Hash256 hash) {
         BlockPosition position = coin.view().find(hash);
         TrackedBlock block = unverified.get(hash);
         if (block != null && position.state() == State.IN_CHAIN) {
@@ -132,7 +168,8 @@ final class RemoteCoinbases implements ChainView {
                                                 + " is not credited: its coinbase pays the pool less than a regional server claimed")
                                 .because(
                                         "a regional server's block does not pay the pool",
-                                        "The log names the server that reported the block. Check that host and its nodes, and"
+                                        "If it pays an earlier address of the pool, start the pool once with that address. Otherwise the"
+                                                + " log names the server that reported the block. Check that host and its nodes, and"
                                                 + " replace its key if it was compromised. Then run 'regions accept-loss NAME'."))
                 .or(() -> unavailable.stream()
                         .findFirst()

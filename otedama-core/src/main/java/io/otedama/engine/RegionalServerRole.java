@@ -29,6 +29,7 @@ final class RegionalServerRole implements RegionRole {
     private final MainPoolLink link;
     private final Engine engine;
     private final PoolClock clock;
+    private final long sequenceAtStart;
 
     // Used only while the link sends.
     private String issue = "";
@@ -36,6 +37,7 @@ final class RegionalServerRole implements RegionRole {
 
     RegionalServerRole(MainPoolLink link, Engine engine) {
         this.link = link;
+        this.sequenceAtStart = engine.settings().journal.durableSequence();
         this.engine = engine;
         this.clock = engine.settings().clock;
         this.issueNs = clock.nanoTime();
@@ -53,6 +55,7 @@ final class RegionalServerRole implements RegionRole {
                 () -> report(pipeline, shares),
                 pipeline.refusals()::setMainReserveSpent);
         engine.shutdown().add(ShutdownSequence.Phase.EXPORT_LAST_RECORDS, () -> link.finish(journal.durableSequence()));
+        accounting.forEachCoin(coin -> engine.health().add(coin::lateBlocksHealth));
         engine.health().add(link::health);
         engine.health().add(link::transportHealth);
         missingCoins().ifPresent(problem -> engine.health().add(() -> problem));
@@ -69,11 +72,13 @@ final class RegionalServerRole implements RegionRole {
         boolean isRestored = restoredSequence > 0
                 && pipeline.ask(ledger -> ledger.regions().ownRuns()).stream()
                         .allMatch(run -> run.firstSequence() <= restoredSequence);
+        // Another copy of the journal may have other records here, so none of these may count for the previous run.
+        long first = (isRestored ? restoredSequence : sequenceAtStart) + 1;
         pipeline.write(RegionNoteRecord.of(
                 clock.epochMillis(),
                 isRestored ? Kind.RUN_RESTORED : Kind.RUN_STARTED,
                 link.name(),
-                new Span(link.run(), 0, link.settings().ledger(), 0)));
+                new Span(link.run(), first, link.settings().ledger(), 0)));
     }
 
     /** A server keeps mining when the main pool adds a coin, because stopping would cost far more than that coin earns. */

@@ -26,7 +26,8 @@ public record AcceptRegionLossAction(String server) implements OperatorAction<Ac
                         + (known.isEmpty() ? "Run this on the main pool" : "Use one of " + String.join(", ", known)));
             }
             BookedServer booked = accounting.regions().server(server);
-            Span missing = booked.gap().or(booked::replaced).orElse(Span.NONE);
+            Span missing =
+                    booked.gap().or(booked::replaced).or(booked::repriced).orElse(Span.NONE);
             return new Report(server, missing.fromMillis(), missing.untilMillis());
         });
     }

@@ -168,9 +168,16 @@ public final class HandPayments {
         if (!errors.isEmpty()) {
             throw new PoolException("nothing was booked: " + String.join("; ", errors.values())
                     + ". Run `payout plan` to see the balances; add --coin for a merge-mined coin"
-                    + namedAccountAdvice(errors.keySet()));
+                    + namedAccountAdvice(errors.keySet()) + regionAdvice());
         }
         return outputs;
+    }
+
+    /** A transaction can be booked only once for each account, so a partial booking could not be completed later. */
+    private String regionAdvice() {
+        return ledger.query(accounting -> accounting.regions().hasServers())
+                ? ". After a restore, book no smaller amount until the regional servers have caught up and their blocks have matured, or the rest is owed again"
+                : "";
     }
 
     /** The plan shows a payout address with money that is still in a named account, and must be booked there. */

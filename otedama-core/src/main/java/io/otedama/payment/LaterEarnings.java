@@ -17,7 +17,6 @@ import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
-import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.TransferRecord;
 import io.otedama.spi.WalletReceipt;
@@ -174,12 +173,16 @@ final class LaterEarnings implements AutoCloseable {
         if (position <= replay.lastSequence()) {
             return; // The snapshot already includes this record.
         }
+        int backlogHeight = replay.regions().backlogCreditedBy(record);
         replay.apply(record);
         if (record.type() == RecordType.TRANSFER && !replay.isRefused(position)) {
             noteCharge((TransferRecord) new TransferRecord().wrap(record));
         }
         noteEarners(record);
-        if (!payable.isEmpty()) {
+        if (backlogHeight > 0) {
+            // Regional servers send their shares again after a restore, so the height decides rather than the position.
+            tallies.values().forEach(tally -> tally.addIf(backlogHeight > tally.newestPaidBlock, payable));
+        } else if (!payable.isEmpty()) {
             attributePostings(record);
         }
         payable.clear();
@@ -260,19 +263,9 @@ final class LaterEarnings implements AutoCloseable {
             reversed.values().removeIf(units -> units > 0);
             tallies.values().forEach(tally -> tally.addIf(height > tally.newestPaidBlock, reversed));
             payable.keySet().removeAll(reversed.keySet());
-        } else if (record.type() == RecordType.REGION_BATCH) {
-            attributeBacklog((RegionBatchRecord) new RegionBatchRecord().wrap(record));
         }
         if (paysFromReserve) {
             tallies.values().forEach(tally -> tally.addIf(lastShareSequence >= tally.boundary, payable));
-        }
-    }
-
-    /** Regional servers send their shares again after a restore, so the height decides rather than the position. */
-    private void attributeBacklog(RegionBatchRecord batch) {
-        if (batch.creditsBacklog()) {
-            tallies.values().forEach(tally -> tally.addIf(batch.backlogHeight() > tally.newestPaidBlock, payable));
-            payable.clear();
         }
     }
 
@@ -327,7 +320,10 @@ final class LaterEarnings implements AutoCloseable {
             if (send.height() > 0 && job.height() > send.height()) {
                 boundary = Math.min(boundary, job.sequence());
             }
-            if (job.sequence() >= boundary) { // A node that is still catching up must not make old blocks look new.
+            // A node that is still catching up must not make old blocks look new, and those of regional servers may not
+            // even be journaled yet.
+            if (job.sequence() >= boundary
+                    && !(send.height() > 0 && replay.regions().hasServers())) {
                 newestPaidBlock = Math.min(newestPaidBlock, Math.max(job.height() - 1, highestBlock));
             }
         }

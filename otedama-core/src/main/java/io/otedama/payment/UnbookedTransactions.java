@@ -175,7 +175,10 @@ final class UnbookedTransactions {
         int height = newestBlock.height();
         if (confirmations > 0) {
             height += confirmations - 1;
-        } else { // The journal's last job, or a regional server, may have found the blocks since.
+        }
+        if (confirmations == 0
+                || ledger.query(accounting -> accounting.regions().hasServers())) {
+            // The journal's last job, or a regional server, may have found blocks that the node does not show.
             height = context.walletHeightFrom(height);
         }
         return Math.max(ledger.history().highestFoundHeight(), height);
@@ -311,6 +314,7 @@ final class UnbookedTransactions {
     static String explainUnknownPayees(WalletSend send) {
         return "the wallet sent transaction " + send.txid() + " at " + Instant.ofEpochMilli(send.epochMillis())
                 + ", which the journal lacks, and has no record of whom it paid. If it paid miners,"
+                + " wait until any regional servers have caught up,"
                 + " repeat any corrections that a restore has lost, and book their amounts with `payout paid "
                 + send.txid()
                 + "`, up to the balances that `payout plan` shows. Book a named account's money under its name, not its"

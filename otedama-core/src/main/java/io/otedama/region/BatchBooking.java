@@ -1,6 +1,7 @@
 package io.otedama.region;
 
 import io.otedama.accounting.BookedServer;
+import io.otedama.accounting.RegionBook;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.internal.FutureResults;
@@ -22,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,9 @@ import org.slf4j.LoggerFactory;
 final class BatchBooking {
     private static final Logger LOG = LoggerFactory.getLogger(BatchBooking.class);
     private static final int UNKNOWN_WORKER = -1;
+
+    /** Servers mine on while the main pool restarts with another scheme, so this much earlier work is expected. */
+    private static final long SCHEME_CHANGE_MS = TimeUnit.MINUTES.toMillis(15);
 
     private final MainLedger ledger;
     private final JournalRange range;
@@ -47,7 +52,7 @@ final class BatchBooking {
 
     private long position;
 
-    private record Start(boolean continues, long position, Optional<RegionNoteRecord> note) {}
+    private record Start(boolean continues, long position, List<RegionNoteRecord> notes) {}
 
     /** @param isBacklog see {@link RegionBatchRecord#backlogHeight} */
     BatchBooking(MainLedger ledger, String server, JournalRange range, long sentMillis, boolean isBacklog) {
@@ -64,8 +69,8 @@ final class BatchBooking {
      * @throws io.otedama.error.PoolException if the journal or the ledger fails
      */
     boolean book(List<BatchEntry> entries) {
-        Start start = ledger.read(origin.server(), this::startFrom);
-        start.note.ifPresent(ledger.pipeline()::write);
+        Start start = ledger.pipeline().ask(accounting -> startFrom(accounting.regions(), !entries.isEmpty()));
+        start.notes.forEach(ledger.pipeline()::write);
         position = Math.max(start.position, range.first() - 1);
         if (start.continues && position < range.last()) {
             try {
@@ -80,19 +85,32 @@ final class BatchBooking {
         return start.continues;
     }
 
-    private Start startFrom(BookedServer booked) {
+    private Start startFrom(RegionBook regions, boolean hasWork) {
+        BookedServer booked = regions.server(origin.server());
         boolean continues = range.continues(booked);
-        Span missing = new Span(origin.run(), range.first() - 1, booked.untilMillis(), range.untilMillis());
-        Optional<Kind> note = Optional.empty();
-        if (continues && range.last() >= range.first() && range.replacesJournalOf(booked)) {
-            note = Optional.of(Kind.REPLACED);
-        } else if (!continues && range.followsGap() && !booked.gap().equals(Optional.of(missing))) {
-            note = Optional.of(Kind.GAP);
+        boolean advances = continues && range.last() > Math.max(booked.position(origin.run()), range.first() - 1);
+        Span missing = periodUntil(range.untilMillis(), booked);
+        List<RegionNoteRecord> notes = new ArrayList<>();
+        if (advances && range.replacesJournalOf(booked)) {
+            notes.add(note(Kind.REPLACED, missing));
         }
-        return new Start(
-                continues,
-                booked.position(origin.run()),
-                note.map(kind -> RegionNoteRecord.of(nowMillis, kind, origin.server(), missing)));
+        if (!continues && range.followsGap() && !booked.gap().equals(Optional.of(missing))) {
+            notes.add(note(Kind.GAP, missing));
+        }
+        boolean predatesScheme =
+                booked.untilMillis() > 0 && regions.schemeChangedMillis() - booked.untilMillis() > SCHEME_CHANGE_MS;
+        if (advances && hasWork && predatesScheme && booked.repriced().isEmpty()) {
+            notes.add(note(Kind.REPRICED, periodUntil(regions.schemeChangedMillis(), booked)));
+        }
+        return new Start(continues, booked.position(origin.run()), notes);
+    }
+
+    private Span periodUntil(long untilMillis, BookedServer booked) {
+        return new Span(origin.run(), range.first() - 1, booked.untilMillis(), untilMillis);
+    }
+
+    private RegionNoteRecord note(Kind kind, Span span) {
+        return RegionNoteRecord.of(nowMillis, kind, origin.server(), span);
     }
 
     private void add(BatchEntry entry) {
@@ -130,7 +148,7 @@ final class BatchBooking {
             }
         }
         if (position < sequence || backlogHeight > 0) {
-            batch.add(RegionBatchRecord.of(nowMillis, origin, sequence, backlogHeight, List.of()));
+            batch.add(RegionBatchRecord.of(nowMillis, origin, sequence, 0, List.of()));
         }
         FutureResults.await(ledger.pipeline().publishRemote(batch), "could not write remote shares to the journal");
         position = sequence;
@@ -193,11 +211,9 @@ final class BatchBooking {
                 origin.server(),
                 block.hash(),
                 chain);
-        if (ledger.pipeline().merged().stream().anyMatch(coin -> coin.chain().equals(chain))) {
-            ledger.pipeline()
-                    .write(MergedRecord.of(
-                            chain, CoinAccounting.recordOf(nowMillis, block, BlockRecord.Status.FOUND, 0)));
-        }
+
+        ledger.pipeline()
+                .write(MergedRecord.of(chain, CoinAccounting.recordOf(nowMillis, block, BlockRecord.Status.FOUND, 0)));
     }
 
     private Worker acquire(BatchEntry.Login login) {

@@ -35,8 +35,8 @@ final class BatchDecoder {
     private final List<BatchEntry> entries = new ArrayList<>();
     private long lastSequence;
 
-    /** @param blocks how many blocks such a share is worth, rounded up */
-    private record JobTarget(ShareTarget target, int bits, long blocks) {}
+    /** @param blocks how many blocks such a share is worth */
+    private record JobTarget(ShareTarget target, int bits, double blocks) {}
 
     private BatchDecoder(byte[] bytes, JournalRange range) {
         this.in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -82,8 +82,9 @@ final class BatchDecoder {
         int bits = in.getInt();
         BigInteger hashes = work.toBigInteger();
         require(hashes.signum() > 0 && hashes.bitLength() <= MAX_WORK_BITS, "a share's work is out of range");
-        long blocks =
-                hashes.divide(Work.of(Target.ofCompact(bits)).toBigInteger()).shortValueExact() + 1L;
+        double blocks = hashes.doubleValue()
+                / Work.of(Target.ofCompact(bits)).toBigInteger().doubleValue();
+        require(blocks <= Short.MAX_VALUE, "a share is far above the network difficulty");
         return new JobTarget(new ShareTarget(difficulty, Target.ofExpectedHashes(hashes), work), bits, blocks);
     }
 
@@ -92,11 +93,10 @@ final class BatchDecoder {
         Login login = logins.get(in.getShort());
         JobPrice price = prices.get(Byte.toUnsignedInt(in.get()));
         JobTarget target = targets.get(in.getShort());
-        require(
-                Math.addExact(price.reward().subsidy(), price.reward().fees()) <= Amount.MAX_UNITS / target.blocks,
-                "a share's value is out of range");
+        double value =
+                target.blocks * (price.reward().subsidy() + price.reward().fees());
         return new BatchEntry.Share(
-                sequence, login, price, target.target, target.bits, isBlock, ByteArrays.take(in, Hash256.BYTES));
+                sequence, login, price, target.target, target.bits, isBlock, ByteArrays.take(in, Hash256.BYTES), value);
     }
 
     private BatchEntry readBlock() {

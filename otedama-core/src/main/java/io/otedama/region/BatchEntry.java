@@ -21,8 +21,17 @@ sealed interface BatchEntry {
 
     record JobPrice(int height, Reward reward) {}
 
+    /** @param value an estimate in base units, for {@link BatchLimits} only */
     @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
-    record Share(long sequence, Login login, JobPrice price, ShareTarget target, int bits, boolean isBlock, byte[] hash)
+    record Share(
+            long sequence,
+            Login login,
+            JobPrice price,
+            ShareTarget target,
+            int bits,
+            boolean isBlock,
+            byte[] hash,
+            double value)
             implements BatchEntry {}
 
     record BestShare(long sequence, Login login, Difficulty difficulty) implements BatchEntry {}

@@ -34,7 +34,8 @@ record JournalRange(
     boolean replacesJournalOf(BookedServer booked) {
         boolean isSuccessor =
                 previousRun == booked.latestRun() && (previousRun == 0 || booked.position(previousRun) == first - 1);
-        return booked.position(run.id()) == 0 && (run.isRestored() || !isSuccessor);
+        boolean isNew = booked.position(run.id()) == 0 && booked.latestRun() != run.id();
+        return isNew && (run.isRestored() || !isSuccessor);
     }
 
     void write(StateWriter out) {

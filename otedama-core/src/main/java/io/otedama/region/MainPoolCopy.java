@@ -60,7 +60,7 @@ final class MainPoolCopy {
                 || !reply.settings().equals(settings)
                 || reply.isReserveSpent() != isReserveSpent;
         isReserveSpent = reply.isReserveSpent();
-        if (reply.progress().isBooked()) {
+        if (reply.progress().untilMillis() > 0 || settings == null) {
             contactMillis = reply.message().sentMillis();
         }
         if (isComplete || settings != null) {

@@ -19,6 +19,11 @@ final class MessageSender implements AutoCloseable {
     /** Enough to fill a link between continents. */
     private static final int MAX_IN_FLIGHT = 16;
 
+    /** Keeps one server's backlog from queuing ahead of all others. Without replies, the broker is the safer place. */
+    private static final int MAX_UNANSWERED = 64;
+
+    private static final long REPLY_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
+
     private final ServerConfig config;
     private final RegionTransport.Endpoint endpoint;
     private final long run;
@@ -29,6 +34,8 @@ final class MessageSender implements AutoCloseable {
     private List<Long> accountDigests;
     private long mainBoot;
     private long lastNumber;
+    private long answeredNumber;
+    private long answeredNs;
     private long dueNs;
 
     /** Replies up to this message number say nothing about the export's present position. */
@@ -76,6 +83,8 @@ final class MessageSender implements AutoCloseable {
      */
     OptionalLong onReply(MainReply reply, List<Long> differingDigests) {
         mainBoot = reply.mainBoot();
+        answeredNumber = reply.message().number();
+        answeredNs = clock.nanoTime();
         accountDigests = differingDigests;
         if (!differingDigests.isEmpty() && reply.message().number() == lastNumber) {
             hurry();
@@ -104,7 +113,7 @@ final class MessageSender implements AutoCloseable {
             for (int sent = 0; sent < MAX_IN_FLIGHT && hasRoom(); sent++) {
                 boolean isDue = clock.nanoTime() - dueNs >= 0;
                 isPaused &= !isDue;
-                boolean isUrgent = journal != null && !isPaused && !isProbing && journal.fill();
+                boolean isUrgent = journal != null && !isPaused && !isProbing && journal.fill() && !isFarAhead();
                 if (!isDue && !isUrgent) {
                     return;
                 }
@@ -130,6 +139,12 @@ final class MessageSender implements AutoCloseable {
             accountDigests = List.of(); // They would fill the topic while the main pool is down.
         }
         inFlight.add(new InFlight(batch == null ? 0 : batch.range().first(), endpoint.send(config.name(), bytes)));
+    }
+
+    private boolean isFarAhead() {
+        return answeredNumber > 0
+                && lastNumber - answeredNumber >= MAX_UNANSWERED
+                && clock.nanoTime() - answeredNs < REPLY_TIMEOUT_NS;
     }
 
     private boolean hasRoom() {

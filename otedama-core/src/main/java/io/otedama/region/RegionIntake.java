@@ -59,6 +59,7 @@ public final class RegionIntake implements AutoCloseable {
     private volatile boolean isClosing;
 
     // Used only on the intake's thread.
+    private final BatchLimits limits;
     private final AccountNames accounts = new AccountNames();
 
     /** The run of each server that has delivered everything that it accepted before this pool started. */
@@ -82,6 +83,7 @@ public final class RegionIntake implements AutoCloseable {
         this.settings = settings;
         this.ledger = ledger;
         this.tips = tips;
+        this.limits = new BatchLimits(ledger);
         this.clock = ledger.clock();
         this.boot = ledger.pipeline().ask(Accounting::bootNumber);
         this.rejections = new RecentProblem(clock);
@@ -185,10 +187,9 @@ public final class RegionIntake implements AutoCloseable {
         if (batch != null && !batch.report().chainId().equals(settings.chainId())) {
             throw new RejectedMessageException("a message from " + server + " has shares of another chain");
         }
-        return new Received(
-                Objects.requireNonNull(monitors.get(server)),
-                message,
-                batch == null ? List.of() : BatchDecoder.decode(batch.entries(), batch.range()));
+        List<BatchEntry> entries = batch == null ? List.of() : BatchDecoder.decode(batch.entries(), batch.range());
+        limits.admit(server, entries);
+        return new Received(Objects.requireNonNull(monitors.get(server)), message, entries);
     }
 
     private boolean book(Received received) {

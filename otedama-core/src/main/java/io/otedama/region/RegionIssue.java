@@ -21,9 +21,12 @@ enum RegionIssue {
     JOURNAL_REPLACED(
             "a regional server was restored or wiped, and may have lost shares",
             "If its previous data directory still exists, run the server on it until its lag is gone. Otherwise compensate its miners for that period with 'ledger correct' if you wish. Then run 'regions accept-loss NAME'."),
+    REPRICED(
+            "a regional server's earlier work is credited under a later payout scheme",
+            "Check the blocks of that period with 'ledger explain', and compensate miners with 'ledger correct' if you wish. Then run 'regions accept-loss NAME'."),
     REJECTED_MESSAGES(
             "messages from regional servers are rejected",
-            "Compare each name and key in regions.servers with what 'regions key' prints on that server. If the sender is not yours, restrict who may write to the topic."),
+            "The detail gives the reason. Compare each name and key in regions.servers with what 'regions key' prints on that server. If the sender is not yours, restrict who may write to the topic."),
     BOOKING_FAILS(
             "the shares of regional servers cannot be booked",
             "If journal or pipeline reports an issue, apply its remedy. Otherwise restart the pool. The servers keep their shares meanwhile."),

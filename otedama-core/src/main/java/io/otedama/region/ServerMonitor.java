@@ -23,7 +23,7 @@ final class ServerMonitor {
     private final Map<Long, Long> lastNumbers = RecentMap.byUse(MAX_SENDERS);
 
     private ServerReport report = ServerReport.NONE;
-    private Booked booked = new Booked(0, 0, 0, Optional.empty(), Optional.empty());
+    private Booked booked = new Booked(0, 0, 0, Optional.empty(), Optional.empty(), Optional.empty());
     private long sender;
     private long heardMillis;
     private long bookedUntilMillis;
@@ -31,10 +31,21 @@ final class ServerMonitor {
     private long currentSinceMillis;
 
     /** @param runShares the booked shares of {@code run}; negative if the loss of some was accepted */
-    record Booked(long totalShares, long run, long runShares, Optional<Span> gap, Optional<Span> replaced) {
+    record Booked(
+            long totalShares,
+            long run,
+            long runShares,
+            Optional<Span> gap,
+            Optional<Span> replaced,
+            Optional<Span> repriced) {
         static Booked of(BookedServer ledger, long run) {
             return new Booked(
-                    ledger.totalShares(), run, ledger.shares(run).orElse(-1), ledger.gap(), ledger.replaced());
+                    ledger.totalShares(),
+                    run,
+                    ledger.shares(run).orElse(-1),
+                    ledger.gap(),
+                    ledger.replaced(),
+                    ledger.repriced());
         }
     }
 
@@ -129,6 +140,9 @@ final class ServerMonitor {
                 .or(() -> liveIssue(component))
                 .or(() -> booked.replaced.map(span -> RegionIssue.JOURNAL_REPLACED.degraded(
                         component, "any shares and blocks that it accepted " + period(span) + " may be missing")))
+                .or(() -> booked.repriced.map(span -> RegionIssue.REPRICED.degraded(
+                        component, "its work " + period(span) + " counts under a scheme that took effect later")))
+                .or(() -> reportedIssue(component))
                 .orElseGet(() -> ComponentHealth.up(
                         component, sender == 0 ? "waiting for its first batch" : "its shares are booked"))
                 .with("lagMillis", lagMillis());
@@ -143,6 +157,10 @@ final class ServerMonitor {
             return Optional.of(RegionIssue.OTHER_TIP.degraded(
                     component, "it mines on block " + report.tip() + " at height " + report.height()));
         }
+        return Optional.empty();
+    }
+
+    private Optional<ComponentHealth> reportedIssue(String component) {
         return report.issue().isEmpty()
                 ? Optional.empty()
                 : Optional.of(RegionIssue.SERVER_UNHEALTHY.degraded(component, report.issue()));

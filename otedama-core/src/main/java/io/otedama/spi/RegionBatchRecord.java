@@ -77,17 +77,12 @@ public final class RegionBatchRecord extends RecordView {
     }
 
     /**
-     * Returns the height of the tip on which the shares were mined, if they are paid from the reserve and may be older
+     * Returns the height of the tip on which the following shares were mined, if they are paid from the reserve and may be older
      * than this start of the main pool; otherwise 0. After a restore the wallet may have paid for such shares already, so
      * the ledger credits them apart from all others.
      */
     public int backlogHeight() {
         return buffer.getInt(offset + 56);
-    }
-
-    /** Returns whether the postings of this record are the credit for exactly one batch with a {@link #backlogHeight}. */
-    public boolean creditsBacklog() {
-        return backlogHeight() > 0 && rewardCount() == 0;
     }
 
     /** Returns the rewards, to which the following shares refer by {@linkplain ShareRecord#rewardIndex index}. */

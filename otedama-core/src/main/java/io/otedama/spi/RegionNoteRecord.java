@@ -25,7 +25,7 @@ public final class RegionNoteRecord extends RecordView {
 
     /** The names are stored, and never change. */
     public enum Kind {
-        /** In a regional server's journal: a run starts with this record. */
+        /** In a regional server's journal: a run has started at the sequence. */
         RUN_STARTED,
         /** Like {@link #RUN_STARTED}, for the first run after a restore. */
         RUN_RESTORED,
@@ -35,6 +35,8 @@ public final class RegionNoteRecord extends RecordView {
         GAP,
         /** The server's journal was restored or wiped, and may have held shares that it had not exported. */
         REPLACED,
+        /** The server's work of a period is booked under a later payout scheme. */
+        REPRICED,
         /** The operator has accepted the server's losses. */
         LOSS_ACCEPTED
     }

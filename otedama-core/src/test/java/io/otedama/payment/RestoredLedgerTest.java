@@ -15,18 +15,15 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
-import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ShareRecord;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -94,60 +91,6 @@ class RestoredLedgerTest {
     private void recordSendsAfterRestart() {
         rig.reboot();
         assertThat(rig.runCommand(run -> run.bookSends(List.of())).state()).isEqualTo(State.IDLE);
-    }
-
-    private void remoteShare(long sequence, int tipHeight) throws Exception {
-        long now = rig.clock.epochMillis();
-        RegionBatchRecord.Origin origin = new RegionBatchRecord.Origin("eu", 1, now, now);
-        rig.publish(RegionBatchRecord.of(
-                now, origin, sequence - 1, tipHeight, List.of(new RegionBatchRecord.Reward(PayoutRig.SUBSIDY, 0))));
-        rig.publish(new ShareRecord()
-                .encode(
-                        PayoutRig.bytes(),
-                        now,
-                        sequence,
-                        1,
-                        ShareRecord.remoteFlags(0, false),
-                        new byte[Hash256.BYTES],
-                        ShareTarget.of(Difficulty.ONE, 1),
-                        PayoutRig.BITS));
-        rig.publish(RegionBatchRecord.of(now, origin, sequence, tipHeight, List.of()));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-    void aRemoteShareThatIsSentAgainAfterARestoreIsNotPaidAgain(boolean isPaymentBookedFirst, boolean isConfirmed)
-            throws Exception {
-        rig.hasNodes = false;
-
-        rig.backUp();
-        for (int block = 0; block < 5; block++) {
-            nextBlock();
-        }
-        int paidTip = height - 1;
-        share();
-        remoteShare(1, paidTip);
-        nextBlock();
-        rig.dueRound();
-        assertThat(rig.received(1)).isEqualTo(2 * SHARE);
-        if (isConfirmed) {
-            nextBlock();
-        }
-        IntStream.range(0, height).forEach(at -> rig.wallet.blocks.put(at, Sha256d.of(new byte[] {(byte) (at + 1)})));
-        rig.restore();
-
-        if (isPaymentBookedFirst) {
-            recordSendsAfterRestart();
-        }
-        rig.job(height);
-        remoteShare(1, paidTip);
-        remoteShare(2, height);
-        if (!isPaymentBookedFirst) {
-            recordSendsAfterRestart();
-        }
-        nextBlock();
-
-        assertThat(rig.balance(1, Bucket.PAYABLE) + rig.received(1)).isEqualTo(3 * SHARE);
     }
 
     @Test

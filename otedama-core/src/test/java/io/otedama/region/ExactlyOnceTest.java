@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.BookedServer;
+import io.otedama.accounting.RegionBook;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.SeededRandom;
@@ -11,8 +13,10 @@ import io.otedama.chain.Sha256d;
 import io.otedama.region.RegionRig.Host;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ClientClass;
+import io.otedama.spi.RegionBatchRecord;
 import io.otedama.testkit.FaultyJournal;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -251,5 +255,35 @@ class ExactlyOnceTest extends RegionFixture {
         rig.assertAllBooked();
         assertThat(Stream.of("eu", "us").map(main.ledger().regions()::server))
                 .allMatch(server -> server.replaced().isEmpty() && server.gap().isEmpty());
+    }
+
+    @Test
+    void theDirectoryThatARestoreReplacedStillDeliversAllItsShares() throws Exception {
+        start();
+        eu.mine(ALICE, 3);
+        rig.assertAllBooked();
+        long backup = eu.journal.durableSequence();
+        rig.broker.setAvailable(false);
+        eu.mine(ALICE, 4);
+        FaultyJournal replaced = eu.journal;
+        eu.restore(backup);
+        rig.broker.setAvailable(true);
+        main.awaitIssue("region eu", RegionIssue.JOURNAL_REPLACED);
+
+        eu.kill();
+        eu.journal = replaced;
+        eu.start();
+        rig.assertAllBooked();
+    }
+
+    @Test
+    void aCrashBeforeTheVeryFirstShareIsNoReplacedJournal() {
+        JournalRange range = new JournalRange(new RegionBook.OwnRun(7, 1, false, 0), 0, 1, 9, 1, false, true);
+        main.journal.append(RegionBatchRecord.of(0, new RegionBatchRecord.Origin("eu", 7, 0, 0), 0, 0, List.of()));
+        main.journal.flush();
+
+        BookedServer booked = main.ledger().regions().server("eu");
+        assertThat(range.continues(booked)).isTrue();
+        assertThat(range.replacesJournalOf(booked)).isFalse();
     }
 }

@@ -9,10 +9,13 @@ import io.otedama.account.Account;
 import io.otedama.account.AccountPolicy;
 import io.otedama.account.Logins;
 import io.otedama.accounting.RegionBook;
+import io.otedama.chain.Amount;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.StateWriter;
+import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.RegionTransport;
@@ -104,6 +107,8 @@ class MainPoolLinkTest extends RegionFixture {
         List<byte[]> messages = List.of(
                 new byte[0],
                 new byte[500],
+                Envelope.TO_MAIN.seal("us", rig.serverKey, content(chain, range, oneBlock("", Amount.MAX_UNITS))),
+                Envelope.TO_MAIN.seal("us", rig.serverKey, content(chain, range, oneBlock("namecoin", 1))),
                 new byte[RegionTransport.MAX_MESSAGE_BYTES + 1],
                 Envelope.TO_MAIN.seal("us", SigningKey.generate(), content(chain, range, share)),
                 Envelope.TO_MAIN.seal("asia", rig.serverKey, content(chain, range, share)),
@@ -130,5 +135,25 @@ class MainPoolLinkTest extends RegionFixture {
         ServerReport report = new ServerReport(chain, Hash256.ZERO, 0, 0, 0, 0, 0, "");
         return new ServerMessage(
                 new ServerMessage.Stamp(7, 1, 1), 0, List.of(), new ServerMessage.Batch(report, range, entries))::write;
+    }
+
+    private static byte[] oneBlock(String chain, long value) {
+        BlockRecord block = new BlockRecord()
+                .encode(
+                        LittleEndian.bytes(BlockRecord.BYTES),
+                        0,
+                        BlockRecord.Status.FOUND,
+                        1,
+                        Hash256.ZERO,
+                        1,
+                        1,
+                        0,
+                        value,
+                        0);
+        block.assignSequence(1);
+        BatchEncoder encoder = new BatchEncoder();
+        encoder.begin(1);
+        encoder.add(chain, block);
+        return encoder.toBytes();
     }
 }

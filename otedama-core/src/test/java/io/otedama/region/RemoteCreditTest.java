@@ -20,6 +20,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.PlainPool;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class RemoteCreditTest extends RegionFixture {
@@ -145,5 +146,40 @@ class RemoteCreditTest extends RegionFixture {
     void aSharedCoinbaseIsRejected() {
         rig.payout = "tides";
         assertThatThrownBy(main::start).hasMessageContaining("tides:direct=no");
+    }
+
+    @Test
+    void aBlockDoesNotKeepTheRoundOfAnEarlierOneThatAwaitsVerification() throws Exception {
+        rig.payout = "prop";
+        start();
+        eu.mine(ALICE, 8);
+        byte[] first = eu.findBlock(ALICE);
+        main.node.setPosition(BlockHeader.parse(first, 0).hash(), ChainView.BlockPosition.inChain(102));
+        main.node.pushBlock(103, 1);
+        eu.push(eu.node.template(2, Sha256d.of(new byte[1])));
+        Hash256 second = rig.confirm(eu.findBlock(BOB));
+        rig.awaitStatus(second, Status.IN_CHAIN);
+
+        rig.confirm(first);
+        rig.awaitStatus(second, Status.MATURE);
+        assertThat(rig.balance(BOB, Bucket.PAYABLE)).isEqualTo(REWARD);
+    }
+
+    @Test
+    void workFromLongBeforeASchemeChangeIsReported() throws Exception {
+        start();
+        eu.mine(ALICE, 1);
+        rig.assertAllBooked();
+        main.stop();
+        eu.mine(ALICE, 1);
+        rig.clock.advance(Duration.ofHours(1));
+        rig.payout = "prop";
+        main.start();
+
+        rig.assertAllBooked();
+        main.awaitIssue("region eu", RegionIssue.REPRICED);
+        main.acceptLoss("eu");
+        rig.await(
+                "the end of the report", () -> !main.health("region eu").cause().contains("payout scheme"));
     }
 }
