@@ -24,6 +24,9 @@ final class ClientSettings {
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
     static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(30);
 
+    /** A consumer silently repeats a fetch that takes over 30 s, so this size sets the slowest usable link: 70 kB/s. */
+    private static final int FETCH_BYTES = 2 << 20;
+
     private static final Map<String, Object> DEFAULTS = Map.of(
             "client.id", "otedama",
             "enable.metrics.push", false,
@@ -66,9 +69,9 @@ final class ClientSettings {
             "max.poll.records",
             500,
             "max.partition.fetch.bytes",
-            8 << 20,
+            FETCH_BYTES,
             "fetch.max.bytes",
-            8 << 20);
+            FETCH_BYTES);
 
     /** Further properties that the user cannot set, mostly because the transport relies on Kafka's default. */
     private static final Pattern RESERVED = Pattern.compile(

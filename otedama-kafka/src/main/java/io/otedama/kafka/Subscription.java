@@ -3,8 +3,8 @@ package io.otedama.kafka;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -12,7 +12,7 @@ import org.apache.kafka.common.Uuid;
 /** Which messages of a topic an endpoint receives. It outlives the endpoint's connections. Not thread-safe. */
 interface Subscription {
     /** Returns the offset at which a new consumer starts in each of its partitions. */
-    Map<TopicPartition, Long> startOffsets(KafkaConsumer<?, ?> consumer, Uuid topicId);
+    Map<TopicPartition, Long> startOffsets(Consumer<?, ?> consumer, Uuid topicId);
 
     /** Notes that a record was read, and returns whether the endpoint receives it. */
     boolean onRecord(ConsumerRecord<String, ?> record);
@@ -20,7 +20,7 @@ interface Subscription {
     /** The replies to one server. Those from before a connection are skipped, because the next reply supersedes them. */
     record Live(String server) implements Subscription {
         @Override
-        public Map<TopicPartition, Long> startOffsets(KafkaConsumer<?, ?> consumer, Uuid topicId) {
+        public Map<TopicPartition, Long> startOffsets(Consumer<?, ?> consumer, Uuid topicId) {
             return consumer.endOffsets(consumer.assignment());
         }
 
@@ -41,7 +41,7 @@ interface Subscription {
         }
 
         @Override
-        public Map<TopicPartition, Long> startOffsets(KafkaConsumer<?, ?> consumer, Uuid topicId) {
+        public Map<TopicPartition, Long> startOffsets(Consumer<?, ?> consumer, Uuid topicId) {
             if (!topicId.equals(knownTopicId)) {
                 knownTopicId = topicId;
                 nextOffsets.clear();
@@ -53,6 +53,8 @@ interface Subscription {
             ends.forEach((partition, end) -> {
                 OffsetAndTimestamp first = found.get(partition);
                 nextOffsets.putIfAbsent(partition, first == null ? end : first.offset());
+                // A power failure can shorten the log, and a consumer beyond its end would read all of it again.
+                nextOffsets.merge(partition, end, Math::min);
             });
             return Map.copyOf(nextOffsets);
         }

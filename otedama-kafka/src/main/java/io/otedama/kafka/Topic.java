@@ -19,8 +19,14 @@ record Topic(String name, Duration retention) {
     NewTopic definition() {
         return new NewTopic(name, Optional.of(1), Optional.empty())
                 .configs(Map.of(
-                        "cleanup.policy", "delete",
-                        "retention.ms", String.valueOf(retention.toMillis()),
-                        "max.message.bytes", String.valueOf(MESSAGE_LIMIT_BYTES)));
+                        "cleanup.policy",
+                        "delete",
+                        // Otherwise Kafka 4 rejects the messages of a host whose clock is over an hour ahead.
+                        "message.timestamp.type",
+                        "LogAppendTime",
+                        "retention.ms",
+                        String.valueOf(retention.toMillis()),
+                        "max.message.bytes",
+                        String.valueOf(MESSAGE_LIMIT_BYTES)));
     }
 }

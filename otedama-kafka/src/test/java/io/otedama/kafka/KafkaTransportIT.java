@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -150,6 +154,37 @@ class KafkaTransportIT extends RegionTransportContract {
                 assertThat(limited.checkMain()).anyMatch(is(KafkaIssue.DENIED));
                 await().until(() -> eu.health().status() == Status.UP);
             }
+        }
+    }
+
+    @Test
+    void fetchesABacklogInPiecesThatASlowLinkCanCarry() {
+        try (Endpoint eu = newTransport().openServer("eu");
+                KafkaConsumer<String, byte[]> consumer = new ClientSettings(broker.address(), Map.of()).newConsumer()) {
+            for (int i = 0; i < 4; i++) {
+                store(eu, "eu", "x".repeat(RegionTransport.MAX_MESSAGE_BYTES));
+            }
+            consumer.assign(List.of(new TopicPartition(shares, 0)));
+
+            int fetched =
+                    await().until(() -> consumer.poll(Duration.ofSeconds(1)).count(), count -> count > 0);
+
+            assertThat(fetched).isLessThanOrEqualTo(2);
+        }
+    }
+
+    @Test
+    void deliversTheMessageOfAHostWhoseClockIsAhead() {
+        long tomorrowMillis = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
+        ProducerRecord<String, byte[]> early =
+                new ProducerRecord<>(shares, 0, tomorrowMillis, "eu", "early".getBytes(UTF_8));
+        try (Endpoint main = newTransport().openMain(0);
+                KafkaProducer<String, byte[]> producer = new ClientSettings(broker.address(), Map.of()).newProducer()) {
+            store(main, "eu", "the topics exist");
+
+            await().ignoreExceptions().until(() -> producer.send(early).get().hasOffset());
+
+            assertThat(next(main)).isEqualTo("early");
         }
     }
 
