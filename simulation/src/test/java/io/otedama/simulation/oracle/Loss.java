@@ -15,8 +15,8 @@ final class Loss {
     /** What each address had received before the fork. */
     private final Map<String, Long> receivedBeforeFork = new HashMap<>();
 
-    /** A reorganisation undoes no settlement, so these totals are from before the oldest lost block matured. */
-    private Map<String, Long> settledBefore = Map.of();
+    /** A reorganisation undoes no settlement, so these totals are from before the first lost block matured. */
+    private Map<String, Long> settledBefore;
 
     /** The most that each miner can keep. */
     private final Map<String, Long> kept = new HashMap<>();
@@ -29,12 +29,11 @@ final class Loss {
         this.destinations = destinations;
     }
 
-    /**
-     * Adds a lost block that is older than those added before. Call this before the new branch has confirmed any
-     * transaction.
-     */
+    /** Adds a lost block. Call this before the new branch has confirmed any transaction. */
     void add(Map<String, Bounds> parts, Map<String, Long> settledAtMaturity) {
-        settledBefore = settledAtMaturity;
+        if (settledBefore == null || RewardSplit.sum(settledAtMaturity) < RewardSplit.sum(settledBefore)) {
+            settledBefore = settledAtMaturity;
+        }
         parts.forEach((miner, part) -> {
             destinations.partyOf(miner).forEach(member -> receivedBeforeFork.computeIfAbsent(member, chain::received));
             kept.merge(miner, part.most(), Long::sum);

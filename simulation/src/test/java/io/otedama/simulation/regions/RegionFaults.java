@@ -13,6 +13,7 @@ import java.util.function.BiConsumer;
 final class RegionFaults implements Feature {
     private static final int BACKUP_STEPS = 6 * World.STEPS_PER_HOUR;
     private static final int FIRST_BACKUP_STEP = 4;
+    private static final String UNBOOKED = "^outcomes/credit: shares that a regional server has accepted";
 
     private final Broker broker;
     private final List<RegionalServer> servers;
@@ -46,6 +47,8 @@ final class RegionFaults implements Feature {
         });
         world.on(World.Hook.BACKED_UP, () -> replacedInBackup = Set.copyOf(replaced));
         world.on(World.Hook.RESTORED, () -> replaced.addAll(replacedInBackup));
+        // A start runs the servers' checks before the broker has delivered the previous step
+        world.on(World.Hook.STARTED, () -> world.excuses().allow(UNBOOKED, 0));
         world.on(World.Hook.STEP_BEGUN, () -> servers.forEach(this::excuseIssues));
 
         world.operator().on("^If its previous data directory still exists", this::acceptLoss);
@@ -94,7 +97,7 @@ final class RegionFaults implements Feature {
         if (!server.hasContact()) {
             world.excuses()
                     .allow(component + "'s shares reach the ledger late|^main pool: the main pool has not booked", 0);
-            world.excuses().allow("^outcomes/credit: shares that a regional server has accepted", 1);
+            world.excuses().allow(UNBOOKED, 1);
             if (server.isNearMaxLag()) {
                 world.excuses().allow("^stratum: the Stratum ports are closed|^" + RegionalServer.PORTS_CLOSED, 0);
             }
