@@ -174,7 +174,9 @@ final class RemoteCoinbases implements ChainView {
                 .or(() -> unavailable.stream()
                         .findFirst()
                         .map(block -> ComponentHealth.degraded(
-                                        NAME, "block " + block + " is not credited yet: no node supplies its coinbase")
+                                        NAME,
+                                        "block " + block + " is not credited yet: no node supplies its coinbase."
+                                                + " Under a scheme with rounds, later blocks do not mature meanwhile")
                                 .because(
                                         "a regional server's block cannot be verified",
                                         "Add a node that has not pruned the block to nodes, and restart the pool.")))

@@ -56,6 +56,9 @@ final class LaterEarnings implements AutoCloseable {
     /** Wallets report whole seconds. */
     private static final long TIMESTAMP_RESOLUTION_MS = 1_000;
 
+    /** A node supplies work only when it is less than a day behind, and catches that up within this time. */
+    private static final long NODE_CATCH_UP_MS = 20 * 60_000;
+
     private final JournalSource journal;
     private final Accounting replay;
     private final Map<Hash256, Tally> tallies = new HashMap<>();
@@ -306,6 +309,7 @@ final class LaterEarnings implements AutoCloseable {
         private long boundary;
         private int newestPaidBlock;
         private long completeUntilMillis;
+        private long firstLaterJobMillis = Long.MAX_VALUE;
         private boolean isInGap;
 
         Tally(WalletSend send, UnbookedTransactions.Sighting firstSeen, int chainHeight) {
@@ -320,10 +324,14 @@ final class LaterEarnings implements AutoCloseable {
             if (send.height() > 0 && job.height() > send.height()) {
                 boundary = Math.min(boundary, job.sequence());
             }
+            if (job.sequence() < boundary) {
+                return;
+            }
+            firstLaterJobMillis = Math.min(firstLaterJobMillis, job.epochMillis());
             // A node that is still catching up must not make old blocks look new, and those of regional servers may not
             // even be journaled yet.
-            if (job.sequence() >= boundary
-                    && !(send.height() > 0 && replay.regions().hasServers())) {
+            boolean mayLackBlocks = send.height() > 0 && replay.regions().hasServers();
+            if (!mayLackBlocks || job.epochMillis() - firstLaterJobMillis >= NODE_CATCH_UP_MS) {
                 newestPaidBlock = Math.min(newestPaidBlock, Math.max(job.height() - 1, highestBlock));
             }
         }

@@ -80,12 +80,14 @@ final class AccountStage implements Stage {
     }
 
     private void onRemote(RemoteBatch batch) {
+        boolean isBacklog = false;
         for (RemoteBatch.Item item : batch.journaledItems()) {
             RecordView record = item.record();
             if (record instanceof ShareRecord share) {
                 onShare(share);
             } else {
-                boolean changesBalances = record instanceof RegionBatchRecord frame && frame.backlogHeight() > 0;
+                isBacklog |= record instanceof RegionBatchRecord frame && frame.backlogHeight() > 0;
+                boolean changesBalances = isBacklog && record instanceof RegionBatchRecord;
                 run(() -> applyPreceding(record, !changesBalances), changesBalances, null);
             }
         }

@@ -22,6 +22,11 @@ record JournalRange(
         }
     }
 
+    /** Returns whether it only asks where to continue. Accepting that does not show that records can be booked. */
+    boolean isProbe() {
+        return last < first && !isAtEnd;
+    }
+
     /** Returns whether everything before this range is booked. */
     boolean continues(BookedServer booked) {
         long position = booked.position(run.id());

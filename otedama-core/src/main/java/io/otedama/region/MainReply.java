@@ -16,7 +16,7 @@ record MainReply(
      * What the ledger has of the server's journal after that message.
      *
      * @param isBooked false if records before the message's range are missing
-     * @param untilMillis the end of that range, if it is booked; otherwise 0
+     * @param untilMillis the end of that range, if it is booked and no probe; otherwise 0
      * @param positions the last booked sequence of the runs that the message names, and of the latest ones
      * @param shares the booked shares of the sender's own run; negative if the loss of some was accepted
      */

@@ -237,7 +237,7 @@ public final class RegionIntake implements AutoCloseable {
         }
         return new MainReply.Progress(
                 isBooked,
-                isBooked && range != null ? range.untilMillis() : 0,
+                isBooked && range != null && !range.isProbe() ? range.untilMillis() : 0,
                 positions,
                 booked.shares(message.stamp().sender()).orElse(-1));
     }

@@ -103,6 +103,24 @@ class ResentSharesTest {
     }
 
     @Test
+    void aPaymentThatConfirmsLongAfterTheRestoreLeavesLaterSharesOwed() throws Exception {
+        share(height, 0);
+        payThenRestore(false);
+        rig.job(height);
+        batch(1, PAID_TIP);
+        rig.clock.advance(Duration.ofHours(1));
+        rig.job(height);
+        rig.wallet.mineEmptyBlock();
+        nextJob();
+        batch(2, height - 1);
+
+        nextBlock();
+        bookPayments();
+
+        assertOwed(SHARE);
+    }
+
+    @Test
     void anAccountThatTheBackupLacksIsNotPaidAgainIfItsPaymentWasBookedOnItsAddress() throws Exception {
         NamedAccounts accounts = new NamedAccounts(rig);
         worker = 9;
@@ -178,6 +196,10 @@ class ResentSharesTest {
     private void nextBlock() throws Exception {
         rig.clock.advance(Duration.ofMinutes(10));
         rig.wallet.mine(1);
+        nextJob();
+    }
+
+    private void nextJob() throws Exception {
         rig.wallet.blocks.put(height, Sha256d.of(new byte[] {(byte) (height + 1)}));
         rig.job(++height);
     }

@@ -10,8 +10,10 @@ import io.otedama.account.AccountPolicy;
 import io.otedama.account.Logins;
 import io.otedama.accounting.RegionBook;
 import io.otedama.chain.Amount;
+import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.chain.Sha256d;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.StateWriter;
@@ -69,6 +71,27 @@ class MainPoolLinkTest extends RegionFixture {
         eu.awaitIssue(MainPoolLink.NAME, RegionIssue.NO_CONTACT);
         rig.broker.setAvailable(true);
         rig.await("contact", eu.link::allowsMining);
+    }
+
+    @Test
+    void aBatchThatIsRejectedAgainAndAgainCountsAsNoContact() throws Exception {
+        rig.payout = "pps:reserve=100000000000";
+        start();
+        eu.push(BlockTemplate.builder()
+                .height(2)
+                .previousBlock(Sha256d.of(new byte[1]))
+                .bits(RegionRig.BITS)
+                .minTime(1_700_000_000)
+                .curTime(1_700_000_100)
+                .coinbaseValue(Amount.MAX_UNITS)
+                .build());
+        eu.findBlock(ALICE);
+        main.awaitIssue("regions", RegionIssue.REJECTED_MESSAGES);
+
+        rig.await("closed ports", () -> {
+            rig.clock.advance(Duration.ofSeconds(10));
+            return !eu.link.allowsMining();
+        });
     }
 
     @Test

@@ -159,6 +159,11 @@ public final class FakeWallet implements Wallet {
         return !locked.isEmpty();
     }
 
+    /** Mines a block that leaves the mempool as it is. */
+    public synchronized void mineEmptyBlock() {
+        height++;
+    }
+
     /** Mines blocks, the first of which confirms all mempool transactions. */
     public synchronized void mine(int blocks) {
         mempool.forEach(txid -> heights.put(txid, height + 1));
