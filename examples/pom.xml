@@ -157,6 +157,7 @@
                   <includes>
                     <include>otedama-pool.jar</include>
                     <include>otedama-replica/*</include>
+                    <include>otedama-kafka/*</include>
                     <include>otedama-chronicle/*</include>
                     <include>otedama/otedama-pool.jar</include>
                     <include>otedama/otedama-*/*</include>
@@ -182,6 +183,19 @@
               <includeGroupIds>org.apache.ratis</includeGroupIds>
               <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.directory}/otedama-replica</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>kafka</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includeArtifactIds>kafka-clients,lz4-java,snappy-java,zstd-jni</includeArtifactIds>
+              <stripVersion>true</stripVersion>
+              <outputDirectory>${project.build.directory}/otedama-kafka</outputDirectory>
             </configuration>
           </execution>
           <execution>
@@ -215,6 +229,10 @@
               <artifactSet>
                 <excludes>
                   <exclude>org.apache.ratis:*</exclude>
+                  <exclude>org.apache.kafka:*</exclude>
+                  <exclude>at.yawk.lz4:*</exclude>
+                  <exclude>org.xerial.snappy:*</exclude>
+                  <exclude>com.github.luben:*</exclude>
                   <exclude>net.openhft:*</exclude>
                   <exclude>com.github.jnr:*</exclude>
                   <exclude>org.ow2.asm:*</exclude>
@@ -249,8 +267,8 @@
                     <Add-Opens>java.base/java.nio java.base/sun.nio.ch</Add-Opens>
                     <!-- lets the pool load the vector module and open packages for Chronicle Map when it needs them -->
                     <Add-Exports>java.base/jdk.internal.module</Add-Exports>
-                    <!-- optional libraries: Ratis for high availability, Chronicle Map for sessionStore: chronicle -->
-                    <Class-Path>otedama-replica/ratis-client.jar otedama-replica/ratis-common.jar otedama-replica/ratis-grpc.jar otedama-replica/ratis-metrics-api.jar otedama-replica/ratis-metrics-default.jar otedama-replica/ratis-proto.jar otedama-replica/ratis-server.jar otedama-replica/ratis-server-api.jar otedama-replica/ratis-thirdparty-misc.jar otedama-chronicle/affinity.jar otedama-chronicle/asm.jar otedama-chronicle/chronicle-algorithms.jar otedama-chronicle/chronicle-bytes.jar otedama-chronicle/chronicle-core.jar otedama-chronicle/chronicle-map.jar otedama-chronicle/chronicle-threads.jar otedama-chronicle/chronicle-values.jar otedama-chronicle/chronicle-wire.jar otedama-chronicle/compiler.jar otedama-chronicle/javapoet.jar otedama-chronicle/jffi.jar otedama-chronicle/jffi-native.jar otedama-chronicle/jna.jar otedama-chronicle/jna-platform.jar otedama-chronicle/jnr-a64asm.jar otedama-chronicle/jnr-constants.jar otedama-chronicle/jnr-ffi.jar otedama-chronicle/jnr-x86asm.jar otedama-chronicle/posix.jar</Class-Path>
+                    <!-- optional libraries: Ratis for high availability, Kafka for regions, Chronicle Map for sessionStore: chronicle -->
+                    <Class-Path>otedama-replica/ratis-client.jar otedama-replica/ratis-common.jar otedama-replica/ratis-grpc.jar otedama-replica/ratis-metrics-api.jar otedama-replica/ratis-metrics-default.jar otedama-replica/ratis-proto.jar otedama-replica/ratis-server.jar otedama-replica/ratis-server-api.jar otedama-replica/ratis-thirdparty-misc.jar otedama-kafka/kafka-clients.jar otedama-kafka/lz4-java.jar otedama-kafka/snappy-java.jar otedama-kafka/zstd-jni.jar otedama-chronicle/affinity.jar otedama-chronicle/asm.jar otedama-chronicle/chronicle-algorithms.jar otedama-chronicle/chronicle-bytes.jar otedama-chronicle/chronicle-core.jar otedama-chronicle/chronicle-map.jar otedama-chronicle/chronicle-threads.jar otedama-chronicle/chronicle-values.jar otedama-chronicle/chronicle-wire.jar otedama-chronicle/compiler.jar otedama-chronicle/javapoet.jar otedama-chronicle/jffi.jar otedama-chronicle/jffi-native.jar otedama-chronicle/jna.jar otedama-chronicle/jna-platform.jar otedama-chronicle/jnr-a64asm.jar otedama-chronicle/jnr-constants.jar otedama-chronicle/jnr-ffi.jar otedama-chronicle/jnr-x86asm.jar otedama-chronicle/posix.jar</Class-Path>
                     <Launcher-Agent-Class>io.otedama.pool.PluginFolder</Launcher-Agent-Class>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Implementation-Version>${project.version}</Implementation-Version>
@@ -277,7 +295,7 @@
               <target>
                 <copy todir="${distribution}">
                   <fileset dir="${project.basedir}/packaging/otedama" />
-                  <fileset dir="${project.build.directory}" includes="otedama-replica/* otedama-chronicle/*" />
+                  <fileset dir="${project.build.directory}" includes="otedama-replica/* otedama-kafka/* otedama-chronicle/*" />
                 </copy>
                 <copy file="${project.build.directory}/otedama-pool.jar" todir="${distribution}" />
                 <mkdir dir="${distribution}/plugins" />
@@ -413,6 +431,14 @@
                   <mapper>
                     <type>perm</type>
                     <prefix>/opt/otedama/otedama-replica</prefix>
+                  </mapper>
+                </data>
+                <data>
+                  <src>${project.build.directory}/otedama-kafka</src>
+                  <type>directory</type>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/opt/otedama/otedama-kafka</prefix>
                   </mapper>
                 </data>
                 <data>
@@ -556,6 +582,7 @@
                       <includes>
                         <include>otedama-pool.jar</include>
                         <include>otedama-replica/*</include>
+                        <include>otedama-kafka/*</include>
                         <include>otedama-chronicle/*</include>
                       </includes>
                     </resource>

@@ -55,7 +55,10 @@ public class OtedamaAutoConfiguration {
         return ConfiguredPool.of(lifecycle.pool());
     }
 
-    /** Lazy, because a cluster node has no engine until it becomes the leader. */
+    /**
+     * Lazy, because a cluster node has no engine until it becomes the leader. A cluster node and a regional server replace
+     * their engine while they run, so their applications call {@link Otedama#pool()} each time instead.
+     */
     @Bean(destroyMethod = "")
     @Lazy
     Pool otedamaEngine(PoolLifecycle lifecycle) {
