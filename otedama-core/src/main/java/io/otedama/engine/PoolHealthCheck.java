@@ -191,10 +191,13 @@ final class PoolHealthCheck implements AutoCloseable {
         SetupWarnings.volatileLedger(settings.config, settings.journal).ifPresent(all::add);
         addPipeline(all);
         Optional.ofNullable(reserve()).ifPresent(all::add);
+        // Closed ports are explained by what has closed them.
+        ComponentHealth gate =
+                settings.mainPool == null || settings.mainPool.allowsMining() ? workHealth : settings.mainPool.health();
         for (FrontEnd frontEnd : settings.frontEnds) {
             ComponentHealth ports = frontEnd.health();
-            boolean waitsForWork = ports.status() == Status.DOWN && workHealth.status() == Status.DOWN;
-            all.add(waitsForWork ? ports.because(workHealth.cause(), workHealth.remedy()) : ports);
+            boolean isClosedByGate = ports.status() == Status.DOWN && gate.status() == Status.DOWN;
+            all.add(isClosedByGate ? ports.because(gate.cause(), gate.remedy()) : ports);
         }
         if (blockDisk != null) {
             all.add(blockDisk.health("disk"));

@@ -70,7 +70,7 @@ final class BatchBooking {
      */
     boolean book(List<BatchEntry> entries) {
         Start start = ledger.pipeline().ask(accounting -> startFrom(accounting.regions(), !entries.isEmpty()));
-        start.notes.forEach(ledger.pipeline()::write);
+        start.notes.forEach(this::journal);
         position = Math.max(start.position, range.first() - 1);
         if (start.continues && position < range.last()) {
             try {
@@ -103,6 +103,15 @@ final class BatchBooking {
             notes.add(note(Kind.REPRICED, periodUntil(regions.schemeChangedMillis(), booked)));
         }
         return new Start(continues, booked.position(origin.run()), notes);
+    }
+
+    private void journal(RegionNoteRecord note) {
+        ledger.pipeline().write(note);
+        LOG.warn(
+                "The work of regional server {} {} may not be credited in full ({}); health gives the remedy",
+                origin.server(),
+                ServerMonitor.period(note.span()),
+                note.kind());
     }
 
     private Span periodUntil(long untilMillis, BookedServer booked) {

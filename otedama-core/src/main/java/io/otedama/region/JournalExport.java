@@ -99,6 +99,9 @@ public final class JournalExport implements AutoCloseable {
             add(record);
             peeked = null;
             next++;
+            if (record.type() == RecordType.REGION_NOTE) {
+                break; // The end of a run's first batch tells the main pool when that run started.
+            }
         }
         return true;
     }

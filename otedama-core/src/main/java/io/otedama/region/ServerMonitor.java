@@ -166,7 +166,7 @@ final class ServerMonitor {
                 : Optional.of(RegionIssue.SERVER_UNHEALTHY.degraded(component, report.issue()));
     }
 
-    private static String period(Span span) {
+    static String period(Span span) {
         String until = "until " + Instant.ofEpochMilli(span.untilMillis());
         return span.fromMillis() == 0 ? until : "from " + Instant.ofEpochMilli(span.fromMillis()) + " " + until;
     }
