@@ -21,6 +21,9 @@ final class RegionFaults implements Feature {
     /** The servers whose lost journal the operator has yet to accept. */
     private final Set<String> replaced = new HashSet<>();
 
+    /** A lag or a restore can move work from one of them to a later one. */
+    private final Set<String> schemes = new HashSet<>();
+
     private Set<String> replacedInBackup = Set.of();
     private World world;
 
@@ -51,7 +54,8 @@ final class RegionFaults implements Feature {
         world.on(World.Hook.STARTED, () -> world.excuses().allow(UNBOOKED, 0));
         world.on(World.Hook.STEP_BEGUN, () -> servers.forEach(this::excuseIssues));
 
-        world.operator().on("^If its previous data directory still exists", this::acceptLoss);
+        world.operator()
+                .on("^If its previous data directory still exists|^Check the blocks of that period", this::acceptLoss);
         world.operator()
                 .waitsOn(
                         "^Check that the server is running",
@@ -99,8 +103,12 @@ final class RegionFaults implements Feature {
                     .allow(component + "'s shares reach the ledger late|^main pool: the main pool has not booked", 0);
             world.excuses().allow(UNBOOKED, 1);
             if (server.isNearMaxLag()) {
-                world.excuses().allow("^stratum: the Stratum ports are closed|^" + RegionalServer.PORTS_CLOSED, 0);
+                world.excuses().allow("^(stratum|main pool): the main pool has booked nothing for region.maxLag", 0);
             }
+        }
+        schemes.add(String.valueOf(world.oracle().terms().scheme()));
+        if (schemes.size() > 1) {
+            world.excuses().allow(component + "'s earlier work is credited under a later", 0);
         }
         if (replaced.contains(server.name())) {
             world.excuses().allow(component + " was restored or wiped", 0);

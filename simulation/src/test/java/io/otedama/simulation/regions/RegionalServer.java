@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** One regional server, as its operator and its miners handle it. */
 final class RegionalServer implements Site {
-    static final String PORTS_CLOSED = "main pool: the main pool has booked nothing for region.maxLag";
+    private static final String PORTS_CLOSED = "main pool: the main pool has booked nothing for region.maxLag";
 
     /** After this silence, a server that shuts down does not wait in real time for its main pool. */
     private static final Duration SILENCE = Duration.ofSeconds(6);
