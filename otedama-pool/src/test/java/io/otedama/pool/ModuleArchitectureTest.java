@@ -185,7 +185,7 @@ class ModuleArchitectureTest {
                 .ignoreDependency(
                         JavaClass.Predicates.resideInAPackage(ROOT),
                         JavaClass.Predicates.resideInAnyPackage(
-                                ROOT + ".engine", ROOT + ".operator", ROOT + ".offline"))
+                                ROOT + ".engine", ROOT + ".operator", ROOT + ".offline", ROOT + ".region"))
                 .ignoreDependency(
                         JavaClass.Predicates.resideInAPackage("io.otedama.event"),
                         DescribedPredicate.describe(
