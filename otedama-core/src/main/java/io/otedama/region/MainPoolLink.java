@@ -235,7 +235,7 @@ public final class MainPoolLink implements AutoCloseable {
             if (isClosed) {
                 return;
             }
-            sender.hurry();
+            sender.flush(lastSequence);
             Threads.poll(() -> tickUntil(lastSequence), FINISH_TIMEOUT, POLL_NS);
             if (firstUnbooked > lastSequence) {
                 LOG.info("The main pool has booked all shares of this server");

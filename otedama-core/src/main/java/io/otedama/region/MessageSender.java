@@ -37,6 +37,7 @@ final class MessageSender implements AutoCloseable {
     private long answeredNumber;
     private long answeredNs;
     private long dueNs;
+    private long flushUntil;
 
     /** Replies up to this message number say nothing about the export's present position. */
     private long lastNumberBeforeSeek;
@@ -71,8 +72,14 @@ final class MessageSender implements AutoCloseable {
         hurry();
     }
 
+    /** Sends the records up to this sequence without further pauses, however many batches they take. */
+    void flush(long lastSequence) {
+        flushUntil = lastSequence;
+        hurry();
+    }
+
     /** Makes the next message due now. */
-    void hurry() {
+    private void hurry() {
         dueNs = clock.nanoTime();
     }
 
@@ -113,7 +120,7 @@ final class MessageSender implements AutoCloseable {
             for (int sent = 0; sent < MAX_IN_FLIGHT && hasRoom(); sent++) {
                 boolean isDue = clock.nanoTime() - dueNs >= 0;
                 isPaused &= !isDue;
-                boolean isUrgent = journal != null && !isPaused && !isProbing && journal.fill() && !isFarAhead();
+                boolean isUrgent = journal != null && !isPaused && !isProbing && fill(journal);
                 if (!isDue && !isUrgent) {
                     return;
                 }
@@ -139,6 +146,11 @@ final class MessageSender implements AutoCloseable {
             accountDigests = List.of(); // They would fill the topic while the main pool is down.
         }
         inFlight.add(new InFlight(batch == null ? 0 : batch.range().first(), endpoint.send(config.name(), bytes)));
+    }
+
+    /** Fills the open batch, and returns whether it should be sent before it is due. */
+    private boolean fill(JournalExport journal) {
+        return (journal.fill() && !isFarAhead()) || journal.position() <= flushUntil;
     }
 
     private boolean isFarAhead() {

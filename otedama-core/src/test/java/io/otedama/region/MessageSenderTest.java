@@ -10,6 +10,7 @@ import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.InMemoryRegionTransport;
 import io.otedama.spi.RegionNoteRecord;
 import io.otedama.spi.RegionTransport;
+import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +41,7 @@ class MessageSenderTest {
             RUNS,
             List.of(),
             clock);
+    private final InMemoryJournal journal = new InMemoryJournal();
     private long sent;
 
     @Test
@@ -55,8 +57,18 @@ class MessageSenderTest {
         assertThat(sendAll()).isEqualTo(RUNS - 64);
     }
 
-    private static JournalExport exportOfManyRuns() {
-        InMemoryJournal journal = new InMemoryJournal();
+    @Test
+    void aShutdownAlsoSendsThePartialBatchAfterACompleteOne() {
+        JournalExport export = exportOfManyRuns();
+        long last = journal.append(WorkerRecord.of(0, 1, "alice.rig", "alice"));
+        sender.startExport(export, () -> ServerReport.NONE);
+        sender.flush(last);
+
+        assertThat(sendAll()).isEqualTo(2);
+        assertThat(export.position()).isEqualTo(last + 1);
+    }
+
+    private JournalExport exportOfManyRuns() {
         for (int run = 1; run <= RUNS; run++) {
             journal.append(RegionNoteRecord.of(
                     0, RegionNoteRecord.Kind.RUN_STARTED, "eu", new RegionNoteRecord.Span(run, run, 0, 0)));
