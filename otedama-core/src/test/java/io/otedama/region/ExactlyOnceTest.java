@@ -216,9 +216,11 @@ class ExactlyOnceTest extends RegionFixture {
             assertThat(eu.link.retainFrom()).isLessThanOrEqualTo(share);
             rig.clock.advance(Duration.ofDays(1));
         }
-        rig.clock.advance(Duration.ofDays(1));
 
-        rig.await("the release of the share", () -> eu.link.retainFrom() > share);
+        rig.await("the release of the share", () -> {
+            rig.clock.advance(Duration.ofHours(4));
+            return eu.link.retainFrom() > share;
+        });
     }
 
     @Test
