@@ -19,7 +19,7 @@ import java.util.function.LongConsumer;
  * <p>It closes neither the journal nor the store. Thread-safe; calls that update the store run one at a time.
  */
 public final class StoreProjector implements AutoCloseable {
-    /** The maximum number of records per store transaction. */
+    /** The maximum number of records per store transaction, not counting shares that add to the same total. */
     public static final int MAX_BATCH_RECORDS = StoreFollower.MAX_BATCH_RECORDS;
 
     private final StoreFollower follower;

@@ -33,22 +33,18 @@ import org.slf4j.LoggerFactory;
  * the store. It needs the journal from
  * {@link #retainFrom} on, and closes neither journal nor store. Thread-safe.
  *
- * <p>It writes ten times a second, or twice a second while the pool accepts more than 200 shares per second.
+ * <p>A change to the ledger is written as soon as it is read. Shares only change totals, which wait for their turn in
+ * the {@link WriteSchedule}.
  */
 public final class StoreFollower implements AutoCloseable {
-    /** The maximum number of records in one transaction. */
+    /** The maximum number of records in one transaction, not counting shares that add to the same total. */
     public static final int MAX_BATCH_RECORDS = 65_536;
+
+    /** The maximum number of records in one transaction, including all shares. */
+    static final int MAX_BATCH_SEQUENCES = 1 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreFollower.class);
     private static final String NAME = "store";
-    private static final long POLL_MS = 100;
-
-    /** A transaction costs far more than a record does, so a busy pool's records are collected for longer. */
-    private static final long BUSY_POLL_MS = 500;
-
-    /** From this many records per second on, a pool counts as busy. */
-    private static final long BUSY_RECORDS_PER_SECOND = 200;
-
     private static final long MAX_RETRY_MS = 10_000;
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long CLOSE_WAIT_MS = 10_000;
@@ -57,7 +53,6 @@ public final class StoreFollower implements AutoCloseable {
     private static final long SAVE_INTERVAL_RECORDS = 1_000_000;
 
     private static final long SAVE_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
-    private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final JournalSource journal;
     private final QueryStore store;
@@ -75,7 +70,6 @@ public final class StoreFollower implements AutoCloseable {
     private @Nullable StoreBatch pending;
     private boolean logged;
     private long loggedNanos;
-    private long checkedNanos = System.nanoTime();
 
     public StoreFollower(JournalSource journal, QueryStore store) {
         this.journal = journal;
@@ -92,8 +86,13 @@ public final class StoreFollower implements AutoCloseable {
 
     /** Updates the store to the current end of the journal, on the caller's thread. */
     public void catchUp(LongConsumer progress) {
+        catchUp(true, progress);
+    }
+
+    /** @param includeShareTotals false to keep a batch in memory while it has only shares, and room for more */
+    void catchUp(boolean includeShareTotals, LongConsumer progress) {
         StoreBatch applied;
-        while (stop.getCount() > 0 && (applied = step()) != null) {
+        while (stop.getCount() > 0 && (applied = step(includeShareTotals)) != null) {
             progress.accept(applied.position().sequence());
         }
     }
@@ -122,13 +121,15 @@ public final class StoreFollower implements AutoCloseable {
     }
 
     private void follow() {
-        long waitMillis = POLL_MS;
+        WriteSchedule schedule = new WriteSchedule(System.nanoTime());
+        long waitMillis = schedule.pollMillis(System.nanoTime());
+        boolean isInSync = false;
         try {
             do {
-                long before = appliedSequence;
-                waitMillis = tryCatchUp()
-                        ? pollMillis(appliedSequence - before, waitMillis)
-                        : Math.min(MAX_RETRY_MS, waitMillis * 2);
+                // A store that is starting or has failed is reported as healthy only once it has everything.
+                boolean includeShareTotals = schedule.takeTurn(System.nanoTime()) || !isInSync;
+                isInSync = tryCatchUp(includeShareTotals);
+                waitMillis = isInSync ? schedule.pollMillis(System.nanoTime()) : Math.min(MAX_RETRY_MS, waitMillis * 2);
             } while (!stop.await(waitMillis, TimeUnit.MILLISECONDS));
             finish();
         } catch (InterruptedException e) {
@@ -136,16 +137,10 @@ public final class StoreFollower implements AutoCloseable {
         }
     }
 
-    /** Returns how long to wait for the next records, after this many arrived during the previous wait. */
-    static long pollMillis(long records, long waitedMillis) {
-        boolean isBusy = records * TimeUnit.SECONDS.toMillis(1) >= BUSY_RECORDS_PER_SECOND * waitedMillis;
-        return isBusy ? BUSY_POLL_MS : POLL_MS;
-    }
-
     /** Applies the journal's last records at shutdown, if the store was up to date and accepts them without a retry. */
     private void finish() {
         try {
-            while (health.status() == ComponentHealth.Status.UP && step() != null) {
+            while (health.status() == ComponentHealth.Status.UP && step(true) != null) {
                 LOG.trace("a last batch");
             }
         } catch (RuntimeException e) {
@@ -153,10 +148,10 @@ public final class StoreFollower implements AutoCloseable {
         }
     }
 
-    private boolean tryCatchUp() {
+    private boolean tryCatchUp(boolean includeShareTotals) {
         try {
-            catchUp(sequence -> {});
-            if (!isAtExpectedPosition()) {
+            catchUp(includeShareTotals, sequence -> {});
+            if (includeShareTotals && !isAtExpectedPosition()) {
                 health = catchingUp("rebuilding, because it was changed or removed externally");
                 catchUp(sequence -> {});
             }
@@ -191,18 +186,10 @@ public final class StoreFollower implements AutoCloseable {
                         "Check the log for the cause; mining is not affected.");
     }
 
-    /**
-     * Checks periodically that the store is at the expected position, so that a store that was cleared is rebuilt
-     * before the next record arrives.
-     */
+    /** Checks the store's position, so that a store that was cleared is rebuilt even if no record arrives. */
     private synchronized boolean isAtExpectedPosition() {
         StoreProjection projection = this.projection;
-        long now = System.nanoTime();
-        if (projection == null || now - checkedNanos < CHECK_INTERVAL_NS) {
-            return true;
-        }
-        checkedNanos = now;
-        if (store.position().equals(projection.position())) {
+        if (projection == null || store.position().equals(projection.batchStart())) {
             return true;
         }
         reset();
@@ -222,10 +209,10 @@ public final class StoreFollower implements AutoCloseable {
     }
 
     /** Applies one batch and returns it; null if there is nothing to do for now. */
-    private synchronized @Nullable StoreBatch step() {
+    private synchronized @Nullable StoreBatch step(boolean includeShareTotals) {
         try {
             if (pending == null) {
-                pending = read();
+                pending = read(includeShareTotals);
             }
             StoreBatch batch = pending;
             if (batch != null) {
@@ -253,7 +240,10 @@ public final class StoreFollower implements AutoCloseable {
      */
     private synchronized void saveResumeState() {
         StoreProjection projection = this.projection;
-        if (projection == null || pending != null || projection.position().sequence() == savedSequence) {
+        if (projection == null
+                || pending != null
+                || projection.batchSequences() > 0
+                || projection.position().sequence() == savedSequence) {
             return;
         }
         savedNanos = System.nanoTime();
@@ -295,17 +285,21 @@ public final class StoreFollower implements AutoCloseable {
         }
     }
 
-    private @Nullable StoreBatch read() {
+    private @Nullable StoreBatch read(boolean includeShareTotals) {
         StoreProjection rows = projection == null ? resume() : projection;
         JournalCursor records = cursor;
         if (rows == null || records == null) {
             return null; // Stopped while resuming.
         }
-        for (int i = 0; i < MAX_BATCH_RECORDS && records.next(); i++) {
+        while (!isFull(rows) && records.next()) {
             rows.apply(records.record());
             backgroundPause.afterRecord();
         }
-        return rows.take();
+        return includeShareTotals || isFull(rows) || !rows.hasOnlyShareTotals() ? rows.take() : null;
+    }
+
+    private static boolean isFull(StoreProjection rows) {
+        return rows.batchSize() >= MAX_BATCH_RECORDS || rows.batchSequences() >= MAX_BATCH_SEQUENCES;
     }
 
     private @Nullable StoreProjection resume() {

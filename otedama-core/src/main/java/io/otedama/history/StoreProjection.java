@@ -24,10 +24,12 @@ import io.otedama.spi.StoredWorker;
 import io.otedama.spi.WorkerRecord;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreProjection {
     private static final int STATE_FORMAT = 1;
+
+    /** The records that accompany any stream of shares. Unless they cause a posting, nobody waits for their rows. */
+    private static final Set<RecordType> ROUTINE_RECORDS = EnumSet.of(
+            RecordType.JOB, RecordType.SPLIT, RecordType.TARGET, RecordType.BEST_SHARE, RecordType.REGION_BATCH);
 
     private final Accounting accounting;
     private final BlockRows blocks;
@@ -59,6 +65,8 @@ public final class StoreProjection {
     private long bucketMillis = Long.MIN_VALUE;
     private StorePosition batchStart = StorePosition.NONE;
     private int storedAccountCount;
+    private int batchSize;
+    private boolean hasOnlyShareTotals = true;
 
     private final LastRecord last = new LastRecord();
 
@@ -102,6 +110,10 @@ public final class StoreProjection {
             case TRANSFER, CORRECTION -> transfers.addAll(TransferRows.of(record, accounting, caused));
             default -> {}
         }
+        if (record.type() != RecordType.SHARE) {
+            batchSize++;
+            hasOnlyShareTotals &= ROUTINE_RECORDS.contains(record.type()) && changedAccounts.isEmpty();
+        }
     }
 
     /** Returns the statement entries that the record caused. */
@@ -129,7 +141,9 @@ public final class StoreProjection {
             bucketMillis = millis;
             bucket = work.computeIfAbsent(millis, key -> new CreditBook());
         }
+        int totals = bucket.size();
         bucket.credit(owner(share.workerId()), share.workHi(), share.workLo());
+        batchSize += bucket.size() - totals;
     }
 
     private List<StoredWork> takeWork() {
@@ -239,6 +253,26 @@ public final class StoreProjection {
         rounds.take();
     }
 
+    /** Returns the position at which the last batch ended. */
+    StorePosition batchStart() {
+        return batchStart;
+    }
+
+    /** Returns the number of records applied since the last batch. */
+    long batchSequences() {
+        return accounting.lastSequence() - batchStart.sequence();
+    }
+
+    /** Like {@link #batchSequences}, but counts the shares that add to the same total as one. */
+    int batchSize() {
+        return batchSize;
+    }
+
+    /** Returns whether nothing but the totals of the open round and of the hashrate history has changed. */
+    boolean hasOnlyShareTotals() {
+        return hasOnlyShareTotals;
+    }
+
     /** Returns everything that changed since the last batch; null if no record was applied. */
     @Nullable
     public StoreBatch take() {
@@ -266,6 +300,8 @@ public final class StoreProjection {
                 transfers,
                 payments.cancellations());
         batchStart = position;
+        batchSize = 0;
+        hasOnlyShareTotals = true;
         changedAccounts.clear();
         workers.clear();
         transfers.clear();

@@ -49,6 +49,11 @@ public final class CreditBook {
         return totalShares;
     }
 
+    /** Returns the number of workers with credit. */
+    public int size() {
+        return rows;
+    }
+
     /** Returns the ids of all workers with credit, in the order of their first share. */
     public int[] workers() {
         return Arrays.copyOf(workerIds, rows);

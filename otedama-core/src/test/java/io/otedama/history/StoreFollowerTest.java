@@ -2,13 +2,116 @@ package io.otedama.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import io.otedama.StoreAudit;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.ShareTarget;
+import io.otedama.internal.LittleEndian;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.PoolQuery;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.StoredWork;
+import io.otedama.spi.WorkerRecord;
+import io.otedama.testkit.InMemoryQueryStore;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
+/** Tests which records the follower writes at once, and which it sums up first. */
 class StoreFollowerTest {
-    @ParameterizedTest
-    @CsvSource({"0, 100, 100", "19, 100, 100", "20, 100, 500", "100, 500, 500", "99, 500, 100"})
-    void pollIntervalGrowsOnlyWhilePoolIsBusy(long records, long waitedMillis, long nextWaitMillis) {
-        assertThat(StoreFollower.pollMillis(records, waitedMillis)).isEqualTo(nextWaitMillis);
+    private static final ShareTarget TARGET = ShareTarget.of(Difficulty.of(16), 1);
+
+    private final ByteBuffer bytes = LittleEndian.bytes(1_024);
+    private final InMemoryJournal journal = new InMemoryJournal();
+    private final InMemoryQueryStore store = new InMemoryQueryStore();
+    private final StoreFollower follower = new StoreFollower(journal, store);
+
+    @BeforeEach
+    void registerWorker() {
+        journal.append(new BootRecord().encode(bytes, 1, 1, Hash256.ZERO, "test"));
+        journal.append(new WorkerRecord().encode(bytes, 1, 1, "alice.rig", "alice"));
+        assertThat(transactions(false)).containsExactly(2L);
+    }
+
+    @AfterEach
+    void close() {
+        follower.close();
+    }
+
+    private void appendShares(int count, long millisApart) {
+        byte[] hash = Hash256.ZERO.toBytes();
+        for (int i = 0; i < count; i++) {
+            journal.append(new ShareRecord().encode(bytes, 1 + i * millisApart, 1, 1, 0, hash, TARGET, 0x1b0404cb));
+        }
+    }
+
+    /** Returns the journal sequence at which each new transaction ends. */
+    private List<Long> transactions(boolean includeShareTotals) {
+        journal.flush();
+        List<Long> ends = new ArrayList<>();
+        follower.catchUp(includeShareTotals, ends::add);
+        return ends;
+    }
+
+    private long sharesInOpenRound() {
+        return store.rounds(PoolQuery.NEWEST, 1).get(0).shares();
+    }
+
+    @Test
+    void sharesWaitForTheirTurnAndAreThenWrittenTogether() {
+        appendShares(3, 0);
+        assertThat(transactions(false)).isEmpty();
+        appendShares(2, 0);
+        assertThat(transactions(false)).isEmpty();
+
+        assertThat(transactions(true)).containsExactly(7L);
+        assertThat(sharesInOpenRound()).isEqualTo(5);
+    }
+
+    @Test
+    void balanceChangeIsWrittenAtOnceWithTheSharesBeforeIt() {
+        appendShares(3, 0);
+        journal.append(new CorrectionRecord().encode(bytes, 1, 70, "pool:fee", "alice", "test"));
+
+        assertThat(transactions(false)).containsExactly(6L);
+        assertThat(store.account("alice").orElseThrow().payable()).isEqualTo(70);
+        assertThat(sharesInOpenRound()).isEqualTo(3);
+    }
+
+    @Test
+    void sharesThatWereNotWrittenAreCountedOnceAfterARestart() {
+        appendShares(3, 0);
+        assertThat(transactions(false)).isEmpty();
+        follower.close();
+
+        try (StoreFollower next = new StoreFollower(journal, store)) {
+            next.catchUp(sequence -> {});
+        }
+        assertThat(sharesInOpenRound()).isEqualTo(3);
+        assertThat(StoreAudit.firstDifference(journal, store, sequence -> {})).isEmpty();
+    }
+
+    @Test
+    void sharesOfOneTotalFillATransactionOnlyAtItsSequenceLimit() {
+        int limit = StoreFollower.MAX_BATCH_SEQUENCES;
+        for (int shares : new int[] {limit / 4, limit / 4, limit / 4, limit / 4 - 1}) { // The journal holds fewer.
+            appendShares(shares, 0);
+            assertThat(transactions(false)).isEmpty();
+        }
+
+        appendShares(2, 0);
+        assertThat(transactions(false)).containsExactly(2L + limit);
+    }
+
+    @Test
+    void sharesOfDifferentTotalsFillATransactionAtItsRecordLimit() {
+        appendShares(StoreFollower.MAX_BATCH_RECORDS + 1, StoredWork.BUCKET_MILLIS);
+
+        assertThat(transactions(false)).containsExactly(2L + StoreFollower.MAX_BATCH_RECORDS);
     }
 }

@@ -8,10 +8,12 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.StoreException;
 import io.otedama.gateway.view.StatementCsv;
 import io.otedama.gateway.view.StatementView;
+import io.otedama.internal.Timeline;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.pool.store.StoreOption;
+import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StoredWork;
@@ -38,6 +40,9 @@ import picocli.CommandLine.Parameters;
             "Example:  ledger statement ADDRESS --from 2026-01-01 --to 2026-01-31 --csv"
         })
 public final class LedgerStatementCommand extends LedgerDataCommand {
+    /** A busy pool writes its shares to the query store only every few seconds, however many they are. */
+    private static final long MAX_STORE_LAG_MS = 60_000;
+
     @Parameters(
             index = "0",
             paramLabel = "ADDRESS",
@@ -110,7 +115,7 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
         try {
             return !coinStore.exists()
                     ? Optional.empty()
-                    : coinStore.query(query -> isCurrent(query.position().sequence(), sequence)
+                    : coinStore.query(query -> isCurrent(query.position().sequence(), journal, sequence)
                             ? query.statement(account, start, end)
                                     .filter(found -> found.complete() || journal.firstSequence() > 1)
                             : Optional.empty());
@@ -124,9 +129,21 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
      * Returns whether the store is up to date. The store of a running pool is always slightly behind or ahead of what
      * this command has read, which is tolerated.
      */
-    private boolean isCurrent(long storeSequence, long journalSequence) {
+    private boolean isCurrent(long storeSequence, JournalReader journal, long journalSequence) {
         return storeSequence == journalSequence
-                || (isInUse() && journalSequence - storeSequence < StoreProjector.MAX_BATCH_RECORDS);
+                || (isInUse()
+                        && (journalSequence - storeSequence < StoreProjector.MAX_BATCH_RECORDS
+                                || isRecent(journal, storeSequence + 1)));
+    }
+
+    private static boolean isRecent(JournalReader journal, long sequence) {
+        if (sequence < journal.firstSequence()) {
+            return false;
+        }
+        try (JournalCursor records = journal.readFrom(sequence)) {
+            return records.next()
+                    && Timeline.current().epochMillis() - records.record().epochMillis() < MAX_STORE_LAG_MS;
+        }
     }
 
     private void print(StatementView statement) {
