@@ -48,6 +48,7 @@ public final class BlockSender implements AutoCloseable {
     private final List<NodeSubmitter> nodes;
     private final BlockArchive archive;
     private final ErrorHandler errors;
+    private final Logger responseLog;
     private final BiConsumer<byte[], Runnable> onUndecided;
     private final ThreadPoolExecutor followUpExecutor =
             Threads.prestarted("otedama-block-follow-up", NodeSubmitter.MAX_WAITING);
@@ -93,6 +94,17 @@ public final class BlockSender implements AutoCloseable {
             BlockArchive archive,
             ErrorHandler errors,
             BiConsumer<byte[], Runnable> onUndecided) {
+        this(nodes, archive, errors, onUndecided, LOG);
+    }
+
+    /** @param responseLog receives each node's response to a block */
+    BlockSender(
+            List<NodeSubmitter> nodes,
+            BlockArchive archive,
+            ErrorHandler errors,
+            BiConsumer<byte[], Runnable> onUndecided,
+            Logger responseLog) {
+        this.responseLog = responseLog;
         this.nodes = nodes;
         this.archive = archive;
         this.errors = errors;
@@ -329,7 +341,7 @@ public final class BlockSender implements AutoCloseable {
     }
 
     /** Collects the nodes' responses to a block, and reports once the last node has responded or timed out. */
-    private static final class ResponseCollector {
+    private final class ResponseCollector {
         private final Hash256 hash;
         private final int nodes;
         private final Consumer<SubmitResult> onResponse;
@@ -346,7 +358,8 @@ public final class BlockSender implements AutoCloseable {
         }
 
         private void add(String node, SubmitResult response) {
-            LOG.atInfo()
+            responseLog
+                    .atInfo()
                     .addKeyValue("block", hash)
                     .addKeyValue("node", node)
                     .addKeyValue("outcome", response.outcome())

@@ -177,6 +177,11 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         sender.resume(listener::onRecovered, recent::add);
     }
 
+    /** Prepares the JVM for the first block, in the background. No node, file or record sees anything of it. */
+    public void warmUp() {
+        sender.onArchiveThread(() -> SubmissionWarmUp.run(errors));
+    }
+
     /** Returns the archive's problem, or null if there is none. */
     public @Nullable ComponentHealth health() {
         return sender.health();

@@ -1,21 +1,47 @@
 package io.otedama.chain;
 
+import io.otedama.annotation.Internal;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Objects;
 
 /** Hexadecimal text and bytes. Lower case on output, either case on input. */
 public final class Hex {
     private static final HexFormat FORMAT = HexFormat.of();
 
+    // Whole blocks pass through these tables. HexFormat makes several calls per digit, which is slow until the
+    // optimising compiler has inlined them.
+    private static final byte[] DIGITS = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] VALUES = new byte[256];
+
+    static {
+        for (int c = 0; c < VALUES.length; c++) {
+            VALUES[c] = (byte) (HexFormat.isHexDigit(c) ? HexFormat.fromHexDigit(c) : -1);
+        }
+    }
+
     private Hex() {}
 
     /** Encodes bytes as two lower-case digits each. */
     public static String encode(byte[] bytes) {
-        return FORMAT.formatHex(bytes);
+        return encode(bytes, 0, bytes.length);
     }
 
     /** Encodes the bytes from index {@code from}, inclusive, to {@code to}, exclusive. */
     public static String encode(byte[] bytes, int from, int to) {
-        return FORMAT.formatHex(bytes, from, to);
+        Objects.checkFromToIndex(from, to, bytes.length);
+        byte[] digits = new byte[Math.multiplyExact(2, to - from)];
+        encode(bytes, from, to, digits);
+        return new String(digits, StandardCharsets.ISO_8859_1);
+    }
+
+    /** Like {@link #encode(byte[], int, int)}, but writes the digits as ASCII to the start of an array. */
+    @Internal
+    public static void encode(byte[] bytes, int from, int to, byte[] digits) {
+        for (int i = from, next = 0; i < to; i++) {
+            digits[next++] = DIGITS[(bytes[i] >> 4) & 0xf];
+            digits[next++] = DIGITS[bytes[i] & 0xf];
+        }
     }
 
     /**
@@ -32,7 +58,16 @@ public final class Hex {
      * @throws IllegalArgumentException if the text has an odd length or a character that is not a hex digit
      */
     public static byte[] decode(CharSequence hex) {
-        return FORMAT.parseHex(hex);
+        byte[] digits = hex.toString().getBytes(StandardCharsets.ISO_8859_1);
+        byte[] bytes = new byte[digits.length / 2];
+        int anyNegative = 0;
+        for (int i = 0; i < bytes.length; i++) {
+            int value = VALUES[digits[2 * i] & 0xff] << 4 | VALUES[digits[2 * i + 1] & 0xff];
+            anyNegative |= value;
+            bytes[i] = (byte) value;
+        }
+        boolean isValid = anyNegative >= 0 && hex.length() == 2 * bytes.length;
+        return isValid ? bytes : FORMAT.parseHex(hex); // HexFormat's exception describes the mistake.
     }
 
     /** Returns a copy of {@code bytes} in reverse order. */

@@ -181,6 +181,7 @@ final class EngineAssembly {
         attacks.start();
         watchWorkers(accounting);
         ports.open(settings.frontEnds);
+        submission.warmUp();
         health.start(errors);
         outcomes.start(accounting, sources, health, meters, errors);
         startPayouts(accounting);

@@ -5,6 +5,7 @@ import io.otedama.error.NodeException;
 import io.otedama.internal.Backoff;
 import io.otedama.node.notify.LongPollTarget;
 import io.otedama.node.rpc.CallCircuit;
+import io.otedama.node.rpc.ChainState;
 import io.otedama.node.rpc.CircuitOpenException;
 import io.otedama.node.rpc.CircuitState;
 import io.otedama.node.rpc.CoinRpc;
@@ -31,6 +32,7 @@ final class CoinDaemon implements AutoCloseable {
     private final CoinRpc rpc;
     private final CoinRpc longPollRpc;
     private final ChainGuard guard;
+    private final PoolClock clock;
     private final Backoff backoff; // feed thread only
 
     /**
@@ -56,6 +58,12 @@ final class CoinDaemon implements AutoCloseable {
     private volatile long longPollBusyUntilNs;
 
     private volatile boolean longPollUnsupported;
+
+    /** The tip that the last long poll call returned; null if that call failed or named none. */
+    private volatile @Nullable PolledTip polledTip;
+
+    private record PolledTip(Hash256 hash, long atNs) {}
+
     private volatile Probe probe = Probe.NONE;
     private volatile boolean failing;
     private volatile String failure = "";
@@ -70,6 +78,7 @@ final class CoinDaemon implements AutoCloseable {
         this.rpc = new CoinRpc(client);
         this.longPollRpc = new CoinRpc(longPollClient);
         this.guard = guard;
+        this.clock = clock;
         this.backoff = backoff;
         this.longPollCallNs = timing.longPoll().toNanos();
         this.failureRetentionNs = 2 * timing.returnAfter().toNanos();
@@ -212,15 +221,33 @@ final class CoinDaemon implements AutoCloseable {
      * logs every attempt.
      */
     private Hash256 longPollOnce(Hash256 knownTip) {
+        Hash256 tip = null;
         try {
-            return longPollRpc.awaitBlock(Duration.ofNanos(longPollCallNs)).orElse(knownTip);
+            tip = longPollRpc.awaitBlock(Duration.ofNanos(longPollCallNs)).orElse(null);
+            return tip == null ? knownTip : tip;
         } catch (ForbiddenException e) {
             longPollUnsupported = true;
             throw e;
         } catch (RpcException e) {
             longPollUnsupported = e.code() == RpcException.UNKNOWN_METHOD;
             throw e;
+        } finally {
+            polledTip = tip == null ? null : new PolledTip(tip, clock.nanoTime());
         }
+    }
+
+    /**
+     * Returns whether the daemon need not be asked for its tip, because the long poll keeps returning this one on time
+     * and the last probe saw it too.
+     */
+    boolean isConfirmedAt(Hash256 tip) {
+        PolledTip polled = polledTip;
+        ChainState probed = probe.state();
+        return polled != null
+                && probed != null
+                && polled.hash().equals(tip)
+                && probed.tip().equals(tip)
+                && clock.nanoTime() - polled.atNs() < longPollCallNs * 5 / 4;
     }
 
     private void cancelLongPoll() {

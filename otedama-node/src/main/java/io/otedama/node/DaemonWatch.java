@@ -69,6 +69,7 @@ final class DaemonWatch {
     }
 
     private void run() {
+        errors.guard(THREAD_NAME, CoinRpc::warmUpSubmission); // This thread has nothing else to do yet.
         long pauseNs = daemons.timing().watch().toNanos();
         try {
             while (!Timeline.current().pause(pauseNs, timeoutNs -> stop.await(timeoutNs, TimeUnit.NANOSECONDS))) {

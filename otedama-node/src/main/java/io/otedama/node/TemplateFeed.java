@@ -3,6 +3,7 @@ package io.otedama.node;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.error.NodeException;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * update at a time, in order.
  *
  * <p>A template is fetched in three cases: a notification arrives (from ZMQ, a long poll, the daemon monitor or a
- * refresh request); polling {@code getbestblockhash}, which is done in the absence of notifications, shows a new tip;
+ * refresh request); polling {@code getbestblockhash}, which is done unless the long poll confirms the tip, shows a new tip;
  * or the current template is older than the refresh interval. The feed then chooses a daemon and calls
  * {@code getblocktemplate}, trying the next daemon if that fails. {@link WorkTip} decides whether the result is
  * current enough to be delivered.
@@ -162,7 +163,10 @@ final class TemplateFeed implements TemplateSource {
                 || current.isDifficultyExpired(daemons.guard().identifiedNetwork(), lastFetched, fetchedNs)) {
             return true;
         }
-        return pending.isEmpty() && !daemon.call(rpc -> rpc.bestBlock()).equals(lastFetched.previousBlock());
+        Hash256 tip = lastFetched.previousBlock();
+        return pending.isEmpty()
+                && !daemon.isConfirmedAt(tip)
+                && !daemon.call(rpc -> rpc.bestBlock()).equals(tip);
     }
 
     /**
@@ -229,7 +233,8 @@ final class TemplateFeed implements TemplateSource {
      * @throws NodeException if the daemon returns no template, or none that the pool can use
      */
     private BlockTemplate requestTemplate(CoinDaemon daemon, Network network) {
-        NodeTemplate nodeTemplate = daemon.call(rpc -> rpc.template(network));
+        List<TemplateTransaction> known = lastTemplate == null ? List.of() : lastTemplate.transactions();
+        NodeTemplate nodeTemplate = daemon.call(rpc -> rpc.template(network, known));
         Set<String> verified = verifiedFields.computeIfAbsent(daemon, d -> new HashSet<>());
         List<String> unknown = BlockTrial.unknownParts(nodeTemplate);
         if (!verified.containsAll(unknown)) {

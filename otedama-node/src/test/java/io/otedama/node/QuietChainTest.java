@@ -58,8 +58,8 @@ class QuietChainTest {
                 callers.execute(() -> client.call("listunspent"));
             }
             await().atMost(SOON).until(() -> fake.maxConcurrentCalls() == MAX_CONCURRENT_CALLS);
-            int polls = fake.calls("getbestblockhash");
-            await().atMost(SOON).until(() -> fake.calls("getbestblockhash") > polls + 10);
+            int polls = fake.calls("getblockchaininfo");
+            await().atMost(SOON).until(() -> fake.calls("getblockchaininfo") > polls + 10);
 
             BlockHeader header = new BlockHeader(0x20000000, fake.chain().tip(), Hash256.ZERO, 1, 0x207fffff, 2);
             assertThat(node.submitters()

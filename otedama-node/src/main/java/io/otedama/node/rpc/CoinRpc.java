@@ -2,6 +2,7 @@ package io.otedama.node.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Amount;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.DaemonVersion;
@@ -9,6 +10,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
+import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.NodeException;
 import io.otedama.spi.BlockHolding;
 import io.otedama.spi.BlockHolding.Part;
@@ -256,24 +258,33 @@ public final class CoinRpc {
      * @param rules the rules that the client supports, for example {@code segwit}
      */
     public NodeTemplate template(List<String> rules) {
-        return parse(client.call(GET_BLOCK_TEMPLATE, request(rules)), List.of(), null);
+        TransactionMapper mapper = TemplateParser.transactionMapper(null, List.of());
+        return parse(client.call(mapper, GET_BLOCK_TEMPLATE, List.of(request(rules))), List.of(), null);
     }
 
     /** Fetches a block template with the chain's rules and mining algorithm. */
     public NodeTemplate template(Network network) {
-        return parse(requestTemplate(network), network.rules().templateRules(), network);
+        return template(network, List.of());
     }
 
-    private JsonNode requestTemplate(Network network) {
+    /** Like {@link #template(Network)}, but shares the transactions that an earlier template has too. */
+    @Internal
+    public NodeTemplate template(Network network, List<TemplateTransaction> known) {
+        return parse(requestTemplate(network, known), network.rules().templateRules(), network);
+    }
+
+    private JsonNode requestTemplate(Network network, List<TemplateTransaction> known) {
         Map<String, Object> request = request(network.rules().templateRules());
         if (!network.rules().demands().awaited().isEmpty()) {
             // Bitcoin ABC computes the staking payee for a long poll, and responds at once if the ID names another
             // block.
             request.put("longpollid", Hash256.ZERO + "0");
         }
-        return network.rules().algorithms().size() > 1
-                ? client.call(GET_BLOCK_TEMPLATE, request, network.algorithm())
-                : client.call(GET_BLOCK_TEMPLATE, request);
+        boolean namesAlgorithm = network.rules().algorithms().size() > 1;
+        return client.call(
+                TemplateParser.transactionMapper(network, known),
+                GET_BLOCK_TEMPLATE,
+                namesAlgorithm ? List.of(request, network.algorithm()) : List.of(request));
     }
 
     private NodeTemplate parse(JsonNode response, List<String> rules, @Nullable Network network) {
@@ -287,7 +298,7 @@ public final class CoinRpc {
      * @return empty if the daemon's tip has changed or it reports no such target
      */
     public Optional<Target> blockTarget(Network network, Hash256 previousBlock) {
-        Fields fields = fields(GET_BLOCK_TEMPLATE, requestTemplate(network));
+        Fields fields = fields(GET_BLOCK_TEMPLATE, requestTemplate(network, List.of()));
         return fields.hash("previousblockhash").equals(previousBlock)
                 ? new DemandReader(fields, network).blockTarget()
                 : Optional.empty();
@@ -353,6 +364,12 @@ public final class CoinRpc {
         return client.await(timeout, GET_BLOCK_TEMPLATE, List.of(request))
                 .path("longpollid")
                 .asText("");
+    }
+
+    /** Prepares the JVM for the first {@link #submitBlock}, without calling a daemon. */
+    @Internal
+    public static void warmUpSubmission() {
+        RpcMessage.warmUpHexRequest();
     }
 
     /**

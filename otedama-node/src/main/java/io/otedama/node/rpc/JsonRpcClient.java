@@ -147,6 +147,12 @@ public final class JsonRpcClient implements AutoCloseable {
         return callJson(connections, Kind.USUAL, responseTimeout, method, params);
     }
 
+    /** Like {@link #call(String, Object...)}, for a result with a long list of transactions. */
+    JsonNode call(TransactionMapper mapper, String method, List<?> params) {
+        LongFunction<HttpEntity> body = id -> RpcMessage.request(id, method, params);
+        return send(new Call(connections, Kind.USUAL, limits.responseTimeout(), method, body, true, mapper));
+    }
+
     /** Like {@link #call(Duration, String, List)}, for a long poll, which the daemon deliberately keeps open. */
     public JsonNode await(Duration responseTimeout, String method, List<?> params) {
         return callJson(connections, Kind.PATIENT, responseTimeout, method, params);
@@ -187,7 +193,18 @@ public final class JsonRpcClient implements AutoCloseable {
             Duration timeout,
             String method,
             LongFunction<HttpEntity> body,
-            boolean isRepeatable) {}
+            boolean isRepeatable,
+            TransactionMapper mapper) {
+        Call(
+                HttpConnections connections,
+                Kind kind,
+                Duration timeout,
+                String method,
+                LongFunction<HttpEntity> body,
+                boolean isRepeatable) {
+            this(connections, kind, timeout, method, body, isRepeatable, TransactionMapper.NONE);
+        }
+    }
 
     private JsonNode send(Call call) {
         Credentials credentials = endpoint.credentials();
@@ -260,7 +277,7 @@ public final class JsonRpcClient implements AutoCloseable {
             }
             return call.connections
                     .client()
-                    .execute(host, post, r -> RpcResponse.read(r, limits.maxResponseBytes(), deadlineNs));
+                    .execute(host, post, r -> RpcResponse.read(r, limits.maxResponseBytes(), deadlineNs, call.mapper));
         } catch (SocketException e) {
             boolean staleConnection =
                     call.connections == warmConnections && !post.isCancelled() && !(e instanceof ConnectException);

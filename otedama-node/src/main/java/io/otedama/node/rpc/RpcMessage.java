@@ -3,7 +3,6 @@ package io.otedama.node.rpc;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +11,8 @@ import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
 import io.otedama.internal.ResponseBudget;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.apache.hc.core5.http.ContentType;
@@ -36,17 +37,17 @@ final class RpcMessage {
     /** The number of bytes that {@link #hexRequest} encodes at a time. */
     static final int CHUNK_BYTES = 16 * 1024;
 
+    private static final int WARM_UP_BYTES = 256 * 1024;
     private static final int MAX_NESTING = 64;
     private static final byte[] HEX_TAIL = "\"]}".getBytes(StandardCharsets.US_ASCII);
 
-    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+    static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_NESTING)
                             .maxTokenCount(ResponseBudget.MAX_JSON_TOKENS)
                             .maxStringLength(RpcLimits.MAX_TEMPLATE_BYTES)
                             .build())
                     .build())
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS) // keeps amounts exact
             .build();
 
@@ -56,7 +57,7 @@ final class RpcMessage {
     static HttpEntity request(long id, String method, Object params) {
         try {
             Map<String, ?> call = Map.of("jsonrpc", "1.0", "id", id, "method", method, "params", params);
-            return new ByteArrayEntity(MAPPER.writeValueAsBytes(call), ContentType.APPLICATION_JSON);
+            return new ByteArrayEntity(JSON.writeValueAsBytes(call), ContentType.APPLICATION_JSON);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("parameters of " + method + " cannot be written as JSON", e);
         }
@@ -76,14 +77,25 @@ final class RpcMessage {
         return new EntityTemplate(length, ContentType.APPLICATION_JSON, null, out -> {
             out.write(head);
             out.flush(); // Lets the node wake up while the first chunk is encoded.
+            byte[] digits = new byte[2 * CHUNK_BYTES]; // Reused, so that no garbage collection delays the block.
             for (int offset = 0; offset < bytes.length; offset += CHUNK_BYTES) {
                 int end = Math.min(bytes.length, offset + CHUNK_BYTES);
-                out.write(Hex.encode(bytes, offset, end).getBytes(StandardCharsets.US_ASCII));
+                Hex.encode(bytes, offset, end, digits);
+                out.write(digits, 0, 2 * (end - offset));
             }
             out.flush();
             beforeEnd.run();
             out.write(HEX_TAIL);
         });
+    }
+
+    /** Encodes a block's worth of zeros and discards them, so that the first real block finds the code compiled. */
+    static void warmUpHexRequest() {
+        try {
+            hexRequest(0, "submitblock", new byte[WARM_UP_BYTES], () -> {}).writeTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the {@code result} of a response, or throws the exception that corresponds to its error. */
@@ -117,31 +129,26 @@ final class RpcMessage {
     }
 
     private static JsonNode parse(String node, String method, RpcResponse response) {
-        NodeException malformed;
-        try {
-            JsonNode reply = MAPPER.readTree(response.body());
-            if (reply.isObject()) {
-                return reply;
-            }
-            malformed = new NodeException(
-                    node + " responded to " + method + " with JSON that is not an object: " + bodyExcerpt(response));
-        } catch (StreamConstraintsException e) {
-            malformed = new NodeException(
-                    node + " responded to " + method
-                            + " with JSON that is too large or too deeply nested. It begins with: "
-                            + bodyExcerpt(response),
-                    ResponseBudget.REMEDY,
-                    null);
-        } catch (IOException | NumberFormatException e) {
-            // NumberFormatException is thrown for an exponent beyond 32 bits.
-            // The cause is omitted because it may quote an unbounded amount of the response.
-            malformed = new NodeException(
-                    node + " responded to " + method + " with " + response.body().length
-                            + " bytes that are not valid JSON; is this really the RPC port of a node? It begins with: "
-                            + bodyExcerpt(response),
-                    Outage.RPC_PORT_REMEDY,
-                    null);
+        if (response.json().isObject()) {
+            return response.json();
         }
+        String responded = node + " responded to " + method + " with ";
+        NodeException malformed = switch (response.syntax()) {
+            case VALID -> new NodeException(responded + "JSON that is not an object: " + response.excerpt());
+            case TOO_COMPLEX ->
+                new NodeException(
+                        responded + "JSON that is too large or too deeply nested. It begins with: "
+                                + response.excerpt(),
+                        ResponseBudget.REMEDY,
+                        null);
+            case INVALID ->
+                new NodeException(
+                        responded + response.lengthBytes()
+                                + " bytes that are not valid JSON; is this really the RPC port of a node? It begins with: "
+                                + response.excerpt(),
+                        Outage.RPC_PORT_REMEDY,
+                        null);
+        };
         throw response.status() == 200 ? malformed : badStatus(node, method, response);
     }
 
@@ -163,7 +170,7 @@ final class RpcMessage {
         return switch (response.status()) {
             case 403 ->
                 new ForbiddenException(message + "; its configuration does not let this user call " + method
-                        + " (rpcwhitelist), or this host connect (rpcallowip): " + bodyExcerpt(response));
+                        + " (rpcwhitelist), or this host connect (rpcallowip): " + response.excerpt());
             case 404 ->
                 new NodeException(
                         message + "; it serves no Bitcoin-style RPC at that path",
@@ -173,16 +180,11 @@ final class RpcMessage {
             case 413 -> new TooLongException(message);
             case 503 ->
                 new NodeException(
-                        message + "; it is overloaded or shutting down: " + bodyExcerpt(response),
+                        message + "; it is overloaded or shutting down: " + response.excerpt(),
                         "Try again later",
                         null);
-            default -> new NodeException(message + ": " + bodyExcerpt(response), Outage.RPC_PORT_REMEDY, null);
+            default -> new NodeException(message + ": " + response.excerpt(), Outage.RPC_PORT_REMEDY, null);
         };
-    }
-
-    private static String bodyExcerpt(RpcResponse response) {
-        int length = Math.min(response.body().length, MAX_EXCERPT);
-        return excerpt(new String(response.body(), 0, length, StandardCharsets.UTF_8));
     }
 
     /** At most {@link #MAX_EXCERPT} characters on one line. */

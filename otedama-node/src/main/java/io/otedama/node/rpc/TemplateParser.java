@@ -1,6 +1,7 @@
 package io.otedama.node.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.POJONode;
 import io.otedama.chain.Amount;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
@@ -15,7 +16,9 @@ import io.otedama.session.SessionTerms;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -82,13 +85,13 @@ final class TemplateParser {
     private final Fields fields;
     private final List<String> rules;
     private final DemandReader demands;
-    private final boolean txidEqualsHash;
+    private final @Nullable Network network;
 
     private TemplateParser(Fields fields, List<String> rules, @Nullable Network network) {
         this.fields = fields;
         this.rules = rules;
         this.demands = new DemandReader(fields, network);
-        this.txidEqualsHash = network != null && !network.rules().segwit();
+        this.network = network;
     }
 
     /**
@@ -109,6 +112,34 @@ final class TemplateParser {
         int rollableBits = network == null ? 0 : network.rules().versionMask() & SessionTerms.BIP320_MASK;
         int unknownBits = template.version() & rollableBits & ~parser.signallingBits();
         return new NodeTemplate(template, longPollId, parser.unknownFields(), activeRules, unknownBits);
+    }
+
+    /**
+     * Returns a mapper that parses each transaction as it arrives. It leaves an invalid one unchanged, for {@link #parse}
+     * to report.
+     *
+     * @param known the transactions of an earlier template. They take the place of equal ones, whose copies are then
+     *     collected while that is still cheap
+     */
+    static TransactionMapper transactionMapper(@Nullable Network network, List<TemplateTransaction> known) {
+        Map<Hash256, TemplateTransaction> byWtxid = new HashMap<>();
+        known.forEach(transaction -> byWtxid.put(transaction.wtxid(), transaction));
+        return (json, index) -> {
+            try {
+                TemplateTransaction parsed = transaction(new Fields("", json), index, network);
+                TemplateTransaction earlier = byWtxid.get(parsed.wtxid());
+                return new POJONode(earlier != null && hasSameContent(earlier, parsed) ? earlier : parsed);
+            } catch (NodeException e) {
+                return json;
+            }
+        };
+    }
+
+    private static boolean hasSameContent(TemplateTransaction a, TemplateTransaction b) {
+        return a.txid().equals(b.txid())
+                && a.fee() == b.fee()
+                && a.weight() == b.weight()
+                && Arrays.equals(a.data(), b.data());
     }
 
     /** Returns the version bits that are available for soft-fork signalling (BIP 9). */
@@ -265,12 +296,17 @@ final class TemplateParser {
         JsonNode array = fields.array("transactions");
         List<TemplateTransaction> out = new ArrayList<>(array.size());
         for (int i = 0; i < array.size(); i++) {
-            out.add(transaction(new Fields(fields.where() + ".transactions[" + i + "]", array.get(i)), i));
+            JsonNode element = array.get(i);
+            out.add(
+                    element instanceof POJONode parsed
+                            ? (TemplateTransaction) parsed.getPojo()
+                            : transaction(
+                                    new Fields(fields.where() + ".transactions[" + i + "]", element), i, network));
         }
         return out;
     }
 
-    private TemplateTransaction transaction(Fields tx, int index) {
+    private static TemplateTransaction transaction(Fields tx, int index, @Nullable Network network) {
         if (tx.has("depends")) {
             for (JsonNode dependency : tx.array("depends")) {
                 if (!dependency.isInt() || dependency.intValue() < 1 || dependency.intValue() > index) {
@@ -283,6 +319,7 @@ final class TemplateParser {
         }
         byte[] data = tx.bytes("data");
         // Dash has no txid field and reports the txid as hash.
+        boolean txidEqualsHash = network != null && !network.rules().segwit();
         Hash256 txid = tx.hash(txidEqualsHash && !tx.has("txid") ? "hash" : "txid");
         return new TemplateTransaction(
                 data,

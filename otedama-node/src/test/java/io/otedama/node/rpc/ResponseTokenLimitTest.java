@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.error.NodeException;
 import io.otedama.internal.ResponseBudget;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ResponseTokenLimitTest {
@@ -14,10 +17,12 @@ class ResponseTokenLimitTest {
     private static final int ENVELOPE_TOKENS = 7;
 
     /** Zeros share one node, so the test needs little of the heap that the limit protects. */
-    private static JsonNode parse(long tokens) {
+    private static JsonNode parse(long tokens) throws IOException {
         String zeros = "0" + ",0".repeat(Math.toIntExact(tokens - ENVELOPE_TOKENS - 1));
         byte[] body = ("{\"id\":1,\"result\":[" + zeros + "]}").getBytes(US_ASCII);
-        return RpcMessage.result("node", "getblocktemplate", 1, new RpcResponse(200, body));
+        long deadlineNs = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
+        ResponseStream stream = new ResponseStream(new ByteArrayInputStream(body), body.length, deadlineNs);
+        return RpcMessage.result("node", "getblocktemplate", 1, RpcResponse.read(200, stream, TransactionMapper.NONE));
     }
 
     @Test
@@ -30,7 +35,7 @@ class ResponseTokenLimitTest {
     }
 
     @Test
-    void aResponseMayHaveAsManyTokensAsTheHeapCanHold() {
+    void aResponseMayHaveAsManyTokensAsTheHeapCanHold() throws IOException {
         assertThat(parse(ResponseBudget.MAX_JSON_TOKENS).isArray()).isTrue();
 
         assertThatThrownBy(() -> parse(ResponseBudget.MAX_JSON_TOKENS + 1))

@@ -10,10 +10,14 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
+import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.NodeException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +43,32 @@ class TemplateParserTest {
     }
 
     private static NodeTemplate parse(ObjectNode json, @Nullable Network network) {
-        List<String> rules = network == null ? List.of() : network.rules().templateRules();
-        return TemplateParser.parse(WHERE, json, rules, network);
+        return parse(json, network, List.of());
+    }
+
+    /** Parses a template as it arrives from a node. */
+    private static NodeTemplate parse(ObjectNode json, @Nullable Network network, List<TemplateTransaction> known) {
+        byte[] body = ("{\"result\":" + json + "}").getBytes(StandardCharsets.UTF_8);
+        long deadlineNs = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
+        try (ResponseStream stream = new ResponseStream(new ByteArrayInputStream(body), body.length, deadlineNs)) {
+            RpcResponse response = RpcResponse.read(200, stream, TemplateParser.transactionMapper(network, known));
+            List<String> rules = network == null ? List.of() : network.rules().templateRules();
+            return TemplateParser.parse(WHERE, response.json().path("result"), rules, network);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void reusesAKnownTransactionOnlyIfNothingOfItHasChanged() {
+        List<TemplateTransaction> known = parse(sample("bitcoin")).template().transactions();
+        ObjectNode next = sample("bitcoin");
+        ((ObjectNode) next.at("/transactions/1")).put("fee", 2_301);
+
+        List<TemplateTransaction> parsed = parse(next, null, known).template().transactions();
+
+        assertThat(parsed.get(0)).isSameAs(known.get(0));
+        assertThat(parsed.get(1).fee()).isEqualTo(2_301);
     }
 
     @Test

@@ -1,0 +1,64 @@
+package io.otedama.node.rpc;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import org.apache.hc.core5.http.ContentTooLongException;
+
+/**
+ * The body of an HTTP response, limited in size and time. It keeps the first bytes for error messages, and leaves the
+ * connection open when it is closed. Not thread-safe.
+ */
+final class ResponseStream extends InputStream {
+    private final InputStream body;
+    private final long maxBytes;
+    private final long deadlineNs;
+    private final byte[] head = new byte[RpcMessage.MAX_EXCERPT];
+    private long length;
+
+    /** @param deadlineNs the {@link System#nanoTime()} at which even a response that is still trickling in times out */
+    ResponseStream(InputStream body, long maxBytes, long deadlineNs) {
+        this.body = body;
+        this.maxBytes = maxBytes;
+        this.deadlineNs = deadlineNs;
+    }
+
+    static void requireAtMost(long maxBytes, long bytes) throws ContentTooLongException {
+        if (bytes > maxBytes) {
+            throw new ContentTooLongException("more than " + maxBytes + " bytes");
+        }
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int maxCount) throws IOException {
+        int count = body.read(target, offset, maxCount);
+        if (count > 0) {
+            requireAtMost(maxBytes, length + count);
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new SocketTimeoutException("the response arrives too slowly");
+            }
+            if (length < head.length) {
+                System.arraycopy(target, offset, head, (int) length, Math.min(count, head.length - (int) length));
+            }
+            length += count;
+        }
+        return count;
+    }
+
+    /** Returns the number of bytes read so far. */
+    long length() {
+        return length;
+    }
+
+    /** Returns the first bytes as one line of text. */
+    String excerpt() {
+        return RpcMessage.excerpt(new String(head, 0, (int) Math.min(length, head.length), StandardCharsets.UTF_8));
+    }
+}
