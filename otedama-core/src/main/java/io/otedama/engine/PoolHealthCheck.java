@@ -111,7 +111,7 @@ final class PoolHealthCheck implements AutoCloseable {
     boolean hasWork(long graceSeconds) {
         SourceSwitch upstreams = sources;
         return upstreams == null
-                ? work.isFresh(node().health().status(), graceSeconds)
+                ? work.isFresh(() -> node().health().status(), graceSeconds)
                 : upstreams.hasWork(graceSeconds);
     }
 

@@ -10,6 +10,7 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.MiningJob;
 import io.otedama.spi.PoolClock;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,9 +98,14 @@ public final class WorkWatch {
      * any age. For an unhealthy node only the age counts, since it may respond and yet have only stale work.
      */
     public boolean isFresh(Status node, long timeoutSeconds) {
+        return isFresh(() -> node, timeoutSeconds);
+    }
+
+    /** Like {@link #isFresh(Status, long)}, but evaluates the node's health only if the template is too old. */
+    public boolean isFresh(Supplier<Status> node, long timeoutSeconds) {
         return jobs.newest() != null
                 && !isJobBehindTemplates(timeoutSeconds)
-                && (node == Status.UP || templateAgeSeconds() <= timeoutSeconds);
+                && (templateAgeSeconds() <= timeoutSeconds || node.get() == Status.UP);
     }
 
     /**

@@ -1,8 +1,9 @@
 package io.otedama.pool.request;
 
-import io.otedama.internal.Directories;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 
@@ -15,8 +16,16 @@ record RequestFiles(Path directory, String id) {
     }
 
     static List<RequestFiles> unclaimed(Path directory) throws IOException {
-        return Directories.list(directory, "*" + REQUEST).stream()
-                .map(file -> file.getFileName().toString())
+        // Called several times a second, so it avoids the glob and the stream that Files would set up each time.
+        String[] names = directory.toFile().list();
+        if (names == null && Files.isDirectory(directory)) {
+            throw new IOException("the directory cannot be listed");
+        }
+        if (names == null || names.length == 0) {
+            return List.of();
+        }
+        return Arrays.stream(names)
+                .filter(name -> name.endsWith(REQUEST))
                 .map(name -> new RequestFiles(directory, name.substring(0, name.length() - REQUEST.length())))
                 .toList();
     }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /** Applies the operator actions that commands send to a running pool, one at a time and on its own thread. */
 public final class RequestInbox implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestInbox.class);
-    private static final long POLL_MS = 250;
+    private static final long POLL_MS = 500;
     private static final long CLOSE_MS = 5_000;
 
     private final Path directory;
