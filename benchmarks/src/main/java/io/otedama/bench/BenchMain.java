@@ -5,6 +5,7 @@ import io.otedama.bench.bare.BareCommand;
 import io.otedama.bench.cases.AllocationCase;
 import io.otedama.bench.cases.BandwidthCase;
 import io.otedama.bench.cases.BlockCase;
+import io.otedama.bench.cases.ColdStartCase;
 import io.otedama.bench.cases.RegionExportCase;
 import io.otedama.bench.cases.RegionIntakeCase;
 import io.otedama.bench.cases.RelayCase;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Command;
             SplitCase.class,
             SessionsCase.class,
             RestartCase.class,
+            ColdStartCase.class,
             AllocationCase.class,
             BandwidthCase.class,
             RegionIntakeCase.class,

@@ -64,7 +64,7 @@ public final class MockNode implements AutoCloseable {
     private final int port;
 
     /** A received {@code submitblock} call. */
-    public record Submission(long firstByteNs, int blockBytes) {}
+    public record Submission(long firstByteNs, long lastByteNs, int blockBytes) {}
 
     /**
      * Builds the first template, then starts listening.
@@ -167,9 +167,10 @@ public final class MockNode implements AutoCloseable {
         @Override
         protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
             long startNs = firstByteNs;
+            long endNs = System.nanoTime();
             firstByteNs = 0;
             byte[] body = ByteBufUtil.getBytes(request.content());
-            IntConsumer onBlock = bytes -> submissions.offer(new Submission(startNs, bytes));
+            IntConsumer onBlock = bytes -> submissions.offer(new Submission(startNs, endNs, bytes));
             currentCall = threads.submit(() -> context.writeAndFlush(response(calls.respond(body, onBlock))));
         }
 

@@ -27,7 +27,7 @@ public final class ExamplePool implements AutoCloseable {
         @Option(
                 names = "--pool",
                 paramLabel = "JAR",
-                description = "The runnable pool jar, which is started against a mock node.")
+                description = "The runnable pool jar or its start script, which is started against a mock node.")
         private Path path = Path.of("examples/target/otedama-pool.jar");
 
         /** Returns the jar's path, or fails with a usage error if it cannot be read. */
@@ -48,18 +48,31 @@ public final class ExamplePool implements AutoCloseable {
      * @param settings YAML in addition to the node, address and data keys
      */
     public ExamplePool(Path jar, @Nullable Path parent, int transactions, String settings) throws IOException {
+        this(
+                jar,
+                parent,
+                MockNodeConfig.of(
+                        Network.BITCOIN,
+                        transactions,
+                        Difficulty.of("1000000").toTarget(1).toCompact(),
+                        0),
+                settings);
+    }
+
+    /** Like the other constructor, for a mainnet chain with other parameters. */
+    public ExamplePool(Path jar, @Nullable Path parent, MockNodeConfig chain, String settings) throws IOException {
         this.jar = jar;
         directory = new ScratchDirectory(parent);
-        node = new MockNode(MockNodeConfig.of(
-                Network.BITCOIN,
-                transactions,
-                Difficulty.of("1000000").toTarget(1).toCompact(),
-                0));
+        node = new MockNode(chain);
         Files.writeString(directory.path().resolve("pool.yaml"), """
                 nodes: ["%s"]
                 address: bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4
                 data: "%s"
                 """.formatted(node.url(), data()) + settings);
+    }
+
+    public MockNode node() {
+        return node;
     }
 
     public Path data() {

@@ -19,14 +19,22 @@ public final class PoolProcess implements AutoCloseable {
     private final Path output;
     private final Path log;
 
-    /** Starts the process and returns at once. Its output and log are written next to its settings file. */
-    public PoolProcess(Path jar, List<String> flags, Path settings, String... options) throws IOException {
+    /**
+     * Starts the process and returns at once. Its output and log are written next to its settings file.
+     *
+     * @param program the runnable jar, or a start script
+     * @param flags the JVM options for a jar; a script chooses its own
+     */
+    public PoolProcess(Path program, List<String> flags, Path settings, String... options) throws IOException {
         output = Files.createTempFile(settings.resolveSibling(""), "pool", ".out");
         log = Files.createTempFile(settings.resolveSibling(""), "pool", ".log");
         List<String> command = new ArrayList<>();
-        command.add(Programs.ofJdk("java"));
-        command.addAll(flags);
-        command.addAll(List.of("-jar", jar.toString(), "run", "--config", settings.toString()));
+        if (program.toString().endsWith(".jar")) {
+            command.add(Programs.ofJdk("java"));
+            command.addAll(flags);
+            command.add("-jar");
+        }
+        command.addAll(List.of(program.toAbsolutePath().toString(), "run", "--config", settings.toString()));
         command.addAll(List.of(options));
         process = new ProcessBuilder(command)
                 .redirectOutput(output.toFile())
