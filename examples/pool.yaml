@@ -122,6 +122,9 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # os (left to the operating system). They always survive a process crash.
 # durability: batch
 
+# small saves memory and CPU time with up to about 100 miners; standard suits any number.
+# size: standard
+
 # Where workers' difficulties and share counts are kept across restarts: file, or chronicle (off-heap; needs a JDK).
 # sessionStore: file
 

@@ -33,9 +33,6 @@ public record PipelineConfig(
     /** The default of {@link #maxBatch}. It keeps a commit from waiting for a whole ring buffer of shares. */
     public static final int MAX_BATCH = 512;
 
-    private static final int FEW_CORES = 4;
-    private static final int MANY_CORES = 16;
-
     /** How pipeline threads wait for work, trading CPU time for latency. */
     public enum WaitMode {
         /** Blocks on a lock. Uses the least CPU, which suits shared hosts. */
@@ -86,9 +83,8 @@ public record PipelineConfig(
     /** Returns the defaults for a host with the given number of CPU cores. */
     public static PipelineConfig forCores(int cores) {
         int validators = Math.max(1, Math.min(cores - 1, 16));
-        int stages = cores <= FEW_CORES ? 1 : 3;
-        WaitMode wait = cores < MANY_CORES ? WaitMode.BLOCKING : WaitMode.YIELDING;
-        return ExplicitValues.none(new PipelineConfig(1 << 13, wait, validators, stages, 1 << 16, 1 << 24));
+        // More stage threads and spinning pay only near saturation. Below it they multiply the CPU time per share.
+        return ExplicitValues.none(new PipelineConfig(1 << 13, WaitMode.BLOCKING, validators, 1, 1 << 16, 1 << 24));
     }
 
     public PipelineConfig withRingSize(int slots) {

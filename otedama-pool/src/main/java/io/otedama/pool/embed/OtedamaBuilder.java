@@ -406,6 +406,11 @@ public final class OtedamaBuilder implements PoolLauncher {
         return merge("journal", new JournalOptions(), options);
     }
 
+    /** Dimensions the pool's buffers and threads: {@code standard}, the default, or {@code small} for a home pool. */
+    public OtedamaBuilder size(String size) {
+        return set("size", size);
+    }
+
     /** Sets where per-worker state survives a restart: {@code file}, the default, or {@code chronicle}. */
     public OtedamaBuilder sessionStore(String type) {
         return set("sessionStore", type);

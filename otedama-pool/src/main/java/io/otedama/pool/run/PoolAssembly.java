@@ -226,7 +226,8 @@ public record PoolAssembly(
 
     /** Returns the Stratum configuration without Stratum V2, whose setup may generate a key. */
     public static StratumConfig.Builder stratum(PoolSettings settings) {
-        StratumConfig.Builder config = StratumConfig.builder()
+        StratumConfig.Builder config = settings.size()
+                .applyTo(StratumConfig.builder())
                 .ports(settings.stratumPorts())
                 .proxies(settings.ports().proxies())
                 .limits(settings.limits())

@@ -30,12 +30,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One run of an assembled pool: starts it, prints the addresses that it listens on, and signals when it should end.
  * Not thread-safe.
  */
 public final class PoolRun implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PoolRun.class);
     private static final Set<String> LISTEN_KEYS = Set.of("stratum.listen", "http.listen", "federation.listen");
 
     private static final long HTTP_START_DELAY_MS = 5_000;
@@ -128,6 +131,9 @@ public final class PoolRun implements AutoCloseable {
 
     private void startAuxiliaryServices() {
         pool().addHealth(assembly.http()::health);
+        SizeCheck size = new SizeCheck(settings().size());
+        size.mismatch().ifPresent(LOG::warn);
+        pool().addHealth(() -> size.health(server().connections()));
         if (assembly.federation() != null) {
             assembly.federation().start();
         }

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param ports additional Stratum ports, TLS and load balancers
  * @param sv2 the Stratum V2 settings; null to serve only Stratum V1
  * @param http null if HTTP is off
+ * @param size how many miners the buffers and threads are dimensioned for
  * @param data directory for the journal and raw blocks; null: the journal is in memory, and no blocks are kept
  * @param durability of the journal in {@code data}
  * @param journal the journal's retention
@@ -55,6 +56,7 @@ public record PoolSettings(
         @Nullable HttpPort http,
 
         ShareDifficulty difficulty,
+        PoolSize size,
         @Nullable Path data,
         Durability durability,
         JournalSettings journal,

@@ -23,6 +23,7 @@ public final class PoolSettingsBuilder {
     private @Nullable Sv2Port sv2;
     private @Nullable HttpPort http;
     private ShareDifficulty difficulty = ShareDifficulty.DEFAULT;
+    private PoolSize size = PoolSize.STANDARD;
     private @Nullable Path data;
     private Durability durability = Durability.EVERY_BATCH;
     private JournalSettings journal = JournalSettings.DEFAULT;
@@ -49,6 +50,7 @@ public final class PoolSettingsBuilder {
         sv2 = from.sv2();
         http = from.http();
         difficulty = from.difficulty();
+        size = from.size();
         data = from.data();
         durability = from.durability();
         journal = from.journal();
@@ -113,6 +115,11 @@ public final class PoolSettingsBuilder {
 
     public PoolSettingsBuilder journal(JournalSettings journal) {
         this.journal = journal;
+        return this;
+    }
+
+    public PoolSettingsBuilder size(PoolSize size) {
+        this.size = size;
         return this;
     }
 
@@ -185,6 +192,7 @@ public final class PoolSettingsBuilder {
                 sv2,
                 http,
                 difficulty,
+                size,
                 data,
                 durability,
                 journal,

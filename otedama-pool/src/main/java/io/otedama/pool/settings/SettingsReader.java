@@ -4,6 +4,7 @@ import io.otedama.PoolConfig;
 import io.otedama.chain.Address;
 import io.otedama.family.CoinFamilies;
 import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.internal.RecordCopy;
 import io.otedama.node.CoreNode;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.ListenAddress;
@@ -96,9 +97,12 @@ public final class SettingsReader {
         }
         UpstreamSettings upstreams = UpstreamSettings.read(root);
         CoinSettings coin = CoinSettings.read(root, custom, upstreams);
+        PoolSize size = root.partialRecord(new SizeKey(PoolSize.STANDARD), Map.of(), Set.of())
+                .size();
         PoolSettingsBuilder builder = PoolSettings.builder()
                 .upstreams(upstreams)
-                .engine(engine())
+                .size(size)
+                .engine(engine(size))
                 .coin(custom.wallet() == null ? coin.readWallet(root) : coin)
                 .custom(custom.read(root))
                 .merged(MergedSettings.read(root));
@@ -128,6 +132,9 @@ public final class SettingsReader {
      */
     private record PlainKeys(
             Durability durability, JournalSettings journal, SessionStoreType sessionStore, StratumLimits limits) {}
+
+    /** Read before the other keys, because it changes their defaults. */
+    private record SizeKey(PoolSize size) {}
 
     private void readPlainKeys(PoolSettingsBuilder builder) {
         PoolSettings defaults = PoolSettings.defaults();
@@ -168,8 +175,9 @@ public final class SettingsReader {
                 .notifyTargets(notifyTargets(data != null));
     }
 
-    private PoolConfig engine() {
-        PoolConfig defaults = PoolSettings.defaults().engine();
+    private PoolConfig engine(PoolSize size) {
+        PoolConfig standard = PoolSettings.defaults().engine();
+        PoolConfig defaults = RecordCopy.with(standard, Map.of("pipeline", size.pipeline(standard.pipeline())));
         String address = root.text("address");
         if (address != null) {
             checkAddress("address", address);

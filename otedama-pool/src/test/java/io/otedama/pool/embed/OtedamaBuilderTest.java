@@ -144,6 +144,7 @@ class OtedamaBuilderTest {
                     "journal",
                     "{days: 40, wholeHashes: true}",
                     b -> b.journal(j -> j.days(40).wholeHashes(true))),
+            new Key("size", "small", b -> b.size("small")),
             new Key("sessionStore", "chronicle", b -> b.sessionStore("chronicle")),
             new Key(
                     "store",

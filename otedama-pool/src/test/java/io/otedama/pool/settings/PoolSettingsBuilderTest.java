@@ -25,6 +25,7 @@ class PoolSettingsBuilderTest {
                 Map.entry("data", "data"),
                 Map.entry("durability", "os"),
                 Map.entry("journal.days", "7"),
+                Map.entry("size", "small"),
                 Map.entry("sessionStore", "chronicle"),
                 Map.entry("store", "postgresql://user:secret@127.0.0.1/pool"),
                 Map.entry("payout", "pplns"),
