@@ -4,18 +4,18 @@
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
-# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth (all when none is named).
+# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic start (default: all).
 # --quick: seconds instead of minutes, as a smoke test whose numbers are meaningless.
-# POOL_FLAGS: JVM flags of the pool and the baseline server; the default selects the cheapest garbage collector.
-# The steps memory and ckpool use the start script instead, so that they compare both pools as an operator starts them.
-# CKPOOL: path of a ckpool (docs/benchmarks.md) to measure beside Otedama in the steps memory and ckpool.
+# POOL: the start script of the pool to measure, such as that of an unpacked archive; the default is the build's.
+# POOL_FLAGS: JVM flags of the baseline server and of pools inside the benchmark's process; by default the cheapest collector.
+# CKPOOL: path of a ckpool (docs/benchmarks.md) to measure beside Otedama in the steps realistic, memory and ckpool.
 # CKPOOL_DIFFICULTY: the difficulty at which it accepts every hash; -1 if it supports only whole numbers.
 # GROWTH_DAYS: the ages at which the step growth measures a pool; the default is 1,30, and 365 needs 50 GB of disk.
 # TRANSLATOR: path of a release build of translator_sv2 to measure beside Otedama in the step upstream.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-known='load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth'
+known='load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic start'
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' benchmarks/performance.sh; }
 refuse() { # MESSAGE
   printf '%s\n\n' "$1" >&2
@@ -45,9 +45,10 @@ for step in "${steps[@]}"; do
 done
 [[ -z ${CKPOOL:-} || -x $CKPOOL ]] || refuse "CKPOOL: there is no program $CKPOOL; write its whole path"
 [[ -z ${TRANSLATOR:-} || -x $TRANSLATOR ]] || refuse "TRANSLATOR: there is no program $TRANSLATOR; write its whole path"
+[[ -z ${POOL:-} || -x $POOL ]] || refuse "POOL: there is no program $POOL; write its whole path"
 bench=benchmarks/target/otedama-bench.jar
 pool=examples/target/otedama-pool.jar
-script=examples/target/otedama/bin/otedama
+script=${POOL:-examples/target/otedama/bin/otedama}
 read -r -a flags <<<"${POOL_FLAGS:--XX:+UseParallelGC}"
 address=bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4
 transactions=2000 # of a template
@@ -63,7 +64,11 @@ mkdir -p "$out"
 work=$(mktemp -d "${TMPDIR:-/tmp}/otedama-performance.XXXXXX")
 flags+=("-Djava.io.tmpdir=$work") # Java does not look at TMPDIR
 started=()
+background=()
 generator_flags=()
+node_flags=()
+# For a mock node or load generator that has little to do: its optimising compiler would disturb the pools.
+light_flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m)
 
 stop_all() {
   for pid in ${started[@]+"${started[@]}"}; do
@@ -102,24 +107,20 @@ start_bare() {
 }
 
 start_node() { # BLOCK_EVERY
-  start node java -jar "$bench" mock-node --listen 127.0.0.1:0 --transactions "$transactions" --difficulty 1000000 --block-every "$1"
+  start node java ${node_flags[@]+"${node_flags[@]}"} -jar "$bench" mock-node --listen 127.0.0.1:0 --transactions "$transactions" --difficulty 1000000 --block-every "$1"
   daemon=http://bench:bench@$server
 }
 
 start_pool() { # BLOCK_EVERY [HTTP]
   write_settings "$@"
-  start pool java "${flags[@]}" -jar "$pool" run --config "$work/pool.yaml"
-}
-
-start_pool_by_script() { # BLOCK_EVERY
-  write_settings "$1"
   start pool "$script" run --config "$work/pool.yaml"
 }
 
-start_plain_pool() { # PROGRAM... BLOCK_EVERY: with the default pipeline sizes
-  write_settings "${*: -1}"
-  sed '/^pipeline:/,$d' "$work/pool.yaml" >"$work/plain.yaml"
-  start pool "${@:1:$#-1}" run --config "$work/plain.yaml"
+start_plain_pool() { # SIZE BLOCK_EVERY: with the default pipeline sizes
+  write_settings "$2"
+  sed '/^pipeline:/,$d; /^sv2/d' "$work/pool.yaml" >"$work/plain.yaml"
+  echo "size: $1" >>"$work/plain.yaml"
+  start pool "$script" run --config "$work/plain.yaml"
 }
 
 write_settings() { # BLOCK_EVERY [HTTP]: of a pool whose daemon runs
@@ -161,9 +162,9 @@ start_members() { # a pool that leads a second one and a witness
   key=$(java -jar "$pool" replica found --data "$work/data" | sed -n '1s/.* //p')
   java -jar "$pool" replica join --data "$work/second" "$key" >"$work/join.out" 2>&1
   java -jar "$pool" replica join --data "$work/witness" "$key" >"$work/join.out" 2>&1
-  start_until 's/^stratum: listening on //p' pool java "${flags[@]}" -jar "$pool" run --config "$work/pool.yaml"
+  start_until 's/^stratum: listening on //p' pool "$script" run --config "$work/pool.yaml"
   leader=("$pid" "$server")
-  start_until 's/^replica: b follows/ready/p' second java "${flags[@]}" -jar "$pool" run --config "$work/second.yaml"
+  start_until 's/^replica: b follows/ready/p' second "$script" run --config "$work/second.yaml"
   start_until 's/^replica: w votes/ready/p' witness java -jar "$pool" replica witness --data "$work/witness" \
     --ask "a@${addresses[0]}" --ask "b@${addresses[1]}" "w@${addresses[2]}"
   pid=${leader[0]}
@@ -232,7 +233,7 @@ step_fanout() {
 
 step_storm() {
   # Otherwise the generator's optimising compiler takes as much CPU time during a storm as its connections do.
-  local generator_flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m) metrics=()
+  local generator_flags=("${light_flags[@]}") metrics=()
   load warm-up --connections 50 --depth 1 --warmup "$(seconds 10)" --seconds 1
   rm "$out/warm-up.json"
   if [[ $1 == otedama ]]; then # only now: the pool prints this line after that of Stratum
@@ -255,32 +256,42 @@ step_ckpool() { # NAME START: the same of both pools
   stop_all
 }
 
-# The memory steps use fixed rates and Bitcoin's block interval: both pools keep something per share and per template.
-for_each_pool() { # STEP
-  "$1" otedama start_plain_pool "$script"
-  "$1" jar start_plain_pool java -jar "$pool"
-  [[ -z ${CKPOOL:-} ]] || "$1" ckpool start_ckpool
-}
-
-# Runs in the background, beside the other pools: they are nearly idle, and the run has to span several blocks.
-step_memory_home() { # NAME START...
+# in_background NAME START_AND_LOAD...: with a directory and processes of its own; await_background waits for all
+in_background() {
   (
     work=$work/$1
     started=()
+    node_flags=("${light_flags[@]}")
+    generator_flags=("${light_flags[@]}")
     trap stop_all EXIT
     mkdir "$work"
-    transactions=3000 "${@:2}" 600
-    load "memory-new-$1" --connections 20 --rate 4 --warmup 0 --seconds "$(seconds 60)"
-    load "memory-home-$1" --connections 20 --rate 4 --warmup 0 --seconds "$(seconds 1200)"
+    "${@:2}"
   ) &
-  home_runs+=("$!")
+  background+=("$!")
 }
 
-step_memory_busy() { # NAME START...
-  "${@:2}" 600
+await_background() {
+  for run in "${background[@]}"; do
+    wait "$run"
+  done
+  background=()
+}
+
+# Bitcoin's block interval matters here: both pools keep something per share and per template until the next block.
+start_for_real_load() { # small | standard | ckpool
+  if [[ $1 == ckpool ]]; then start_ckpool 600; else start_plain_pool "$1" 600; fi
+}
+
+step_realistic() { # LOAD POOL MINERS RATE WARMUP SECONDS: the second and third minute, and then the warm pool
+  transactions=3000 start_for_real_load "$2"
+  load "realistic-$1-$2-new" --connections "$3" --rate "$4" --warmup "$(seconds 60)" --seconds "$(seconds 120)"
+  load "realistic-$1-$2-warm" --connections "$3" --rate "$4" --warmup "$(seconds "$5")" --seconds "$(seconds "$6")"
+}
+
+step_memory() { # NAME POOL
+  start_for_real_load "$2"
   load "memory-busy-$1" --connections "$($quick && echo 500 || echo 15000)" --ramp 2500 --rate 3000 --warmup 0 \
     --seconds "$(seconds 120)"
-  stop_all
 }
 
 step_tip() { # NAME BLOCKS
@@ -330,7 +341,7 @@ for step in "${steps[@]}"; do
       java -Xmx1g -jar "$bench" sessions --json "$out/sessions.json" $($quick && echo --sessions 500)
       java "${flags[@]}" -jar "$bench" allocation --json "$out/allocation.json" --seconds "$(seconds 10)"
       java "${flags[@]}" -jar "$bench" restart --json "$out/restart.json" $($quick && echo --shares 100000)
-      java "${flags[@]}" -jar "$bench" restart --json "$out/restart-miners.json" --shares 0 --pool "$pool" \
+      java "${light_flags[@]}" -jar "$bench" restart --json "$out/restart-miners.json" --shares 0 --pool "$script" \
         --miners "$($quick && echo 100 || echo 10000)"
       ;;
     jmh)
@@ -367,23 +378,39 @@ for step in "${steps[@]}"; do
       ;;
     upstream)
       [[ -n ${TRANSLATOR:-} ]] || echo '== upstream: the reference translator is left out, since TRANSLATOR names none'
-      java "${flags[@]}" -jar "$bench" upstream --pool "$pool" "${flags[@]/#/--pool-flag=}" --json "$out/upstream.json" \
+      java "${flags[@]}" -jar "$bench" upstream --pool "$script" --json "$out/upstream.json" \
         ${TRANSLATOR:+--translator "$TRANSLATOR"} $($quick && echo --rate 1000 --warmup 0 --seconds 1 --kills 2)
       ;;
     memory)
-      home_runs=()
-      for_each_pool step_memory_home
-      for run in "${home_runs[@]}"; do
-        wait "$run"
+      in_background memory-otedama step_memory otedama standard
+      [[ -z ${CKPOOL:-} ]] || in_background memory-ckpool step_memory ckpool ckpool
+      await_background
+      ;;
+    realistic) # The pools of one load run in the same seconds, and so do the two light loads, which span a new block.
+      for name in small standard ${CKPOOL:+ckpool}; do
+        in_background "home-$name" step_realistic home "$name" 20 4 150 300
       done
-      for_each_pool step_memory_busy
+      for name in standard ${CKPOOL:+ckpool}; do
+        in_background "medium-$name" step_realistic medium "$name" 500 100 150 300
+      done
+      await_background
+      for name in standard ${CKPOOL:+ckpool}; do
+        in_background "large-$name" step_realistic large "$name" 2000 1000 20 60
+      done
+      await_background
+      ;;
+    start)
+      for size in small standard; do
+        java "${light_flags[@]}" -jar "$bench" cold-start --pool "$script" --setting "size: $size" \
+          --json "$out/start-$size.json" $($quick && echo --starts 1 --miners 5 --rest 0)
+      done
       ;;
     ckpool)
       if [[ -z ${CKPOOL:-} ]]; then
         echo '== ckpool: left out, since CKPOOL names none'
         continue
       fi
-      step_ckpool otedama start_pool_by_script
+      step_ckpool otedama start_pool
       step_ckpool ckpool start_ckpool
       ;;
     growth) # ledger verify reads the whole journal, so it runs on the first day only

@@ -43,9 +43,7 @@ final class Summary {
         withResult("restart", this::restart);
         withResult("restart-miners", this::restartUnderMiners);
         ckpoolRows();
-        memory("new", "after the first minute");
-        memory("home", "20 minutes and two blocks later");
-        memory("busy", "after two minutes");
+        withResult("memory-busy-otedama", this::memory);
         return text.toString();
     }
 
@@ -285,18 +283,13 @@ final class Summary {
         return format("p50 %.2f ms, p99 %.1f ms", result.thousands(latency + "p50"), result.thousands(latency + "p99"));
     }
 
-    private void memory(String load, String when) {
-        withResult("memory-" + load + "-otedama", ours -> {
-            String description =
-                    format("resident memory with %,.0f miners and %s, %s", connections(ours), rate(ours), when);
-            String plainJava = results.find("memory-" + load + "-jar")
-                    .map(jar -> "; with `java -jar` " + resident(jar))
-                    .orElse("");
-            String comparison = results.find("memory-" + load + "-ckpool")
-                    .map(theirs -> "ckpool " + resident(theirs))
-                    .orElse("");
-            row("memory", description, resident(ours) + plainJava, comparison);
-        });
+    private void memory(Result ours) {
+        String description =
+                format("resident memory with %,.0f miners and %s, after two minutes", connections(ours), rate(ours));
+        String comparison = results.find("memory-busy-ckpool")
+                .map(theirs -> "ckpool " + resident(theirs))
+                .orElse("");
+        row("memory", description, resident(ours), comparison);
     }
 
     private static String resident(Result result) {

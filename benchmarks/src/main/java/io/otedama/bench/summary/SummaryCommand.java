@@ -28,7 +28,10 @@ public final class SummaryCommand implements Callable<Integer> {
         results.find("withholding")
                 .ifPresent(it ->
                         out.println(Tables.power(it) + "\n" + Tables.honest(it) + "\n\n" + Tables.falseAlarms(it)));
-        out.println(results.origins() + new Summary(results).markdown());
+        out.print(results.origins());
+        EverydayTables.loads(results).ifPresent(out::println);
+        EverydayTables.starts(results).ifPresent(out::println);
+        out.println(new Summary(results).markdown());
         results.find("bandwidth").map(Tables::bandwidth).ifPresent(out::println);
         results.find("upstream").map(Tables::upstream).ifPresent(out::println);
         results.find("drill").map(Tables::drill).ifPresent(out::println);

@@ -33,6 +33,8 @@ class PublishedResultsTest {
                 .isSubsetOf(table.lines().toList());
         assertThat(Files.readString(PAGE))
                 .as("run: java -jar benchmarks/target/otedama-bench.jar summary benchmarks/results")
+                .contains(EverydayTables.loads(results).orElseThrow())
+                .contains(EverydayTables.starts(results).orElseThrow())
                 .contains(Tables.bandwidth(results.get("bandwidth")))
                 .contains(Tables.upstream(results.get("upstream")))
                 .contains(Tables.drill(results.get("drill")))

@@ -80,11 +80,25 @@ class SummaryTest {
                 {"parameters": {"connections": 20, "rate": "4", "seconds": 50},
                  "numbers": {"serverResidentBytes": %d, "serverPeakResidentBytes": %d}}""";
 
-        Files.writeString(directory.resolve("memory-home-otedama.json"), result.formatted(100 << 20, 110 << 20));
+        Files.writeString(directory.resolve("memory-busy-otedama.json"), result.formatted(100 << 20, 110 << 20));
         assertThat(new Summary(results()).markdown()).contains("20 miners", "| 100 MiB, peak 110 MiB |  | `memory` |");
 
-        Files.writeString(directory.resolve("memory-home-ckpool.json"), result.formatted(90 << 20, 95 << 20));
+        Files.writeString(directory.resolve("memory-busy-ckpool.json"), result.formatted(90 << 20, 95 << 20));
         assertThat(new Summary(results()).markdown()).contains("| ckpool 90 MiB, peak 95 MiB | `memory` |");
+    }
+
+    @Test
+    void realisticLoadHasARowForEachPoolThatWasMeasuredTwice() throws IOException {
+        String result = """
+                {"parameters": {"connections": 20, "rate": "4"}, "numbers": {"serverResidentBytes": 104857600,
+                 "load": {"serverCpuMicrosPerShare": %d, "acceptedPerSecond": 4, "latencyMicros": {"p50": 1500, "p99": 4000}}}}""";
+        Files.writeString(directory.resolve("realistic-home-small-new.json"), result.formatted(5_000));
+        assertThat(EverydayTables.loads(results())).isEmpty();
+
+        Files.writeString(directory.resolve("realistic-home-small-warm.json"), result.formatted(2_500));
+        assertThat(EverydayTables.loads(results()).orElseThrow().lines().skip(2))
+                .containsExactly(
+                        "| 20 | 4 | Otedama, `size: small` | 2.0 % | 1.0 % | 2,500 µs | 1.50 ms | 4.0 ms | 100 MiB |");
     }
 
     @Test
