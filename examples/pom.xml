@@ -14,9 +14,17 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <!-- output directory for the image, the Debian package and the SBOM -->
+    <!-- output directory for the archive, the image, the Debian package and the SBOM -->
     <packages>${project.build.directory}</packages>
     <distribution>${project.build.directory}/otedama</distribution>
+    <!-- the distribution with a Java runtime, at the path that it has in the image and the Debian package -->
+    <bundle.root>${project.build.directory}/bundle</bundle.root>
+    <bundle>${bundle.root}/opt/otedama</bundle>
+    <!-- the profiles that need the bundle, or its archive, set these to package -->
+    <archive.phase>none</archive.phase>
+    <bundle.phase>none</bundle.phase>
+    <!-- the JDK that the bundled runtime is linked from -->
+    <runtime.jdk>${java.home}</runtime.jdk>
     <!-- the JDK's HTTP server reads this once per JVM; without it every response of a test node waits 40 ms -->
     <test.jvm.args>-Dsun.net.httpserver.nodelay=true</test.jvm.args>
   </properties>
@@ -269,7 +277,7 @@
                     <Add-Exports>java.base/jdk.internal.module</Add-Exports>
                     <!-- optional libraries: Ratis for high availability, Kafka for regions, Chronicle Map for sessionStore: chronicle -->
                     <Class-Path>otedama-replica/ratis-client.jar otedama-replica/ratis-common.jar otedama-replica/ratis-grpc.jar otedama-replica/ratis-metrics-api.jar otedama-replica/ratis-metrics-default.jar otedama-replica/ratis-proto.jar otedama-replica/ratis-server.jar otedama-replica/ratis-server-api.jar otedama-replica/ratis-thirdparty-misc.jar otedama-kafka/kafka-clients.jar otedama-kafka/lz4-java.jar otedama-kafka/snappy-java.jar otedama-kafka/zstd-jni.jar otedama-chronicle/affinity.jar otedama-chronicle/asm.jar otedama-chronicle/chronicle-algorithms.jar otedama-chronicle/chronicle-bytes.jar otedama-chronicle/chronicle-core.jar otedama-chronicle/chronicle-map.jar otedama-chronicle/chronicle-threads.jar otedama-chronicle/chronicle-values.jar otedama-chronicle/chronicle-wire.jar otedama-chronicle/compiler.jar otedama-chronicle/javapoet.jar otedama-chronicle/jffi.jar otedama-chronicle/jffi-native.jar otedama-chronicle/jna.jar otedama-chronicle/jna-platform.jar otedama-chronicle/jnr-a64asm.jar otedama-chronicle/jnr-constants.jar otedama-chronicle/jnr-ffi.jar otedama-chronicle/jnr-x86asm.jar otedama-chronicle/posix.jar</Class-Path>
-                    <Launcher-Agent-Class>io.otedama.pool.PluginFolder</Launcher-Agent-Class>
+                    <Launcher-Agent-Class>io.otedama.examples.LauncherAgent</Launcher-Agent-Class>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Implementation-Version>${project.version}</Implementation-Version>
                   </manifestEntries>
@@ -303,6 +311,48 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <id>bundle</id>
+            <phase>${bundle.phase}</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <tstamp>
+                  <format property="bundle.time" pattern="yyyy-MM-dd'T'HH:mm:ss'Z'" timezone="UTC" locale="en,US" />
+                </tstamp>
+                <condition property="bundle.architecture" value="arm64" else="${os.arch}">
+                  <os arch="aarch64" />
+                </condition>
+                <!-- Java 21 and newer accept a class data archive after its jars have moved; older ones only in the image -->
+                <condition property="bundle.excludes" value="cds/*.jsa" else="none">
+                  <resourcecontains resource="${runtime.jdk}/release" substring="JAVA_VERSION=&quot;1" />
+                </condition>
+                <ant antfile="${project.basedir}/packaging/runtime/build.xml" target="bundle">
+                  <property name="distribution" value="${distribution}" />
+                  <property name="root" value="${bundle.root}" />
+                  <property name="jdk" value="${runtime.jdk}" />
+                </ant>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>bundle-archive</id>
+            <phase>${archive.phase}</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="${project.basedir}/packaging/runtime/build.xml" target="archive">
+                  <property name="root" value="${bundle.root}" />
+                  <property name="packages" value="${packages}" />
+                </ant>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
@@ -310,20 +360,104 @@
 
   <profiles>
     <profile>
+      <!-- an archive that needs no installed Java: ./mvnw -Parchive package -DskipTests -pl examples -am -->
+      <id>archive</id>
+      <properties>
+        <archive.phase>package</archive.phase>
+        <bundle.phase>package</bundle.phase>
+      </properties>
+    </profile>
+    <profile>
       <!-- a container image, made without a daemon: ./mvnw -Pimage package -DskipTests -pl examples -am -->
       <id>image</id>
       <properties>
-        <!-- any image with a Java 17 or newer; or tar://FILE -->
-        <image.base>eclipse-temurin:17-jre</image.base>
-        <image.platform>amd64</image.platform>
+        <bundle.phase>package</bundle.phase>
       </properties>
       <build>
         <plugins>
           <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- sets those of image.platform, image.java and image.base (a name, or tar://FILE) that were not given -->
+                <id>image-defaults</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <condition property="image.platform" value="arm64" else="amd64">
+                      <os arch="aarch64" />
+                    </condition>
+                    <condition property="image.native">
+                      <and>
+                        <os name="Linux" />
+                        <equals arg1="${image.platform}" arg2="${bundle.architecture}" />
+                      </and>
+                    </condition>
+                    <condition property="image.java" value="bundled" else="base">
+                      <and>
+                        <isset property="image.native" />
+                        <not>
+                          <isset property="image.base" />
+                        </not>
+                      </and>
+                    </condition>
+                    <condition property="image.bundled">
+                      <equals arg1="${image.java}" arg2="bundled" />
+                    </condition>
+                    <fail message="image.java must be base, or bundled on a Linux host of the image's platform">
+                      <condition>
+                        <not>
+                          <or>
+                            <equals arg1="${image.java}" arg2="base" />
+                            <and>
+                              <isset property="image.bundled" />
+                              <isset property="image.native" />
+                            </and>
+                          </or>
+                        </not>
+                      </condition>
+                    </fail>
+                    <condition property="image.base" value="debian:13-slim" else="eclipse-temurin:17-jre">
+                      <isset property="image.bundled" />
+                    </condition>
+                    <condition property="image.files" value="${bundle}" else="${distribution}">
+                      <isset property="image.bundled" />
+                    </condition>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>com.google.cloud.tools</groupId>
             <artifactId>jib-maven-plugin</artifactId>
             <version>${jib.plugin.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>com.google.cloud.tools</groupId>
+                <artifactId>jib-layer-filter-extension-maven</artifactId>
+                <version>0.3.0</version>
+              </dependency>
+            </dependencies>
             <configuration>
+              <pluginExtensions>
+                <pluginExtension>
+                  <!-- drops Jib's own copy of the classes and libraries, which are already in /opt/otedama -->
+                  <implementation>com.google.cloud.tools.jib.maven.extension.layerfilter.JibLayerFilterExtension</implementation>
+                  <configuration implementation="com.google.cloud.tools.jib.maven.extension.layerfilter.Configuration">
+                    <filters>
+                      <filter>
+                        <glob>/app/**</glob>
+                      </filter>
+                    </filters>
+                  </configuration>
+                </pluginExtension>
+              </pluginExtensions>
               <from>
                 <image>${image.base}</image>
                 <platforms>
@@ -345,9 +479,9 @@
                     <from>${project.basedir}/packaging/image</from>
                   </path>
                   <path>
-                    <from>${project.basedir}/packaging/otedama</from>
+                    <from>${image.files}</from>
                     <into>/opt/otedama</into>
-                    <includes>jvm.options</includes>
+                    <excludes>plugins/*,bin/*.cmd</excludes>
                   </path>
                 </paths>
                 <permissions>
@@ -356,27 +490,29 @@
                     <file>/var/lib/otedama</file>
                     <mode>777</mode>
                   </permission>
+                  <permission>
+                    <file>/opt/otedama/**bin/*</file>
+                    <mode>755</mode>
+                  </permission>
+                  <permission>
+                    <file>/opt/otedama/runtime/lib/jspawnhelper</file>
+                    <mode>755</mode>
+                  </permission>
                 </permissions>
               </extraDirectories>
               <containerizingMode>packaged</containerizingMode>
               <container>
-                <!-- plug-ins come last on the class path, so that their jars cannot override the pool's classes -->
+                <!-- the class data archive is valid only for jars with this time -->
+                <filesModificationTime>${bundle.time}</filesModificationTime>
                 <entrypoint>
-                  <arg>java</arg>
-                  <arg>--add-exports=java.base/jdk.internal.module=ALL-UNNAMED</arg>
-                  <arg>--add-opens=java.base/java.nio=ALL-UNNAMED</arg>
-                  <arg>--add-opens=java.base/sun.nio.ch=ALL-UNNAMED</arg>
-                  <arg>--enable-native-access=ALL-UNNAMED</arg>
-                  <arg>@/opt/otedama/jvm.options</arg>
-                  <arg>-cp</arg>
-                  <arg>/app/classpath/*:/app/libs/*:/var/lib/otedama/plugins/*</arg>
-                  <arg>io.otedama.pool.PoolMain</arg>
+                  <arg>/opt/otedama/bin/otedama</arg>
                 </entrypoint>
                 <args>
                   <arg>run</arg>
                 </args>
                 <environment>
-                  <MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX>
+                  <LANG>C.UTF-8</LANG>
+                  <POOL_PLUGINS>/var/lib/otedama/plugins</POOL_PLUGINS>
                   <OTEDAMA_DATA>/var/lib/otedama</OTEDAMA_DATA>
                   <OTEDAMA_LISTEN>0.0.0.0:3333</OTEDAMA_LISTEN>
                   <OTEDAMA_HTTP>0.0.0.0:8080</OTEDAMA_HTTP>
@@ -409,8 +545,35 @@
     <profile>
       <!-- a Debian package: ./mvnw -Pdeb package -DskipTests -pl examples -am -->
       <id>deb</id>
+      <properties>
+        <bundle.phase>package</bundle.phase>
+      </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>deb-needs-linux</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <fail message="The Debian package contains a Java runtime for this host, so it must be built on Linux">
+                      <condition>
+                        <not>
+                          <os name="Linux" />
+                        </not>
+                      </condition>
+                    </fail>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.vafer</groupId>
             <artifactId>jdeb</artifactId>
@@ -419,49 +582,40 @@
               <deb>${packages}/otedama-pool.deb</deb>
               <controlDir>${project.basedir}/packaging/debian/control</controlDir>
               <attach>false</attach>
+              <!-- the class data archive is valid only for jars with this time -->
+              <outputTimestamp>${bundle.time}</outputTimestamp>
               <dataSet>
                 <data>
-                  <src>${project.build.directory}/otedama-pool.jar</src>
-                  <type>file</type>
-                  <dst>/opt/otedama/otedama-pool.jar</dst>
-                </data>
-                <data>
-                  <src>${project.build.directory}/otedama-replica</src>
+                  <src>${bundle}</src>
                   <type>directory</type>
+                  <excludes>jvm.options,**/bin/*,runtime/lib/jspawnhelper,${bundle.excludes}</excludes>
                   <mapper>
                     <type>perm</type>
-                    <prefix>/opt/otedama/otedama-replica</prefix>
+                    <prefix>/opt/otedama</prefix>
+                    <filemode>644</filemode>
                   </mapper>
                 </data>
                 <data>
-                  <src>${project.build.directory}/otedama-kafka</src>
+                  <src>${bundle}</src>
                   <type>directory</type>
+                  <includes>bin/otedama,runtime/bin/*,runtime/lib/jspawnhelper</includes>
                   <mapper>
                     <type>perm</type>
-                    <prefix>/opt/otedama/otedama-kafka</prefix>
+                    <prefix>/opt/otedama</prefix>
+                    <filemode>755</filemode>
                   </mapper>
                 </data>
                 <data>
-                  <src>${project.build.directory}/otedama-chronicle</src>
-                  <type>directory</type>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/opt/otedama/otedama-chronicle</prefix>
-                  </mapper>
+                  <!-- Java prefers this name to its own cacerts, so the host's trust store applies where it has one -->
+                  <type>link</type>
+                  <linkName>/opt/otedama/runtime/lib/security/jssecacerts</linkName>
+                  <linkTarget>/etc/ssl/certs/java/cacerts</linkTarget>
+                  <symlink>true</symlink>
                 </data>
                 <data>
                   <src>${project.basedir}/packaging/debian/otedama-pool</src>
                   <type>file</type>
                   <dst>/usr/bin/otedama-pool</dst>
-                  <mapper>
-                    <type>perm</type>
-                    <filemode>755</filemode>
-                  </mapper>
-                </data>
-                <data>
-                  <src>${project.basedir}/packaging/otedama/bin/otedama</src>
-                  <type>file</type>
-                  <dst>/opt/otedama/bin/otedama</dst>
                   <mapper>
                     <type>perm</type>
                     <filemode>755</filemode>
@@ -607,6 +761,9 @@
       <id>package-test</id>
       <properties>
         <image.base>tar://${project.build.directory}/base.tar</image.base>
+        <image.java>bundled</image.java>
+        <archive.phase>package</archive.phase>
+        <bundle.phase>package</bundle.phase>
       </properties>
       <build>
         <plugins>
@@ -624,8 +781,9 @@
                 <configuration>
                   <executable>${project.basedir}/packaging/base-image.sh</executable>
                   <arguments>
-                    <argument>${image.platform}</argument>
+                    <argument>native</argument>
                     <argument>${project.build.directory}/base.tar</argument>
+                    <argument>--no-java</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -1,9 +1,17 @@
 #!/usr/bin/env bash
 # Builds a Java 17 base image from Debian packages, for hosts that cannot reach an image registry:
-#   examples/packaging/base-image.sh amd64 base.tar      (or arm64), then build with -Dimage.base=tar://$PWD/base.tar
+#   examples/packaging/base-image.sh amd64 base.tar (or arm64, or native), then build with -Dimage.base=tar://$PWD/base.tar
+# With --no-java as the third argument, it is a base for the bundled runtime (-Dimage.java=bundled).
 set -euo pipefail
 arch=$1
+if [[ $arch == native ]]; then
+  arch=$(dpkg --print-architecture)
+fi
 tar=$(realpath "$2")
+java=true
+if [[ ${3:-} == --no-java ]]; then
+  java=false
+fi
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -15,14 +23,18 @@ if [[ $arch != "$(dpkg --print-architecture)" ]]; then
   "${apt[@]}" update
 fi
 mkdir "$work/debs" "$work/root"
-(cd "$work/debs" && "${apt[@]}" download base-files bash java-common libc6 libgcc-s1 libstdc++6 libtinfo6 \
-  openjdk-17-jre-headless zlib1g)
+packages=(base-files bash coreutils libacl1 libattr1 libc6 libgcc-s1 libgmp10 libpcre2-8-0 libselinux1 libstdc++6
+  libtinfo6 zlib1g)
+if $java; then
+  packages+=(java-common openjdk-17-jre-headless)
+fi
+(cd "$work/debs" && "${apt[@]}" download "${packages[@]}")
 for deb in "$work"/debs/*.deb; do
   dpkg-deb -x "$deb" "$work/root"
 done
 ln -s bash "$work/root/bin/sh"
 # Java's trust store is generated at install time, so no package contains it
-if [[ -e /etc/ssl/certs/java/cacerts ]]; then
+if $java && [[ -e /etc/ssl/certs/java/cacerts ]]; then
   install -D -m 644 /etc/ssl/certs/java/cacerts "$work/root/etc/ssl/certs/java/cacerts"
 fi
 

@@ -7,15 +7,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.FirstAccountScheme;
 import io.otedama.pool.testkit.PluginJar;
 import io.otedama.pool.testkit.PoolProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +26,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Runs the contents of the container image and the Debian package as plain processes, isolated with bubblewrap. The
- * profile {@code package-test} builds both and runs this check.
+ * Runs the contents of the archive, the container image and the Debian package as plain processes, isolated with
+ * bubblewrap in a root that has no Java. The profile {@code package-test} builds all three and runs this check.
  */
 class PackagesCheck {
     private static final Path TARGET = Path.of("target").toAbsolutePath();
     private static final String DATA = "/var/lib/otedama";
+
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String UNPACKED = "/home/my pool/otedama";
+    private static final String SCRIPT = UNPACKED + "/bin/otedama";
+    private static final String CREATING_ARCHIVE = "creating a class data archive";
+    private static final String LOG_CLASSES = "-Xlog:class+load:file=" + DATA + "/classes.log::filecount=0";
 
     private static final int BITS = 0x1d00ffff;
 
@@ -38,22 +45,49 @@ class PackagesCheck {
     Path directory;
 
     private Path root;
-    private JsonNode image;
+
+    /** The environment of every process. */
+    private final Map<String, String> environment = new HashMap<>(Map.of("PATH", "/usr/bin:/bin"));
+
+    private final List<String> writable = new ArrayList<>(List.of(DATA));
+    private String user = "1000:1000";
 
     @BeforeEach
-    void unpackTheImage() throws Exception {
-        Path parts = Files.createDirectory(directory.resolve("parts"));
+    void unpackARootWithoutJava() throws Exception {
         root = Files.createDirectory(directory.resolve("root"));
-        run("tar", "-xf", TARGET.resolve("otedama-pool-image.tar").toString(), "-C", parts.toString());
+        unpackImage("base.tar");
+        assertThat(inRoot("/usr/lib/jvm")).doesNotExist();
+    }
+
+    /** Unpacks the layers of an image into the root, and returns its configuration. */
+    private JsonNode unpackImage(String file) throws Exception {
+        Path parts = Files.createDirectory(directory.resolve(file));
+        run("tar", "-xf", TARGET.resolve(file).toString(), "-C", parts.toString());
         JsonNode manifest = new ObjectMapper()
                 .readTree(parts.resolve("manifest.json").toFile())
                 .get(0);
         for (JsonNode layer : manifest.get("Layers")) {
             run("tar", "-xf", parts.resolve(layer.asText()).toString(), "-C", root.toString());
         }
-        image = new ObjectMapper()
+        return new ObjectMapper()
                 .readTree(parts.resolve(manifest.get("Config").asText()).toFile())
                 .get("config");
+    }
+
+    private void unpackArchive(String... tarOptions) throws Exception {
+        String processor = System.getProperty("os.arch").replace("amd64", "x86_64");
+        Path archive = TARGET.resolve("otedama-linux-" + processor + ".tar.gz");
+        Path parent = Files.createDirectories(inRoot(UNPACKED).getParent());
+        List<String> tar = new ArrayList<>(List.of("tar", "-xzf", archive.toString(), "-C", parent.toString()));
+        tar.addAll(List.of(tarOptions));
+        run(tar.toArray(String[]::new));
+        Files.createDirectories(inRoot(DATA));
+    }
+
+    private void unpackDebianPackage() throws Exception {
+        run("dpkg-deb", "-x", TARGET.resolve("otedama-pool.deb").toString(), root.toString());
+        Files.createDirectories(inRoot(DATA));
+        environment.put("JAVA_HOME", "/usr"); // As the unit sets it.
     }
 
     private static void run(String... command) throws Exception {
@@ -63,46 +97,142 @@ class PackagesCheck {
     }
 
     @Test
+    void theArchiveRunsTheDemoAndAPoolWithAPlugIn() throws Exception {
+        unpackArchive();
+        writable.add(UNPACKED);
+        environment.put("JAVA_HOME", "/nowhere");
+        assertThat(succeed(SCRIPT, "demo", "--blocks", "2", "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0"))
+                .contains("sv2: listening", "demo: blocks=");
+
+        writable.remove(UNPACKED);
+        PluginJar.write(inRoot(UNPACKED + "/plugins/scheme.jar"));
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            assertThat(succeed(
+                            SCRIPT,
+                            "init",
+                            "--yes",
+                            "--mode=own",
+                            "--address=" + ADDRESS,
+                            "--node=" + node.url(),
+                            "--listen=127.0.0.1:0",
+                            "--http=127.0.0.1:0"))
+                    .contains("check: ok");
+            Map<String, String> settings = Map.of("OTEDAMA_PAYOUT", FirstAccountScheme.NAME, "JAVA_OPTS", LOG_CLASSES);
+            try (PoolProcess pool = start(List.of(SCRIPT, "run"), settings)) {
+                mineAShare(SCRIPT, pool);
+                stop(pool);
+                assertThat(pool.err()).doesNotContain(CREATING_ARCHIVE, "WARNING");
+            }
+        }
+        assertClassesCameFromTheArchive();
+    }
+
+    @Test
+    void aReadOnlyCopyWithNewFileTimesCachesItsOwnClassDataArchive() throws Exception {
+        unpackArchive("--touch");
+        try (PoolProcess homeless = start(List.of(SCRIPT, "--version"), Map.of())) {
+            assertThat(homeless.awaitExit()).as(homeless.err()).isZero();
+            assertThat(homeless.out()).hasSize(1);
+            assertThat(homeless.err()).isEmpty();
+        }
+
+        environment.put("HOME", DATA);
+        try (PoolProcess first = start(List.of(SCRIPT, "--version"), Map.of())) {
+            assertThat(first.awaitExit()).as(first.err()).isZero();
+            assertThat(first.out()).hasSize(1);
+            assertThat(first.err()).contains(CREATING_ARCHIVE, DATA + "/.cache/otedama");
+        }
+        for (String options : List.of(
+                "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx64m",
+                "-XX:+UseParallelGC -Xmx8g",
+                "-XX:+UseG1GC -XX:MaxRAM=256g")) {
+            environment.put("JAVA_OPTS", options + " " + LOG_CLASSES);
+            assertThat(succeed(SCRIPT, "--version")).doesNotContain(CREATING_ARCHIVE);
+            assertClassesCameFromTheArchive();
+        }
+
+        environment.put("JAVA_OPTS", "-Xmx40g");
+        assertThat(succeed(SCRIPT, "--version").lines())
+                .as("an archive that does not suit the options is skipped silently")
+                .hasSize(1);
+    }
+
+    @Test
+    void theBundledRuntimeHasACompilerAndATrustStore() throws Exception {
+        unpackArchive();
+        assertThat(succeed(UNPACKED + "/runtime/bin/keytool", "-list", "-cacerts", "-storepass", "changeit"))
+                .contains("trustedCertEntry");
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            Map<String, String> settings = new HashMap<>(settings(node));
+            settings.put("OTEDAMA_PAYOUT", "solo");
+            settings.put("OTEDAMA_SESSIONSTORE", "chronicle");
+            try (PoolProcess pool = start(List.of(SCRIPT, "run"), settings)) {
+                mineAShare(SCRIPT, pool);
+                stop(pool);
+                assertThat(pool.err()).doesNotContain("WARNING");
+            }
+        }
+        assertThat(DataDirectory.SESSIONS_MAP.in(inRoot(DATA))).exists();
+    }
+
+    @Test
     void theImageServesMinersWithAPlugInAndDrains() throws Exception {
+        JsonNode image = unpackImage("otedama-pool-image.tar");
+        user = image.get("User").asText();
+        for (String variable : strings(image.get("Env"))) {
+            String[] pair = variable.split("=", 2);
+            environment.put(pair[0], pair[1]);
+        }
+        assertThat(image.get("WorkingDir").asText()).isEqualTo(DATA);
+        assertThat(inRoot("/app")).as("a second copy of the libraries").doesNotExist();
         assertThat(Files.getPosixFilePermissions(inRoot(DATA)))
                 .as("a new volume gets the rights of this directory")
                 .contains(PosixFilePermission.OTHERS_WRITE);
         PluginJar.write(inRoot(DATA + "/plugins/scheme.jar"));
         List<String> command = strings(image.get("Entrypoint"));
-        assertThat(command)
-                .as("the class path ends with plug-ins: their jars replace nothing of the pool")
-                .anyMatch(word -> word.endsWith(":" + DATA + "/plugins/*"));
         command.addAll(strings(image.get("Cmd")));
-        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
-                PoolProcess pool = start(command, settings(node))) {
-            assertThat(pool.awaitPort()).isPositive();
-            String http = pool.awaitLine(line -> line.startsWith("http: listening on "));
-            try (PoolProcess check = start(healthCheck(http.replaceFirst(".*:", "")), Map.of())) {
-                assertThat(check.awaitExit()).as(check.err()).isZero();
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            Map<String, String> settings = new HashMap<>(settings(node));
+            settings.put("JAVA_TOOL_OPTIONS", "-Xmx200m -Dsome.property=1");
+            settings.put("JAVA_OPTS", LOG_CLASSES);
+            try (PoolProcess pool = start(command, settings)) {
+                mineAShare(command.get(0), pool);
+                String http = pool.awaitLine(line -> line.startsWith("http: listening on "));
+                try (PoolProcess check = start(healthCheck(http.replaceFirst(".*:", "")), Map.of())) {
+                    assertThat(check.awaitExit()).as(check.err()).isZero();
+                }
+                stop(pool);
+                assertThat(pool.err()).contains("Picked up JAVA_TOOL_OPTIONS").doesNotContain(CREATING_ARCHIVE);
             }
-            stop(pool);
         }
+        assertClassesCameFromTheArchive();
     }
 
     @Test
-    void theDebianPackageHasAStartScript() throws Exception {
-        run("dpkg-deb", "-x", TARGET.resolve("otedama-pool.deb").toString(), root.toString());
+    void theDebianPackageServesMinersWithAPlugIn() throws Exception {
+        unpackDebianPackage();
+        writable.add("/opt/otedama");
+        succeed("/opt/otedama/bin/otedama", "--version"); // As postinst does.
+        writable.remove("/opt/otedama");
+
         List<String> command = List.of("otedama-pool", "run", "--config", "/etc/otedama/pool.yaml");
         try (PoolProcess pool = start(command, Map.of())) {
             assertThat(pool.awaitExit()).as(pool.err()).isEqualTo(2);
             assertThat(pool.err()).contains("address");
         }
         PluginJar.write(inRoot("/opt/otedama/plugins/scheme.jar"));
+        Files.writeString(inRoot("/etc/otedama/jvm.options"), LOG_CLASSES + "\n", StandardOpenOption.APPEND);
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 PoolProcess pool = start(command, settings(node))) {
-            assertThat(pool.awaitPort()).isPositive();
+            mineAShare("otedama-pool", pool);
             stop(pool);
         }
+        assertClassesCameFromTheArchive();
     }
 
     @Test
     void serviceContinuesWithNewPoolAfterReload() throws Exception {
-        run("dpkg-deb", "-x", TARGET.resolve("otedama-pool.deb").toString(), root.toString());
+        unpackDebianPackage();
         String unit = Files.readString(inRoot("/usr/lib/systemd/system/otedama.service"));
         String command = unit.replaceFirst("(?s).*\nExecStart=(.*?)\n.*", "$1");
         try (RegtestServer node =
@@ -135,10 +265,33 @@ class PackagesCheck {
     private static Map<String, String> settings(RegtestServer node) {
         return Map.of(
                 "OTEDAMA_NODES", node.url(),
-                "OTEDAMA_ADDRESS", "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080",
+                "OTEDAMA_ADDRESS", ADDRESS,
+ "OTEDAMA_DATA", DATA,
                 "OTEDAMA_PAYOUT", FirstAccountScheme.NAME,
                 "OTEDAMA_LISTEN", "127.0.0.1:0",
                 "OTEDAMA_HTTP", "127.0.0.1:0");
+    }
+
+    private void mineAShare(String script, PoolProcess pool) throws Exception {
+        assertThat(succeed(script, "mine", "--pool=127.0.0.1:" + pool.awaitPort(), "--user=" + ADDRESS, "--shares=1"))
+                .containsPattern("mine: accepted=[1-9]");
+    }
+
+    private void assertClassesCameFromTheArchive() throws Exception {
+        Path log = inRoot(DATA + "/classes.log");
+        assertThat(Files.readAllLines(log))
+                .filteredOn(line -> line.contains(" io.otedama.pool.PoolMain source: "))
+                .isNotEmpty()
+                .allMatch(line -> line.endsWith("shared objects file"));
+        Files.delete(log);
+    }
+
+    /** Runs a command to its end, and returns its standard output and standard error. */
+    private String succeed(String... command) throws Exception {
+        try (PoolProcess process = start(List.of(command), Map.of())) {
+            assertThat(process.awaitExit()).as(process.err()).isZero();
+            return String.join("\n", process.out()) + "\n" + process.err();
+        }
     }
 
     /** Stops the pool as a container engine does: the signal goes to the first process inside. */
@@ -159,20 +312,14 @@ class PackagesCheck {
                 .toList();
     }
 
-    /**
-     * Starts a process with the image's user and environment that may write only to its data directory and
-     * {@code /tmp}.
-     */
+    /** Starts a process in the data directory. It may write only to {@link #writable} and {@code /tmp}. */
     private PoolProcess start(List<String> command, Map<String, String> settings) {
-        String[] user = image.get("User").asText().split(":");
+        String[] ids = user.split(":");
         List<String> all = new ArrayList<>(List.of("bwrap", "--unshare-user", "--unshare-pid", "--as-pid-1"));
-        all.addAll(List.of("--die-with-parent", "--uid", user[0], "--gid", user[1], "--clearenv"));
+        all.addAll(List.of("--die-with-parent", "--uid", ids[0], "--gid", ids[1], "--clearenv", "--chdir", DATA));
         all.addAll(List.of("--ro-bind", root.toString(), "/", "--dev", "/dev", "--proc", "/proc", "--tmpfs", "/tmp"));
-        all.addAll(List.of("--bind", inRoot(DATA).toString(), DATA, "--chdir", DATA));
-        for (String variable : strings(image.get("Env"))) {
-            all.add("--setenv");
-            all.addAll(Arrays.asList(variable.split("=", 2)));
-        }
+        writable.forEach(path -> all.addAll(List.of("--bind", inRoot(path).toString(), path)));
+        environment.forEach((name, value) -> all.addAll(List.of("--setenv", name, value)));
         settings.forEach((name, value) -> all.addAll(List.of("--setenv", name, value)));
         all.addAll(command);
         return PoolProcess.startProgram(all);

@@ -107,6 +107,36 @@ class StartScriptIT {
     }
 
     @Test
+    void bundledRuntimeWinsOverJavaHomeButNotOverPoolJavaHome() throws Exception {
+        Path copy = copyOfDistribution();
+        Path java = Files.createDirectories(copy.resolve("runtime/bin")).resolve("java");
+        // A stand-in for Java that fails to create the class data archive.
+        Files.writeString(java, "#!/bin/sh\ncase $1 in @*) exit 1 ;; esac\necho bundled\n");
+        List<String> command = List.of(copy.resolve("bin/otedama").toString(), "--version");
+        Map<String, String> environment = Map.of("JAVA_HOME", JAVA_HOME, "HOME", directory.toString());
+
+        try (PoolProcess run = PoolProcess.startProgram(command, environment)) {
+            assertThat(run.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(run.err()).contains("not executable", "POOL_JAVA_HOME");
+        }
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        try (PoolProcess run = PoolProcess.startProgram(command, environment)) {
+            assertThat(run.awaitExit()).as(run.err()).isZero();
+            assertThat(run.out()).containsExactly("bundled");
+        }
+        try (PoolProcess run = PoolProcess.startProgram(command, environment)) {
+            assertThat(run.awaitExit()).as(run.err()).isZero();
+            assertThat(run.err())
+                    .as("no second attempt to create the class data archive")
+                    .isEmpty();
+        }
+        try (PoolProcess run = PoolProcess.startProgram(command, Map.of("POOL_JAVA_HOME", JAVA_HOME))) {
+            assertThat(run.awaitExit()).as(run.err()).isZero();
+            assertThat(run.out()).singleElement().asString().startsWith("otedama-pool ");
+        }
+    }
+
+    @Test
     void plainJavaKeepsItsProcessAndStopsWithItsSupervisor() throws Exception {
         if (!Files.isExecutable(SETPRIV)) {
             MissingTool.skipOrFail("Install setpriv (Debian: apt-get install util-linux)");

@@ -20,6 +20,11 @@ record Exemption(String command, String reason, String file, String reference) {
                     "examples/pom.xml",
                     "/otedama-pool.jar</outputFile>"),
             new Exemption(
+                    "./mvnw -q -B -Parchive package -DskipTests -pl examples -am",
+                    "It would replace the jar under test. The profile package-test builds the archive.",
+                    "examples/pom.xml",
+                    "<id>archive</id>"),
+            new Exemption(
                     "./mvnw -q -B -Pdeb package -DskipTests -pl examples -am",
                     "It would replace the jar under test. The profile package-test builds the package.",
                     "examples/pom.xml",

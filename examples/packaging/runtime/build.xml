@@ -1,0 +1,106 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Adds a Java runtime and a class data archive to the distribution. examples/pom.xml calls these targets. -->
+<project name="otedama-runtime">
+  <dirname property="here" file="${ant.file.otedama-runtime}" />
+  <property name="home" location="${root}/opt/otedama" />
+  <property name="programs" value="bin/otedama runtime/bin/* runtime/lib/jspawnhelper" />
+
+  <target name="bundle" depends="copy,link,train,dump" />
+
+  <target name="copy">
+    <delete dir="${root}" />
+    <copy todir="${home}">
+      <fileset dir="${distribution}" excludes="plugins/**" />
+    </copy>
+    <mkdir dir="${home}/plugins" />
+    <copy file="${here}/../../../LICENSE" todir="${home}" />
+    <copy file="${here}/dump.options" todir="${home}/cds" />
+    <chmod file="${home}/bin/otedama" perm="755" />
+    <!-- the class data archive records this time, so every package has to keep it -->
+    <touch datetime="${bundle.time}" pattern="yyyy-MM-dd'T'HH:mm:ssX">
+      <fileset dir="${home}" />
+    </touch>
+  </target>
+
+  <target name="link">
+    <fail message="runtime.jdk must be the directory of a JDK, but ${jdk} has no bin/jlink">
+      <condition>
+        <resourcecount count="0">
+          <fileset dir="${jdk}" includes="bin/jlink*" erroronmissingdir="false" />
+        </resourcecount>
+      </condition>
+    </fail>
+    <!-- Java 24 and newer warn about libraries that use sun.misc.Unsafe or native code -->
+    <loadfile property="release" srcfile="${jdk}/release" />
+    <condition property="options" value="'--add-options=--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED'" else="">
+      <matches string="${release}" pattern="JAVA_VERSION=.(2[4-9]|[3-9][0-9])" />
+    </condition>
+    <!-- Modules stay uncompressed, because the packages compress them better. -->
+    <exec executable="${jdk}/bin/jlink" failonerror="true">
+      <!-- what a plug-in may expect of a Java runtime -->
+      <arg value="--add-modules=java.se,jdk.charsets,jdk.dynalink,jdk.httpserver,jdk.localedata,jdk.nio.mapmode,jdk.xml.dom,jdk.zipfs" />
+      <!-- TLS, and the logins and name lookups of Kafka and PostgreSQL -->
+      <arg value="--add-modules=jdk.crypto.cryptoki,jdk.crypto.ec,jdk.naming.dns,jdk.naming.rmi,jdk.security.auth,jdk.security.jgss" />
+      <!-- the network libraries, SIMD scrypt, and sessionStore: chronicle -->
+      <arg value="--add-modules=jdk.net,jdk.unsupported,jdk.incubator.vector,jdk.compiler" />
+      <!-- the command profile, JMX, jcmd and debuggers -->
+      <arg value="--add-modules=jdk.attach,jdk.management.jfr,jdk.management.agent,jdk.jcmd,jdk.jdwp.agent" />
+      <arg line="--no-header-files --no-man-pages ${options}" />
+      <!-- only javac's release option reads it -->
+      <arg value="--exclude-files=**/ct.sym" />
+      <arg value="--output=${home}/runtime" />
+    </exec>
+    <!-- the JDK's default archive, for a JVM that is started without the pool's -->
+    <exec executable="${home}/runtime/bin/java" failonerror="true" output="${root}/default-dump.log">
+      <arg line="-Xshare:dump -Xmx256m -XX:+UseG1GC" />
+    </exec>
+  </target>
+
+  <target name="train">
+    <exec executable="${jdk}/bin/java" failonerror="true">
+      <arg line="-XX:TieredStopAtLevel=1 --class-path" />
+      <arg file="${home}/otedama-pool.jar" />
+      <arg file="${here}/TrainingRun.java" />
+      <arg file="${root}/training" />
+      <arg file="${home}/runtime/bin/java" />
+      <arg file="${home}/otedama-pool.jar" />
+      <arg value="-XX:DumpLoadedClassList=${home}/cds/classlist" />
+    </exec>
+  </target>
+
+  <target name="dump">
+    <!-- bin/otedama looks for the archive under the jar's modification time -->
+    <loadresource property="modified">
+      <string value="${bundle.time}" />
+      <filterchain>
+        <deletecharacters chars="-:Z" />
+      </filterchain>
+    </loadresource>
+    <!-- Java 17 needs the recorded path to lead to the jar; this one does so from the image's working directory -->
+    <mkdir dir="${root}/var/lib/otedama" />
+    <exec executable="${home}/runtime/bin/java" dir="${root}/var/lib/otedama" failonerror="true" output="${root}/dump.log">
+      <arg value="@${home}/cds/dump.options" />
+      <arg value="-XX:SharedClassListFile=${home}/cds/classlist" />
+      <arg value="-XX:SharedArchiveFile=${home}/cds/${modified}.jsa" />
+      <arg line="-cp ../../../opt/otedama/otedama-pool.jar" />
+    </exec>
+  </target>
+
+  <target name="archive">
+    <condition property="system" value="windows">
+      <os family="windows" />
+    </condition>
+    <condition property="system" value="macos" else="linux">
+      <os family="mac" />
+    </condition>
+    <condition property="processor" value="x86_64" else="${os.arch}">
+      <os arch="amd64" />
+    </condition>
+    <mkdir dir="${packages}" />
+    <delete file="${packages}/otedama-${system}-${processor}.tar.gz" />
+    <tar destfile="${packages}/otedama-${system}-${processor}.tar.gz" compression="gzip" longfile="posix">
+      <tarfileset dir="${home}" prefix="otedama" excludes="${programs} ${bundle.excludes}" />
+      <tarfileset dir="${home}" prefix="otedama" includes="${programs}" filemode="755" />
+    </tar>
+  </target>
+</project>
