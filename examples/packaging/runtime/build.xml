@@ -4,8 +4,14 @@
   <dirname property="here" file="${ant.file.otedama-runtime}" />
   <property name="home" location="${root}/opt/otedama" />
   <property name="programs" value="bin/otedama runtime/bin/* runtime/lib/jspawnhelper" />
+  <condition property="own-libraries" value="**/Linux/x86_64/*.so **/linux-x86?64/*.so **/*_epoll_x86_64.so">
+    <os name="Linux" arch="amd64" />
+  </condition>
+  <condition property="own-libraries" value="**/Linux/aarch64/*.so **/linux-aarch64/*.so **/*_epoll_aarch_64.so">
+    <os name="Linux" arch="aarch64" />
+  </condition>
 
-  <target name="bundle" depends="copy,link,train,dump" />
+  <target name="bundle" depends="copy,drop-foreign-libraries,stamp,link,train,dump" />
 
   <target name="copy">
     <delete dir="${root}" />
@@ -16,7 +22,19 @@
     <copy file="${here}/../../../LICENSE" todir="${home}" />
     <copy file="${here}/dump.options" todir="${home}/cds" />
     <chmod file="${home}/bin/otedama" perm="755" />
-    <!-- the class data archive records this time, so every package has to keep it -->
+  </target>
+
+  <!-- The runnable jar has native libraries for many platforms, and the runtime is for one. -->
+  <target name="drop-foreign-libraries" if="own-libraries">
+    <delete file="${home}/otedama-pool.jar" />
+    <zip destfile="${home}/otedama-pool.jar">
+      <zipfileset src="${distribution}/otedama-pool.jar" excludes="**/*.so **/*.dll **/*.dylib **/*.jnilib **/*.a" />
+      <zipfileset src="${distribution}/otedama-pool.jar" includes="${own-libraries}" />
+    </zip>
+  </target>
+
+  <!-- The class data archive records this time, so every package has to keep it. -->
+  <target name="stamp">
     <touch datetime="${bundle.time}" pattern="yyyy-MM-dd'T'HH:mm:ssX">
       <fileset dir="${home}" />
     </touch>

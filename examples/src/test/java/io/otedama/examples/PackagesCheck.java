@@ -102,7 +102,7 @@ class PackagesCheck {
         writable.add(UNPACKED);
         environment.put("JAVA_HOME", "/nowhere");
         assertThat(succeed(SCRIPT, "demo", "--blocks", "2", "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0"))
-                .contains("sv2: listening", "demo: blocks=");
+                .contains("sv2: listening", "(epoll)", "demo: blocks=");
 
         writable.remove(UNPACKED);
         PluginJar.write(inRoot(UNPACKED + "/plugins/scheme.jar"));
@@ -264,12 +264,18 @@ class PackagesCheck {
 
     private static Map<String, String> settings(RegtestServer node) {
         return Map.of(
-                "OTEDAMA_NODES", node.url(),
-                "OTEDAMA_ADDRESS", ADDRESS,
- "OTEDAMA_DATA", DATA,
-                "OTEDAMA_PAYOUT", FirstAccountScheme.NAME,
-                "OTEDAMA_LISTEN", "127.0.0.1:0",
-                "OTEDAMA_HTTP", "127.0.0.1:0");
+                "OTEDAMA_NODES",
+                node.url(),
+                "OTEDAMA_ADDRESS",
+                ADDRESS,
+                "OTEDAMA_DATA",
+                DATA,
+                "OTEDAMA_PAYOUT",
+                FirstAccountScheme.NAME,
+                "OTEDAMA_LISTEN",
+                "127.0.0.1:0",
+                "OTEDAMA_HTTP",
+                "127.0.0.1:0");
     }
 
     private void mineAShare(String script, PoolProcess pool) throws Exception {
