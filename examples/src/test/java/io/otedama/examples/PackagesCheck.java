@@ -11,6 +11,7 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.FirstAccountScheme;
 import io.otedama.pool.testkit.PluginJar;
 import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.testkit.FreePort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -67,7 +68,8 @@ class PackagesCheck {
                 .readTree(parts.resolve("manifest.json").toFile())
                 .get(0);
         for (JsonNode layer : manifest.get("Layers")) {
-            run("tar", "-xf", parts.resolve(layer.asText()).toString(), "-C", root.toString());
+            String tar = parts.resolve(layer.asText()).toString();
+            run("tar", "--warning=no-unknown-keyword", "-xf", tar, "-C", root.toString());
         }
         return new ObjectMapper()
                 .readTree(parts.resolve(manifest.get("Config").asText()).toFile())
@@ -114,8 +116,8 @@ class PackagesCheck {
                             "--mode=own",
                             "--address=" + ADDRESS,
                             "--node=" + node.url(),
-                            "--listen=127.0.0.1:0",
-                            "--http=127.0.0.1:0"))
+                            "--listen=127.0.0.1:" + FreePort.find(),
+                            "--http=127.0.0.1:" + FreePort.find()))
                     .contains("check: ok");
             Map<String, String> settings = Map.of("OTEDAMA_PAYOUT", FirstAccountScheme.NAME, "JAVA_OPTS", LOG_CLASSES);
             try (PoolProcess pool = start(List.of(SCRIPT, "run"), settings)) {
