@@ -120,7 +120,7 @@ class PackagesCheck {
                             "--http=127.0.0.1:" + FreePort.find()))
                     .contains("check: ok");
             Map<String, String> settings = Map.of("OTEDAMA_PAYOUT", FirstAccountScheme.NAME, "JAVA_OPTS", LOG_CLASSES);
-            try (PoolProcess pool = start(List.of(SCRIPT, "run"), settings)) {
+            try (PoolProcess pool = start(List.of(SCRIPT, "run", "--config", "pool.yaml"), settings)) {
                 mineAShare(SCRIPT, pool);
                 stop(pool);
                 assertThat(pool.err()).doesNotContain(CREATING_ARCHIVE, "WARNING");
