@@ -35,7 +35,7 @@ class PackagesCheck {
     private static final String DATA = "/var/lib/otedama";
 
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
-    private static final String UNPACKED = "/home/my pool/otedama";
+    private static final String UNPACKED = "/srv/my pool/otedama";
     private static final String SCRIPT = UNPACKED + "/bin/otedama";
     private static final String CREATING_ARCHIVE = "creating a class data archive";
     private static final String LOG_CLASSES = "-Xlog:class+load:file=" + DATA + "/classes.log::filecount=0";
