@@ -125,7 +125,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # small saves memory and CPU time with up to about 100 miners; standard suits any number.
 # size: standard
 
-# Where workers' difficulties and share counts are kept across restarts: file, or chronicle (off-heap; needs a JDK).
+# Where workers' difficulties and share counts are kept across restarts: file, or chronicle (off-heap).
 # sessionStore: file
 
 # Peer pools that relay each other's blocks. `federation key --data DIR` prints a pool's key; a peer listed without an

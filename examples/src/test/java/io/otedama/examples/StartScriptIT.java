@@ -1,5 +1,8 @@
 package io.otedama.examples;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StartScriptIT {
     private static final Path DISTRIBUTION = Path.of("target/otedama").toAbsolutePath();
     private static final Path SETPRIV = Path.of("/usr/bin/setpriv");
+    private static final String[] SMALL_FLAGS = {"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"};
     private static final String JAVA_HOME = System.getProperty("java.home");
 
     @TempDir
@@ -68,11 +72,48 @@ class StartScriptIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"size: small", "\uFEFFsize: Small\r\n", "listen: 1\nsize:  'small' # at home\n", "\"size\": \"small\""})
+    void smallPoolGetsTheSerialCollectorAndTheQuickCompiler(String yaml) throws Exception {
+        Path utf8 = Files.writeString(directory.resolve("utf-8.yaml"), yaml);
+        Path utf16 = Files.writeString(directory.resolve("my pool.yaml"), yaml, StandardCharsets.UTF_16LE);
+
+        assertThat(jvmFlags("", "run", "--config", utf8.toString())).contains(SMALL_FLAGS);
+        assertThat(jvmFlags("", "--log-level", "info", "run", "--config=" + utf16)).contains(SMALL_FLAGS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "size: standard", "# size: small", "login:\n  size: small", "size: smaller"})
+    void otherPoolsKeepTheStandardOptions(String yaml) throws Exception {
+        Path file = Files.writeString(directory.resolve("pool.yaml"), yaml);
+
+        assertThat(jvmFlags("", "run", "-c", file.toString())).doesNotContain(SMALL_FLAGS[1]);
+    }
+
+    @Test
+    void sizeAppliesOnlyToRunAndYieldsToTheOperatorsCollector() throws Exception {
+        String file = Files.writeString(directory.resolve("pool.yaml"), "size: small").toString();
+
+        assertThat(jvmFlags("", "ledger", "verify", "-c", file)).doesNotContain(SMALL_FLAGS[1]);
+        assertThat(jvmFlags("-XX:+UseParallelGC", "run", "-c", file))
+                .contains("-XX:+UseParallelGC", SMALL_FLAGS[1])
+                .doesNotContain(SMALL_FLAGS[0]);
+    }
+
+    /** Returns the options with which the script starts Java for a command, which is not run. */
+    private String jvmFlags(String javaOptions, String... arguments) throws Exception {
+        String options = javaOptions + " -XX:+PrintCommandLineFlags -version";
+        try (PoolProcess java = script(DISTRIBUTION.resolve("bin/otedama"), options, arguments)) {
+            assertThat(java.awaitExit()).as(java.err()).isZero();
+            return String.join(" ", java.out());
+        }
+    }
+
     /** The options file makes Java ignore unknown options, which would hide a misspelt option in the file itself. */
     @Test
     void jvmRecognizesEveryLongEstablishedOptionInFile() throws Exception {
         List<String> command = new ArrayList<>(List.of(PoolProcess.JAVA));
-        Files.readAllLines(DISTRIBUTION.resolve("jvm.options")).stream()
+        Stream.concat(Files.readAllLines(DISTRIBUTION.resolve("jvm.options")).stream(), Files.readAllLines(DISTRIBUTION.resolve("jvm-small.options")).stream())
                 .filter(line -> line.startsWith("-") && !line.matches(".*(IgnoreUnrecognized|TrimNativeHeap).*"))
                 .forEach(command::add);
         command.add("-version");
@@ -189,7 +230,7 @@ class StartScriptIT {
     private Path copyOfDistribution() throws IOException {
         Path copy = directory.resolve("my pool");
         Files.createDirectories(copy.resolve("bin"));
-        for (String file : List.of("bin/otedama", "jvm.options")) {
+        for (String file : List.of("bin/otedama", "jvm.options", "jvm-small.options")) {
             Files.copy(DISTRIBUTION.resolve(file), copy.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
         Files.createSymbolicLink(copy.resolve("otedama-pool.jar"), DISTRIBUTION.resolve("otedama-pool.jar"));

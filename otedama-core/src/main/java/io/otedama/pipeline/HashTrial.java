@@ -49,7 +49,7 @@ public final class HashTrial {
      */
     public static ProofOfWork quickest(ProofOfWork algorithm) {
         Optional<ProofOfWork> simd = algorithm.wide();
-        if (simd.isEmpty() || !hasOptimisingCompiler()) {
+        if (simd.isEmpty()) {
             return algorithm;
         }
         try {
@@ -68,11 +68,6 @@ public final class HashTrial {
             LOG.warn("{}: SIMD hashing failed on this host; falling back to one header at a time", algorithm.name(), e);
             return algorithm;
         }
-    }
-
-    /** Only C2 turns vectors into SIMD instructions. Without it, the trial would take its full time and always fail. */
-    private static boolean hasOptimisingCompiler() {
-        return !System.getProperty("java.vm.info", "").contains("emulated-client");
     }
 
     /**

@@ -18,6 +18,7 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
      */
     public static final long SHARE_MULTIPLIER = 65_536;
 
+    private static final String SIMD_PROPERTY = "otedama.simd";
     private static final String VECTOR_MODULE = "jdk.incubator.vector";
     private static final String VECTOR_MIXER_CLASS = "io.otedama.pow.VectorScryptMix";
 
@@ -40,7 +41,8 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
 
     @Override
     public Optional<ProofOfWork> wide() {
-        return vectorMixers().map(ScryptProofOfWork::new);
+        boolean isDisabled = "false".equals(System.getProperty(SIMD_PROPERTY));
+        return isDisabled ? Optional.empty() : vectorMixers().map(ScryptProofOfWork::new);
     }
 
     /**

@@ -28,11 +28,13 @@ import java.util.function.Consumer;
 import java.util.jar.JarFile;
 
 /**
- * Adds the jars in the {@code plugins} directory next to the runnable jar to the class path. The jar's manifest names
- * this class as its launcher agent, so it runs before {@code main}.
+ * Adds the jars in the {@code plugins} directory next to the runnable jar to the class path, and then those in the
+ * directory that the variable {@code POOL_PLUGINS} names. The jar's manifest names this class
+ * as its launcher agent, so it runs before {@code main}.
  */
 public final class PluginFolder {
     private static final String FOLDER = "plugins";
+    private static final String FOLDER_VARIABLE = "POOL_PLUGINS";
 
     private static final List<Class<?>> PLUGIN_TYPES = List.of(
             PayoutScheme.class,
@@ -48,13 +50,14 @@ public final class PluginFolder {
      * Adds the plug-in jars to the class path. This has to be an agent, because there is no other way to extend the
      * class path of {@code java -jar}.
      */
-    public static void agentmain(String unused, Instrumentation instrumentation) throws URISyntaxException {
-        Path jar = Path.of(PluginFolder.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
+    public static void agentmain(String unused, Instrumentation instrumentation) throws IOException {
+        // The class path is still only the runnable jar. A class from a class data archive has no code source to ask.
+        Path jar = Path.of(System.getProperty("java.class.path")).toRealPath();
         addJars(jar.resolveSibling(FOLDER), instrumentation::appendToSystemClassLoaderSearch);
+        String further = System.getenv(FOLDER_VARIABLE);
+        if (further != null && !further.isEmpty()) {
+            addJars(Path.of(further).toAbsolutePath(), instrumentation::appendToSystemClassLoaderSearch);
+        }
     }
 
     /**
@@ -78,8 +81,8 @@ public final class PluginFolder {
     }
 
     /**
-     * Returns a warning for each unreadable plug-in jar on the class path. In a container the plug-in directory is on
-     * the class path, where the JVM silently skips unreadable jars.
+     * Returns a warning for each unreadable plug-in jar on the class path. If a plug-in directory is named
+     * with {@code -cp}, the JVM silently skips such jars.
      */
     static List<String> unreadableJarWarnings(String classPath) {
         List<String> warnings = new ArrayList<>();
