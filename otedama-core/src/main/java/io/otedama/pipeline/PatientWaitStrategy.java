@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
  * <ul>
  *   <li>A publisher takes the lock only if a consumer is asleep.
  *   <li>A publisher may {@link #hold} the wake-up until {@link #release}, so that one fsync covers a larger batch.
- *   <li>Under load, the first stage waits {@value #GATHER_NS} ns for a larger batch.
+ *   <li>Under load, the first stage starts a batch at most every {@value #BATCH_INTERVAL_NS} ns.
  *   <li>A stage that waits for the previous stage spins briefly and then parks, instead of spinning for a whole fsync.
  * </ul>
  */
@@ -22,14 +22,17 @@ final class PatientWaitStrategy implements WaitStrategy {
     private static final int SPINS = 100;
     private static final long PARK_NS = 20_000;
 
-    /** How long a batch waits for more events. The system's timer slack adds about half as much again. */
-    private static final long GATHER_NS = 100_000;
+    /**
+     * The shortest time between the starts of two batches under load. Back-to-back fsyncs cost far more CPU time per
+     * share, and a virtual machine that exceeds its I/O or CPU allowance with them is stalled for much longer than this.
+     */
+    private static final long BATCH_INTERVAL_NS = 1_000_000;
 
     /**
      * A batch waits only if the previous one had at least this many events, so that a lightly loaded pool responds at
      * once.
      */
-    private static final long BUSY_BATCH_SIZE = 4;
+    private static final long BUSY_BATCH_SIZE = 2;
 
     /** A batch of this size does not wait for more events. */
     private static final long TARGET_BATCH_SIZE = 64;
@@ -42,6 +45,7 @@ final class PatientWaitStrategy implements WaitStrategy {
 
     private volatile boolean gathers;
     private long batchStart;
+    private long batchStartNs = System.nanoTime();
 
     /**
      * Makes the first stage wait briefly before it takes a small batch under load, so that one fsync covers more
@@ -89,8 +93,9 @@ final class PatientWaitStrategy implements WaitStrategy {
         boolean busy = sequence - batchStart >= BUSY_BATCH_SIZE;
         batchStart = sequence;
         if (busy && cursor.get() - sequence < TARGET_BATCH_SIZE) {
-            LockSupport.parkNanos(GATHER_NS);
+            LockSupport.parkNanos(batchStartNs + BATCH_INTERVAL_NS - System.nanoTime());
         }
+        batchStartNs = System.nanoTime();
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // The counter is updated under the lock.
