@@ -1,8 +1,5 @@
 package io.otedama.examples;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +9,7 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.testkit.MissingTool;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The two ways to start the runnable pool: {@code bin/otedama} with its options file, and plain {@code java -jar}. */
 @EnabledOnOs(OS.LINUX)
@@ -73,13 +73,20 @@ class StartScriptIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"size: small", "\uFEFFsize: Small\r\n", "listen: 1\nsize:  'small' # at home\n", "\"size\": \"small\""})
+    @ValueSource(
+            strings = {
+                "size: small",
+                "\uFEFFsize: Small\r\n",
+                "listen: 1\nsize:  'small' # at home\n",
+                "\"size\": \"small\""
+            })
     void smallPoolGetsTheSerialCollectorAndTheQuickCompiler(String yaml) throws Exception {
         Path utf8 = Files.writeString(directory.resolve("utf-8.yaml"), yaml);
         Path utf16 = Files.writeString(directory.resolve("my pool.yaml"), yaml, StandardCharsets.UTF_16LE);
 
         assertThat(jvmFlags("", "run", "--config", utf8.toString())).contains(SMALL_FLAGS);
-        assertThat(jvmFlags("", "--log-level", "info", "run", "--config=" + utf16)).contains(SMALL_FLAGS);
+        assertThat(jvmFlags("", "--log-level", "info", "run", "--config=" + utf16))
+                .contains(SMALL_FLAGS);
     }
 
     @ParameterizedTest
@@ -92,7 +99,8 @@ class StartScriptIT {
 
     @Test
     void sizeAppliesOnlyToRunAndYieldsToTheOperatorsCollector() throws Exception {
-        String file = Files.writeString(directory.resolve("pool.yaml"), "size: small").toString();
+        String file =
+                Files.writeString(directory.resolve("pool.yaml"), "size: small").toString();
 
         assertThat(jvmFlags("", "ledger", "verify", "-c", file)).doesNotContain(SMALL_FLAGS[1]);
         assertThat(jvmFlags("-XX:+UseParallelGC", "run", "-c", file))
@@ -113,7 +121,9 @@ class StartScriptIT {
     @Test
     void jvmRecognizesEveryLongEstablishedOptionInFile() throws Exception {
         List<String> command = new ArrayList<>(List.of(PoolProcess.JAVA));
-        Stream.concat(Files.readAllLines(DISTRIBUTION.resolve("jvm.options")).stream(), Files.readAllLines(DISTRIBUTION.resolve("jvm-small.options")).stream())
+        Stream.concat(
+                        Files.readAllLines(DISTRIBUTION.resolve("jvm.options")).stream(),
+                        Files.readAllLines(DISTRIBUTION.resolve("jvm-small.options")).stream())
                 .filter(line -> line.startsWith("-") && !line.matches(".*(IgnoreUnrecognized|TrimNativeHeap).*"))
                 .forEach(command::add);
         command.add("-version");

@@ -48,6 +48,12 @@ final class TemplateFeed implements TemplateSource {
     private static final String THREAD_NAME = "otedama-node-feed";
     private static final String LISTENER = "template listener";
 
+    /**
+     * How long a coinbase-only job has the CPU to itself before the node builds, and this thread parses, the full
+     * template. A miner on the old tip loses the whole reward meanwhile, and one on that job only the fees.
+     */
+    private static final long BROADCAST_HEAD_START_MS = 20;
+
     private final DaemonGroup daemons;
 
     private final LongPoll longPoll;
@@ -192,6 +198,7 @@ final class TemplateFeed implements TemplateSource {
             if (next != null) {
                 state = new FeedState(daemon, next.previousBlock(), next.height(), fetchedNs, "");
                 deliver(new TemplateUpdate(next, false, daemon.name()));
+                Threads.sleep(BROADCAST_HEAD_START_MS);
             }
             return next != null;
         } catch (NodeException e) {

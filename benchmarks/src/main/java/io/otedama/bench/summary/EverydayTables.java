@@ -31,18 +31,19 @@ final class EverydayTables {
     }
 
     private static Optional<String> loadRow(Results results, String name, String pool) {
-        return results.find("realistic-" + name + "-new").flatMap(young -> results.find("realistic-" + name + "-warm")
-                .map(warm -> format(
-                        "| %,.0f | %,.0f | %s | %.1f %% | %.1f %% | %,.0f µs | %.2f ms | %.1f ms | %.0f MiB |\n",
-                        Summary.connections(warm),
-                        Double.parseDouble(warm.text("parameters/rate")),
-                        pool,
-                        percentOfCore(young),
-                        percentOfCore(warm),
-                        warm.number("load/serverCpuMicrosPerShare"),
-                        warm.thousands("load/latencyMicros/p50"),
-                        warm.thousands("load/latencyMicros/p99"),
-                        warm.number("serverResidentBytes") / (1 << 20))));
+        return results.find("realistic-" + name + "-new")
+                .flatMap(young -> results.find("realistic-" + name + "-warm")
+                        .map(warm -> format(
+                                "| %,.0f | %,.0f | %s | %.1f %% | %.1f %% | %,.0f µs | %.2f ms | %.1f ms | %.0f MiB |\n",
+                                Summary.connections(warm),
+                                Double.parseDouble(warm.text("parameters/rate")),
+                                pool,
+                                percentOfCore(young),
+                                percentOfCore(warm),
+                                warm.number("load/serverCpuMicrosPerShare"),
+                                warm.thousands("load/latencyMicros/p50"),
+                                warm.thousands("load/latencyMicros/p99"),
+                                warm.number("serverResidentBytes") / (1 << 20))));
     }
 
     private static double percentOfCore(Result load) {
@@ -64,7 +65,9 @@ final class EverydayTables {
                 + startRow(sizes, "first new tip, until the first and the last miner have work", tip("firstTip"))
                 + startRow(sizes, "second new tip", tip("secondTip"))
                 + startRow(
-                        sizes, "first found block, until the first and the last byte of `submitblock`", block("firstBlock"))
+                        sizes,
+                        "first found block, until the first and the last byte of `submitblock`",
+                        block("firstBlock"))
                 + startRow(sizes, "second found block", block("secondBlock"));
         return table("| a new process | `size: small` | `size: standard` |\n|---|---:|---:|\n", rows);
     }
