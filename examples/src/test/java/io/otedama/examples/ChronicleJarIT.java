@@ -23,14 +23,19 @@ class ChronicleJarIT {
                     http: off
                     data: '%s'
                     sessionStore: chronicle
+                    difficulty: 0.000001
                     """.formatted(node.url(), directory.resolve("data")));
             try (PoolProcess run = PoolProcess.startJar(
                     Path.of("target", "otedama-pool.jar"), "run", "--config", settings.toString())) {
-                assertThat(run.awaitPort()).as(run.err()).isPositive();
+                String pool = "127.0.0.1:" + run.awaitPort();
+                try (PoolProcess miner = PoolProcess.startJar(
+                        Path.of("target", "otedama-pool.jar"), "mine", "--pool", pool, "--shares", "1")) {
+                    assertThat(miner.awaitExit()).as(miner.err()).isZero(); // Its session is saved at shutdown.
+                }
                 run.terminate();
 
                 assertThat(run.awaitExit()).as(run.err()).isZero();
-                assertThat(run.err()).doesNotContain("--add-", "Exception");
+                assertThat(run.err()).doesNotContain("--add-", "Exception", "session store failed");
                 assertThat(directory.resolve("data/sessions.map")).isNotEmptyFile();
             }
         }

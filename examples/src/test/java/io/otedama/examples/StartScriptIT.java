@@ -98,12 +98,12 @@ class StartScriptIT {
     }
 
     @Test
-    void sizeAppliesOnlyToRunAndYieldsToTheOperatorsCollector() throws Exception {
+    void sizeIsIgnoredByLedgerCommandsAndYieldsToTheOperatorsCollector() throws Exception {
         String file =
                 Files.writeString(directory.resolve("pool.yaml"), "size: small").toString();
 
         assertThat(jvmFlags("", "ledger", "verify", "-c", file)).doesNotContain(SMALL_FLAGS[1]);
-        assertThat(jvmFlags("-XX:+UseParallelGC", "run", "-c", file))
+        assertThat(jvmFlags("-XX:+UseParallelGC", "run", "-c" + file))
                 .contains("-XX:+UseParallelGC", SMALL_FLAGS[1])
                 .doesNotContain(SMALL_FLAGS[0]);
     }

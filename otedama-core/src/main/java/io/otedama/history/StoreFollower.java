@@ -68,6 +68,7 @@ public final class StoreFollower implements AutoCloseable {
     private long savedSequence;
     private long savedNanos = System.nanoTime();
     private @Nullable StoreBatch pending;
+    private boolean reachedEnd;
     private boolean logged;
     private long loggedNanos;
 
@@ -91,9 +92,18 @@ public final class StoreFollower implements AutoCloseable {
 
     /** @param includeShareTotals false to keep a batch in memory while it has only shares, and room for more */
     void catchUp(boolean includeShareTotals, LongConsumer progress) {
-        StoreBatch applied;
-        while (stop.getCount() > 0 && (applied = step(includeShareTotals)) != null) {
-            progress.accept(applied.position().sequence());
+        // A busy pool appends shares during every transaction, so this stops when it has reached the end once.
+        boolean isDone = false;
+        while (!isDone && stop.getCount() > 0) {
+            StoreBatch applied;
+            synchronized (this) {
+                reachedEnd = false;
+                applied = step(includeShareTotals);
+                isDone = applied == null || reachedEnd;
+            }
+            if (applied != null) {
+                progress.accept(applied.position().sequence());
+            }
         }
     }
 
@@ -295,6 +305,7 @@ public final class StoreFollower implements AutoCloseable {
             rows.apply(records.record());
             backgroundPause.afterRecord();
         }
+        reachedEnd = !isFull(rows);
         return includeShareTotals || isFull(rows) || !rows.hasOnlyShareTotals() ? rows.take() : null;
     }
 

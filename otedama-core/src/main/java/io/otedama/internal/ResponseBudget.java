@@ -7,11 +7,11 @@ package io.otedama.internal;
 public final class ResponseBudget {
     /**
      * A token of a parsed tree takes up to 70 bytes, so a tree stays within about half of the heap. A block template
-     * also needs its text, so one that fits into the heap has fewer tokens.
+     * that fits into the heap has fewer tokens.
      */
     public static final long MAX_JSON_TOKENS = Runtime.getRuntime().maxMemory() / 128;
 
-    /** A response is held as bytes, as parsed text and in decoded form at the same time. */
+    /** A long string is held in the parser's buffer, as text and in decoded form at the same time. */
     public static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 3;
 
     public static final String REMEDY =

@@ -74,6 +74,21 @@ class StoreFollowerTest {
     }
 
     @Test
+    void sharesThatArriveDuringATransactionWaitForTheNextTurn() {
+        appendShares(1, 0);
+        journal.flush();
+        List<Long> ends = new ArrayList<>();
+
+        follower.catchUp(true, end -> {
+            ends.add(end);
+            appendShares(ends.size() < 10 ? 1 : 0, 0);
+            journal.flush();
+        });
+
+        assertThat(ends).containsExactly(3L);
+    }
+
+    @Test
     void balanceChangeIsWrittenAtOnceWithTheSharesBeforeIt() {
         appendShares(3, 0);
         journal.append(new CorrectionRecord().encode(bytes, 1, 70, "pool:fee", "alice", "test"));

@@ -121,6 +121,7 @@ public final class CoreNodeBuilder {
 
     /**
      * Sets how often the active daemon is polled for its tip in the absence of notifications; one second by default.
+     * It is not polled while a long poll confirms its tip.
      */
     public CoreNodeBuilder pollInterval(Duration interval) {
         timing = timing.with(interval, timing.stuckAfter(), timing.returnAfter());

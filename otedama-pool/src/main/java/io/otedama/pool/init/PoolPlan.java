@@ -83,7 +83,7 @@ record PoolPlan(
         lines.add(entry("http", http == null ? "off" : ListenAddress.format(http)));
         lines.add("");
         lines.add("# small saves memory and CPU time with up to about 100 miners; standard suits any number.");
-        lines.add(entry("size", mode == Mode.SHARED ? "standard" : "small"));
+        lines.add(entry("size", mode == Mode.SHARED || !upstreams.isEmpty() ? "standard" : "small"));
         lines.add("");
         lines.add("# The share journal, ledger, found blocks and keys.");
         lines.add(entry("data", data.toString()));

@@ -33,7 +33,7 @@ final class SizeCheck {
         return ofScript == null || ofScript.equals(size)
                 ? Optional.empty()
                 : Optional.of("The pool's size is " + size + ", but the start script chose the JVM options for a "
-                        + ofScript + " pool. Write 'size: " + size + "' on a line of its own in a UTF-8 settings file,"
+                        + ofScript + " pool. Write 'size: " + size + "' on a line of its own in the settings file,"
                         + " and name that file with --config");
     }
 

@@ -90,6 +90,8 @@ public final class ChronicleSessionStore implements SessionStore {
     private ChronicleMap<byte[], byte[]> build(Path path) throws IOException {
         ChronicleMapBuilder<byte[], byte[]> builder = ChronicleMapBuilder.of(byte[].class, byte[].class)
                 .name("otedama-sessions")
+                // Its own shutdown hook would close the map before a stopping pool has saved to it.
+                .skipCloseOnExitHook(true)
                 .entries(maxWorkers)
                 .averageKeySize(AVERAGE_NAME_BYTES)
                 .constantValueSizeBySample(new byte[WorkerEntry.BYTES])
