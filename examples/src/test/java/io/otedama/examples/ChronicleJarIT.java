@@ -29,7 +29,14 @@ class ChronicleJarIT {
                     Path.of("target", "otedama-pool.jar"), "run", "--config", settings.toString())) {
                 String pool = "127.0.0.1:" + run.awaitPort();
                 try (PoolProcess miner = PoolProcess.startJar(
-                        Path.of("target", "otedama-pool.jar"), "mine", "--pool", pool, "--shares", "1")) {
+                        Path.of("target", "otedama-pool.jar"),
+                        "mine",
+                        "--pool",
+                        pool,
+                        "--user",
+                        "rig",
+                        "--shares",
+                        "1")) {
                     assertThat(miner.awaitExit()).as(miner.err()).isZero(); // Its session is saved at shutdown.
                 }
                 run.terminate();
