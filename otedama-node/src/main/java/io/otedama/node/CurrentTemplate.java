@@ -117,37 +117,56 @@ final class CurrentTemplate {
         if (current == null || !isDerivableFromHeaders(chain, current)) {
             return null;
         }
-        long nowSeconds = current.curTime() + TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - sinceNs);
-        int height = current.height() + 1;
         Hash256 hash = announcedTip == null ? daemon.call(CoinRpc::bestBlock) : announcedTip;
         if (hash.equals(current.previousBlock())) {
             return null;
         }
-        HeaderState header = daemon.call(rpc -> rpc.header(hash)).orElse(null);
-        if (header == null || !isNextBlock(header, current)) {
+        int height = current.height() + 1;
+        WorkTip.Offer offer = new WorkTip.Offer(height, hash);
+        HeaderState header = WorkTip.parentHeader(daemon, offer);
+        if (!isNextBlock(header, current)) {
             return null;
         }
-        boolean sameBits = chain.rules().isLikeTheLast(height);
-        OptionalInt bits = sameBits ? OptionalInt.of(current.bits()) : daemon.call(rpc -> rpc.nextBits(height));
+        OptionalInt bits = chain.rules().isLikeTheLast(height)
+                ? OptionalInt.of(current.bits())
+                : daemon.call(rpc -> rpc.nextBits(height));
         if (bits.isEmpty()) {
             return null;
         }
-        long minTime = Math.max(header.medianTime() + 1, sameBits ? 0 : header.time() - MAX_TIMEWARP_SECONDS);
-        BlockTemplate empty = BlockTemplate.builder()
+        BlockTemplate empty = coinbaseOnly(current, offer, header, bits.getAsInt(), chain);
+        replace(empty, daemon);
+        tip.moveTo(daemon, offer, header);
+        return empty;
+    }
+
+    /**
+     * Derives a coinbase-only template on the current tip and discards it. The JVM thereby loads and links that code at
+     * startup, and not while miners wait for work on the first new tip.
+     */
+    void warmUp(Network chain) {
+        BlockTemplate current = template;
+        if (current != null && isDerivableFromHeaders(chain, current)) {
+            var unused = coinbaseOnly(current, tip.offer(), tip.header(), current.bits(), chain);
+        }
+    }
+
+    private BlockTemplate coinbaseOnly(
+            BlockTemplate current, WorkTip.Offer offer, HeaderState parent, int bits, Network chain) {
+        long nowSeconds = current.curTime() + TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - sinceNs);
+        boolean sameBits = chain.rules().isLikeTheLast(offer.height());
+        long minTime = Math.max(parent.medianTime() + 1, sameBits ? 0 : parent.time() - MAX_TIMEWARP_SECONDS);
+        return BlockTemplate.builder()
                 .version(current.version())
-                .previousBlock(hash)
-                .height(height)
-                .bits(bits.getAsInt())
+                .previousBlock(offer.previousBlock())
+                .height(offer.height())
+                .bits(bits)
                 .minTime(minTime)
                 .curTime(Math.max(minTime, nowSeconds))
-                .coinbaseValue(chain.subsidy(height))
+                .coinbaseValue(chain.subsidy(offer.height()))
                 .weightLimit(current.weightLimit())
                 .coinbaseAux(current.coinbaseAux())
                 .witnessCommitment(current.witnessCommitment() == null ? null : WitnessCommitment.of(List.of()))
                 .build();
-        replace(empty, daemon);
-        tip.moveTo(daemon, WorkTip.Offer.of(empty), header);
-        return empty;
     }
 
     private static boolean isDerivableFromHeaders(Network chain, BlockTemplate current) {

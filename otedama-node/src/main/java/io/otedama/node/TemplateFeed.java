@@ -213,6 +213,7 @@ final class TemplateFeed implements TemplateSource {
         if (daemon != active) {
             LOG.info("Block templates now come from {}, height {}", daemon, template.height());
         }
+        boolean isFirstTemplate = lastTemplate == null;
         active = daemon;
         lastTemplate = template;
         fetchedNs = clock.nanoTime();
@@ -231,6 +232,9 @@ final class TemplateFeed implements TemplateSource {
             deliver(new TemplateUpdate(template, verdict == WorkTip.Verdict.REORG, daemon.name()));
         }
         current.lookUpTip(daemon);
+        if (isFirstTemplate && emptyBlocks) {
+            current.warmUp(network());
+        }
     }
 
     /**

@@ -81,6 +81,11 @@ final class WorkTip {
         return source;
     }
 
+    /** Returns the tip's header, whose fields are zero if it is unknown. */
+    HeaderState header() {
+        return header;
+    }
+
     /** Returns the tip's timestamp in Unix seconds, or 0 if it is unknown. */
     long time() {
         return header.time();
