@@ -108,10 +108,24 @@ class StartScriptIT {
                 .doesNotContain(SMALL_FLAGS[0]);
     }
 
-    /** Returns the options with which the script starts Java for a command, which is not run. */
+    @Test
+    void sizeComesFromThePackagesSettingsUnlessTheWorkingDirectoryHasItsOwn() throws Exception {
+        Path installed = Files.writeString(directory.resolve("installed.yaml"), "size: small");
+        String wrapperOptions = "-Dotedama.command=otedama-pool -Dotedama.config=" + installed;
+
+        assertThat(jvmFlags(wrapperOptions, "run")).contains(SMALL_FLAGS);
+
+        Files.writeString(directory.resolve("pool.yaml"), "size: standard");
+        assertThat(jvmFlags(wrapperOptions, "run")).doesNotContain(SMALL_FLAGS[1]);
+    }
+
+    /** Returns the options with which the script starts Java for a command in the test's directory, without running it. */
     private String jvmFlags(String javaOptions, String... arguments) throws Exception {
         String options = javaOptions + " -XX:+PrintCommandLineFlags -version";
-        try (PoolProcess java = script(DISTRIBUTION.resolve("bin/otedama"), options, arguments)) {
+        String[] command = Stream.concat(
+                        Stream.of("--chdir=" + directory, DISTRIBUTION + "/bin/otedama"), Stream.of(arguments))
+                .toArray(String[]::new);
+        try (PoolProcess java = script(Path.of("env"), options, command)) {
             assertThat(java.awaitExit()).as(java.err()).isZero();
             return String.join(" ", java.out());
         }
