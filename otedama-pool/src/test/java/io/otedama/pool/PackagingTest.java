@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
@@ -89,6 +90,27 @@ class PackagingTest {
             assertThat(check.awaitExit()).as("it names no node").isEqualTo(ExitCode.CONFIGURATION);
             assertThat(check.err()).contains("Reading the settings from " + etc.resolve("pool.yaml"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/opt/otedama/bin/otedama run, reload", "/usr/bin/java -jar otedama-pool.jar run, try-restart"})
+    void packageUpgradeReloadsOnlyAServiceThatRunsTheStartScript(
+            String serviceCommand, String action, @TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("cmdline"), ("/opt/otedama/serve " + serviceCommand).replace(' ', '\0'));
+        String stubs = """
+                getent() { :; }; install() { :; }; chgrp() { :; }
+                systemctl() { if [ "$1" = show ]; then echo .; else echo "$@"; fi; }
+                """;
+        String script = Files.readString(FILES.resolve("debian/control/postinst"))
+                .replaceAll("/opt/otedama/\\S+ -+version", "true")
+                .replace("/run/systemd/system", directory.toString())
+                .replace("/proc", directory.toString());
+        Process upgrade = new ProcessBuilder("sh", "-c", stubs + script, "postinst", "configure", "0.0.1")
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(upgrade.inputReader(StandardCharsets.UTF_8).lines())
+                .containsExactly("daemon-reload", action + " otedama");
     }
 
     @Test
