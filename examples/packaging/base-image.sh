@@ -23,8 +23,8 @@ if [[ $arch != "$(dpkg --print-architecture)" ]]; then
   "${apt[@]}" update
 fi
 mkdir "$work/debs" "$work/root"
-packages=(base-files bash coreutils libacl1 libattr1 libc6 libgcc-s1 libgmp10 libpcre2-8-0 libselinux1 libstdc++6
-  libtinfo6 zlib1g)
+packages=(base-files bash coreutils grep libacl1 libattr1 libc6 libgcc-s1 libgmp10 libpcre2-8-0 libselinux1
+  libstdc++6 libtinfo6 zlib1g)
 if $java; then
   packages+=(java-common openjdk-17-jre-headless)
 fi

@@ -53,6 +53,10 @@
     <condition property="options" value="'--add-options=--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED'" else="">
       <matches string="${release}" pattern="JAVA_VERSION=.(2[4-9]|[3-9][0-9])" />
     </condition>
+    <!-- In Java 17 and 21, the algorithm of RandomGenerator.getDefault() is in a module of its own -->
+    <condition property="random-module" value="--add-modules=jdk.random" else="">
+      <available file="${jdk}/jmods/jdk.random.jmod" />
+    </condition>
     <!-- Modules stay uncompressed, because the packages compress them better. -->
     <exec executable="${jdk}/bin/jlink" failonerror="true">
       <!-- what a plug-in may expect of a Java runtime -->
@@ -63,7 +67,7 @@
       <arg value="--add-modules=jdk.net,jdk.unsupported,jdk.incubator.vector,jdk.compiler" />
       <!-- the command profile, JMX, jcmd and debuggers -->
       <arg value="--add-modules=jdk.attach,jdk.management.jfr,jdk.management.agent,jdk.jcmd,jdk.jdwp.agent" />
-      <arg line="--no-header-files --no-man-pages ${options}" />
+      <arg line="--no-header-files --no-man-pages ${random-module} ${options}" />
       <!-- only javac's release option reads it -->
       <arg value="--exclude-files=**/ct.sym" />
       <arg value="--output=${home}/runtime" />

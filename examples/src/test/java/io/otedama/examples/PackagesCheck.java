@@ -197,6 +197,7 @@ class PackagesCheck {
             Map<String, String> settings = new HashMap<>(settings(node));
             settings.put("JAVA_TOOL_OPTIONS", "-Xmx200m -Dsome.property=1");
             settings.put("JAVA_OPTS", LOG_CLASSES);
+            settings.put("OTEDAMA_SIZE", "small");
             try (PoolProcess pool = start(command, settings)) {
                 mineAShare(command.get(0), pool);
                 String http = pool.awaitLine(line -> line.startsWith("http: listening on "));
@@ -204,7 +205,9 @@ class PackagesCheck {
                     assertThat(check.awaitExit()).as(check.err()).isZero();
                 }
                 stop(pool);
-                assertThat(pool.err()).contains("Picked up JAVA_TOOL_OPTIONS").doesNotContain(CREATING_ARCHIVE);
+                assertThat(pool.err())
+                        .contains("Picked up JAVA_TOOL_OPTIONS")
+                        .doesNotContain(CREATING_ARCHIVE, "not found");
             }
         }
         assertClassesCameFromTheArchive();

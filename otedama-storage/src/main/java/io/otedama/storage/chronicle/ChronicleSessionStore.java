@@ -90,7 +90,8 @@ public final class ChronicleSessionStore implements SessionStore {
     private ChronicleMap<byte[], byte[]> build(Path path) throws IOException {
         ChronicleMapBuilder<byte[], byte[]> builder = ChronicleMapBuilder.of(byte[].class, byte[].class)
                 .name("otedama-sessions")
-                // Its own shutdown hook would close the map before a stopping pool has saved to it.
+                // Its own shutdown hook would close the map before a stopping pool has saved to it. This is stored
+                // in the file, so a file that was created without it keeps the hook.
                 .skipCloseOnExitHook(true)
                 .entries(maxWorkers)
                 .averageKeySize(AVERAGE_NAME_BYTES)
