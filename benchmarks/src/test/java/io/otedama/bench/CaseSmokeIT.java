@@ -32,6 +32,7 @@ class CaseSmokeIT {
         "relay --blocks 2 --warm-up 1 --transactions 50, foundToFirstByteP99Micros",
         "allocation --seconds 1, poolBytesPerShare",
         "region-intake --workers 100 --servers 2 --shares 100, creditedShares",
+        "region-intake --workers 100 --servers 2 --shares 100 --store, storeLagRecords",
         "region-export --connections 2 --rate 100 --seconds 1 --warm-up 0, exportPercent"
     })
     void caseProducesResult(String command, String number) throws Exception {
