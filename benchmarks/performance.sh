@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures everything in the tables of docs/performance.md and writes one JSON file per measurement, the saturation curve as
-# a picture, and the tables. About 70 minutes; keep the host otherwise idle.
+# a picture, and the tables. About 80 minutes; keep the host otherwise idle.
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
@@ -271,7 +271,7 @@ in_background() {
 }
 
 await_background() {
-  for run in "${background[@]}"; do
+  for run in ${background[@]+"${background[@]}"}; do
     wait "$run"
   done
   background=()
@@ -381,8 +381,9 @@ for step in "${steps[@]}"; do
       java "${flags[@]}" -jar "$bench" upstream --pool "$script" --json "$out/upstream.json" \
         ${TRANSLATOR:+--translator "$TRANSLATOR"} $($quick && echo --rate 1000 --warmup 0 --seconds 1 --kills 2)
       ;;
-    memory)
+    memory) # One pool at a time: a slow host cannot connect the miners of both before the load generator gives up.
       in_background memory-otedama step_memory otedama standard
+      await_background
       [[ -z ${CKPOOL:-} ]] || in_background memory-ckpool step_memory ckpool ckpool
       await_background
       ;;
