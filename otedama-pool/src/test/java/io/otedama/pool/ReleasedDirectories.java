@@ -43,6 +43,11 @@ abstract class ReleasedDirectories {
     static final String KILLED = "killed";
     static final String UPSTREAM = "upstream";
     static final String MONERO = "monero";
+    static final String ACCOUNTS = "accounts";
+    static final String REGIONS = "regions";
+    static final String RESTORED = "restored";
+    static final String TIDES = "tides";
+    static final String UPGRADED = "upgraded";
 
     static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
@@ -52,7 +57,11 @@ abstract class ReleasedDirectories {
     Path directory;
 
     Path unpack(String name) throws IOException {
-        Path data = directory.resolve(name);
+        return unpack(name, directory);
+    }
+
+    static Path unpack(String name, Path parent) throws IOException {
+        Path data = parent.resolve(name);
         try (ZipInputStream zip = new ZipInputStream(resource(name + ".zip"))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path file = data.resolve(entry.getName());
@@ -136,6 +145,20 @@ abstract class ReleasedDirectories {
                 .forEach(account -> assertThat(sum(after.get(account)))
                         .as(account)
                         .isGreaterThanOrEqualTo(sum(before.get(account))));
+    }
+
+    /** Later releases may add fields, but neither drop nor change one. */
+    static void assertContains(JsonNode actual, JsonNode released) {
+        if (released.isObject()) {
+            released.properties().forEach(field -> assertContains(actual.path(field.getKey()), field.getValue()));
+        } else if (released.isArray()) {
+            assertThat(actual).hasSameSizeAs(released);
+            for (int i = 0; i < released.size(); i++) {
+                assertContains(actual.get(i), released.get(i));
+            }
+        } else {
+            assertThat(actual.toString()).isEqualTo(released.toString());
+        }
     }
 
     static long sum(List<Long> amounts) {

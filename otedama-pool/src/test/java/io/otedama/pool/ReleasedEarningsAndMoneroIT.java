@@ -64,20 +64,6 @@ class ReleasedEarningsAndMoneroIT extends ReleasedDirectories {
         assertLedgerResumes(MONERO, data);
     }
 
-    /** Later releases may add fields, but neither drop nor change one. */
-    private static void assertContains(JsonNode actual, JsonNode released) {
-        if (released.isObject()) {
-            released.properties().forEach(field -> assertContains(actual.path(field.getKey()), field.getValue()));
-        } else if (released.isArray()) {
-            assertThat(actual).hasSameSizeAs(released);
-            for (int i = 0; i < released.size(); i++) {
-                assertContains(actual.get(i), released.get(i));
-            }
-        } else {
-            assertThat(actual.toString()).isEqualTo(released.toString());
-        }
-    }
-
     /** Returns the first line of standard output. */
     private static String succeed(CommandRun run) {
         assertThat(run.exitCode()).as(run.err()).isZero();
