@@ -25,7 +25,8 @@ class PromisedListsTest {
     /** Keyword values that only some keys accept. */
     private static final String KEYWORDS =
             "off true miners pool none required allowed batch interval:100ms os sha256d scrypt automatic held blocking"
-                    + " sleeping yielding busy-spin solo prop pplns tides pps pplns:window=2,fee=100";
+                    + " sleeping yielding busy-spin solo prop pplns tides pps pplns:window=2,fee=100"
+                    + " fpps addresses names both";
 
     /** The values by which the command line indicates that there is no default. */
     private static final Set<String> NO_DEFAULT = Set.of("null", "", "false", "[]");

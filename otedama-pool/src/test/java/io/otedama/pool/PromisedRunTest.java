@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.demo.DemoWaiting;
+import io.otedama.pool.embed.EmbeddedCheck;
+import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.QuickDemo;
@@ -26,6 +28,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,18 +38,27 @@ import org.junit.jupiter.api.io.TempDir;
 class PromisedRunTest {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String NETWORK = "203.0.113.0/24";
+    private static final String WHOLE_JOURNAL = "journal tail --from 1";
     private static final PromisedList METRICS = new PromisedList(
             "metrics.txt", "Metrics of a pool, their types, and their labels with the values fixed in code");
     private static final Pattern TYPE = Pattern.compile("# TYPE (otedama_\\w+) (\\w+)");
     private static final Pattern SERIES = Pattern.compile("(otedama_\\w+\\{.+}) \\S+");
     private static final Pattern SOCKET = Pattern.compile("127\\.0\\.0\\.1:\\d+");
+    private static final Pattern SCRIPT_LINE = Pattern.compile("[a-z-]+: (equal )?\\w+=.*");
+    private static final Pattern REGION_METRIC =
+            Pattern.compile("^otedama_region|^otedama_component_\\w+\\{component=\"(regions|region eu1|main pool)\"");
 
     private static final SortedSet<String> LINES = new TreeSet<>();
     private static SortedSet<String> metrics = new TreeSet<>();
 
-    /** Runs a demo that pays its miner, a proxy in front of it, and then the commands on its data directory. */
+    /**
+     * Runs a demo that pays its miner, a proxy in front of it, and then the commands on its data directory. Released
+     * data directories supply what the demo lacks.
+     */
     @BeforeAll
-    static void runAll(@TempDir Path data) throws Exception {
+    static void runAll(@TempDir Path data, @TempDir Path others) throws Exception {
+        runReleasedDataCommands(others);
+        SortedSet<String> regionMetrics = runRegions(others);
         String options = "--http 127.0.0.1:0 --miners 1 --maturity 2 --payout pplns:fee=100";
         try (CommandThread demo = CommandThread.start(
                 QuickDemo.arguments(data, options.split(" ", -1)).toArray(String[]::new))) {
@@ -60,6 +73,7 @@ class PromisedRunTest {
             // never appear.
             var unused = DemoWaiting.await(Duration.ofMinutes(2), () -> {
                 metrics = scrape(http);
+                metrics.addAll(regionMetrics);
                 return METRICS.holds(metrics)
                         && !blocks(data, "IN_CHAIN").isEmpty()
                         && !blocks(data, "MATURE").isEmpty();
@@ -103,6 +117,73 @@ class PromisedRunTest {
             run(args.toArray(String[]::new)).out().forEach(json -> recordJson(name, json));
         }
         run("guard", "unban", NETWORK, "--data", data.toString()).out().forEach(PromisedRunTest::recordLine);
+    }
+
+    /** None of these commands changes its directory. */
+    private static void runReleasedDataCommands(Path parent) throws IOException {
+        Path accounts = ReleasedDirectories.unpack(ReleasedDirectories.ACCOUNTS, parent);
+        recordJsonOf(
+                accounts,
+                WHOLE_JOURNAL,
+                "account list",
+                "account show alice",
+                "account create frank --fee 1% --dry-run",
+                "account set alice --held true --dry-run",
+                "ledger summary");
+        recordLinesAndJsonOf(
+                accounts,
+                "account settle bob --total 100000001 --dry-run",
+                "account watcher alice --dry-run",
+                "account resume --dry-run",
+                "ledger verify",
+                "ledger statement alice --from 2026-12-01 --to 2026-12-31",
+                "ledger correct --from pool:reserve --to alice --amount 1 --reason test --dry-run",
+                "ledger withdraw --from pool:reserve --amount 1 --reason test --dry-run");
+
+        Path upgraded = ReleasedDirectories.unpack(ReleasedDirectories.UPGRADED, parent);
+        recordJsonOf(upgraded, WHOLE_JOURNAL);
+        recordLinesAndJsonOf(upgraded, "ledger earnings");
+        recordJsonOf(ReleasedDirectories.unpack(ReleasedDirectories.RESTORED, parent), WHOLE_JOURNAL, "payout plan");
+        recordJsonOf(ReleasedDirectories.unpack(ReleasedDirectories.TIDES, parent), WHOLE_JOURNAL);
+    }
+
+    private static void recordJsonOf(Path root, String... commands) {
+        for (String command : commands) {
+            String name = command.replaceFirst("^(\\S+ \\S+).*", "$1");
+            ReleasedTranscript.run(root, command + " --json --data pool").forEach(json -> recordJson(name, json));
+        }
+    }
+
+    /** Skips tables, which are for people. */
+    private static void recordLinesAndJsonOf(Path root, String... commands) {
+        Stream.of(commands)
+                .flatMap(command -> ReleasedTranscript.run(root, command + " --data pool").stream())
+                .filter(SCRIPT_LINE.asMatchPredicate())
+                .forEach(PromisedRunTest::recordLine);
+        recordJsonOf(root, commands);
+    }
+
+    /** Records the output of a main pool and its regional server, and returns the metrics that only they have. */
+    private static SortedSet<String> runRegions(Path parent) throws Exception {
+        try (CommandThread demo =
+                QuickDemo.start(parent.resolve("demo"), "--regions", "1", "--miners", "0", "--http", "off")) {
+            recordLine("region-1: " + demo.awaitLine("region-1: "));
+        }
+        try (ReleasedPools pools = new ReleasedPools(ReleasedDirectories.REGIONS, parent)) {
+            recordJsonOf(pools.root, WHOLE_JOURNAL);
+            recordLinesAndJsonOf(pools.root, "regions accept-loss eu1 --dry-run");
+            try (Otedama main = pools.mainPool().http("127.0.0.1:0").start();
+                    Otedama server = pools.regionalServer().http("127.0.0.1:0").start()) {
+                Stream.of(pools.mainPool(), pools.regionalServer())
+                        .flatMap(builder -> EmbeddedCheck.run(builder).stream())
+                        .filter(line -> line.startsWith("check: region"))
+                        .forEach(PromisedRunTest::recordLine);
+                return Stream.of(main, server)
+                        .flatMap(pool -> scrape(pool.dashboardUrl().orElseThrow().getAuthority()).stream())
+                        .filter(REGION_METRIC.asPredicate())
+                        .collect(Collectors.toCollection(TreeSet::new));
+            }
+        }
     }
 
     /** Creates a debt, because the demo may have paid everything it owed. */
@@ -155,7 +236,9 @@ class PromisedRunTest {
     private static void recordFields(String prefix, JsonNode value) {
         value.properties().forEach(field -> {
             LINES.add(prefix + field.getKey());
-            recordFields(prefix + field.getKey() + ".", field.getValue());
+            if (!field.getKey().equals("addressChanges")) { // Empty once the released directory's delay has ended.
+                recordFields(prefix + field.getKey() + ".", field.getValue());
+            }
         });
         if (value.isArray()) {
             value.forEach(element -> recordFields(prefix.substring(0, prefix.length() - 1) + "[].", element));
