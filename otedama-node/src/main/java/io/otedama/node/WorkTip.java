@@ -149,6 +149,9 @@ final class WorkTip {
             return Verdict.SAME_TIP;
         }
         Optional<HeaderState> oldTip = daemon.call(rpc -> rpc.header(current.previousBlock()));
+        if (header.equals(UNKNOWN)) {
+            header = oldTip.orElse(UNKNOWN); // The source may have failed before it reported our chain work.
+        }
         if (oldTip.isEmpty() || !oldTip.get().inBestChain()) {
             daemon.verify(); // A node that does not build on our tip may be on a different chain altogether.
             int workComparison = compareWork(daemon, offered, header.chainWork());

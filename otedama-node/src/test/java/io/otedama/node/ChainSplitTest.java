@@ -89,6 +89,20 @@ class ChainSplitTest {
     }
 
     @Test
+    void nodeWithLessWorkDoesNotTakeOverWhenBetterNodeFailsBeforeReportingItsChainWork() {
+        splitThreeBelowTheTip();
+        first.fault("getblockheader", FakeNode.hangUp());
+        start(first, second);
+        first.stop();
+
+        await().atMost(SOON)
+                .until(() -> node.health().detail().contains("offers an outdated template")
+                        || recorder.last().source().equals(second.name()));
+
+        assertThat(recorder.updates).allMatch(update -> update.source().equals(first.name()));
+    }
+
+    @Test
     void healthReportsNodeThatRejectsBranchWithMoreWork() {
         splitThreeBelowTheTip();
         start(first, second);
