@@ -200,7 +200,7 @@ abstract class TwoHostFixture {
     }
 
     static void waitUntil(Callable<Boolean> condition) {
-        await().pollInterval(Duration.ofMillis(2)).until(condition);
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(2)).until(condition);
     }
 
     /** Stops the pool, and returns the ledger recomputed from the journal and compared with every snapshot. */

@@ -196,6 +196,11 @@ class CarryOverIT {
         int next = chain.height() + 1; // The miner must not start on a job for an older tip.
         await().atMost(TIMEOUT)
                 .until(() -> Objects.requireNonNull(pool.snapshot().job()).height() == next);
+        // A coinbase pays only the debts of blocks that the pool has seen mature.
+        await().atMost(TIMEOUT)
+                .until(() -> pool.snapshot().blocks().stream()
+                        .filter(block -> next - block.height() > MATURITY + 1 && isInChain(block))
+                        .allMatch(block -> block.status() == Status.MATURE));
         try (StepMiner miner = new StepMiner(
                 stratum.localAddress().getPort(), new Sha256dProofOfWork(), account + ".rig", SMALL_COINBASE_AGENT)) {
             miner.mine(1);
