@@ -4,7 +4,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -120,12 +119,7 @@ class ModuleArchitectureTest {
             "io.otedama.stratum.transport.RegistrationQueue",
             "one entry per accepted socket, so the limit on open files bounds it");
 
-    static {
-        // Class names suffice to check the use of a library, so its classes need not be loaded.
-        ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
-    }
-
-    private static final JavaClasses CLASSES = HouseRules.mainClasses();
+    private static final JavaClasses CLASSES = MainClasses.ALL;
     private static final JavaClasses OUTSIDE_CORE =
             CLASSES.that(DescribedPredicate.describe("outside the core", type -> !belongsTo(CORE, type)));
 

@@ -16,7 +16,6 @@ import io.otedama.pool.embed.Otedama;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.StratumServer;
 import io.otedama.test.TestPool;
-import io.otedama.testkit.HouseRules;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -166,7 +165,7 @@ class PromisedApiTest {
             }
         }
         newTypes = NewTypes.among(
-                HouseRules.mainClasses().stream()
+                MainClasses.ALL.stream()
                         .filter(type ->
                                 promised.contains(type.getPackageName()) || promised.contains(topLevelName(type))),
                 signatures);

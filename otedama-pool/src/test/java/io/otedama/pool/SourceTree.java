@@ -9,6 +9,8 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -17,6 +19,9 @@ import java.util.regex.Pattern;
 final class SourceTree {
     private static final Pattern TEXT_FILE = Pattern.compile(".*(\\.(java|md|xml|ya?ml|properties)|/\\.ci/run)");
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
+
+    /** Shared by all tests of a JVM, because reading and scanning every source takes seconds. */
+    private static final Map<Path, JavaSource> SOURCES = new ConcurrentHashMap<>();
 
     private final Path root;
     private final List<Path> files;
@@ -84,7 +89,7 @@ final class SourceTree {
     private List<JavaSource> java(Predicate<String> filter) {
         return files.stream()
                 .filter(file -> file.toString().endsWith(".java") && filter.test(relative(file)))
-                .map(file -> JavaSource.read(root, file))
+                .map(file -> SOURCES.computeIfAbsent(file, unread -> JavaSource.read(root, unread)))
                 .toList();
     }
 
