@@ -14,35 +14,20 @@
   <name>Otedama</name>
   <description>An embeddable mining-pool engine for the JVM</description>
 
+  <!-- what the runnable pool needs; the profile whole-project has the other modules -->
   <modules>
-    <module>format.xml</module>
     <module>otedama-bom</module>
     <module>otedama-core</module>
     <module>otedama-regtest</module>
     <module>otedama-node</module>
     <module>otedama-storage</module>
     <module>otedama-stratum</module>
-    <module>otedama-stratum-v1</module>
     <module>otedama-p2p</module>
     <module>otedama-kafka</module>
     <module>otedama-gateway</module>
     <module>otedama-monero</module>
-    <module>otedama-testkit</module>
     <module>otedama-pool</module>
-    <module>otedama-spring-boot-starter</module>
     <module>examples</module>
-    <module>examples/plain-java</module>
-    <module>examples/custom-payout</module>
-    <module>examples/custom-family</module>
-    <module>examples/wasm-algorithm</module>
-    <module>examples/plug-ins</module>
-    <module>examples/spring-boot</module>
-    <module>examples/hosting</module>
-    <module>benchmarks</module>
-    <module>simulation</module>
-    <module>release/javadoc</module>
-    <module>release/spring-boot-oldest</module>
-    <module>release</module>
   </modules>
 
   <properties>
@@ -106,6 +91,7 @@
     <selenium.version>4.52.0</selenium.version>
 
     <!-- build -->
+    <build-helper.plugin.version>3.6.2</build-helper.plugin.version>
     <clean.plugin.version>3.2.0</clean.plugin.version>
     <compiler.plugin.version>3.16.0</compiler.plugin.version>
     <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
@@ -130,6 +116,12 @@
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.quick>
     <test.jvm.args />
     <test.day>-Dotedama.lastDay=2026-12-22</test.day> <!-- pins the date, so that ageing chain definitions cannot break the tests -->
+    <!-- The tiers of tests are JUnit tag expressions; io.otedama.testkit.Tags defines the tags. A tier lists what it
+         leaves out, so a test with no tag or an unknown one runs in every tier. -->
+    <tags.ci>daemon | browser | postgres | kafka | guide | benchmark | simulation</tags.ci>
+    <tags.excluded>${tags.ci} | long | manual</tags.excluded>
+    <tags.excluded.unit>${tags.excluded}</tags.excluded.unit>
+    <tags.excluded.integration>${tags.excluded}</tags.excluded.integration>
     <!-- forked test JVMs per module; many tests spend their time waiting for a daemon or a timeout -->
     <test.forks>2</test.forks>
     <!-- unit tests do not wait, and other modules build in parallel, so a second fork would only add warm-up time -->
@@ -167,7 +159,10 @@
       -Xep:TruthIncompatibleType:OFF -Xep:UnnecessaryAssignment:OFF -Xep:UnnecessaryCopy:OFF
       -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:UnnecessaryQualifier:OFF
     </errorprone.absent>
-    <errorprone.tests>-Xep:AssertionFailureIgnored:WARN -Xep:CatchFail:WARN -Xep:DefaultCharset:WARN -Xep:IntLongMath:WARN -Xep:NarrowCalculation:WARN -Xep:OperatorPrecedence:WARN -Xep:ReferenceEquality:WARN -Xep:UnusedMethod:WARN -Xep:UnusedVariable:WARN</errorprone.tests>
+    <lint.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:AddressSelection:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.otedama -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup -XepOpt:NullAway:ExcludedFieldAnnotations=org.openjdk.jmh.annotations.Param ${errorprone.absent}</lint.main>
+    <!-- to save time, tests get only the error-level checks and those that catch a test passing or failing by mistake.
+         NullAway runs on the main sources only, because tests pass nulls on purpose -->
+    <lint.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF ${errorprone.absent} -Xep:AssertionFailureIgnored:WARN -Xep:CatchFail:WARN -Xep:DefaultCharset:WARN -Xep:IntLongMath:WARN -Xep:NarrowCalculation:WARN -Xep:OperatorPrecedence:WARN -Xep:ReferenceEquality:WARN -Xep:UnusedMethod:WARN -Xep:UnusedVariable:WARN</lint.tests>
     <!-- -DskipTests skips the integration tests as well; -DskipITs skips these alone -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -498,26 +493,6 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -616,6 +591,8 @@
           <parameters>true</parameters>
           <compilerArgs>
             <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-exports,-processing${lint.more}</arg>
+            <!-- otherwise string concatenation generates classes at startup, a tenth of the work until the first share -->
+            <arg>-XDstringConcat=inline</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
           </compilerArgs>
@@ -637,9 +614,7 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- otherwise string concatenation generates classes at startup, a tenth of the work until the first share -->
-                <arg>-XDstringConcat=inline</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:AddressSelection:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.otedama -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup -XepOpt:NullAway:ExcludedFieldAnnotations=org.openjdk.jmh.annotations.Param ${errorprone.absent}</arg>
+                <arg>${lint.main}</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -647,9 +622,7 @@
             <id>default-testCompile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- to save time, tests get only the error-level checks and those that catch a test passing or failing by mistake.
-                     NullAway runs on the main sources only, because tests pass nulls on purpose -->
-                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF ${errorprone.absent} ${errorprone.tests}</arg>
+                <arg>${lint.tests}</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -689,6 +662,11 @@
           <useModulePath>false</useModulePath>
           <argLine>${test.jvm.quick} ${test.day} ${test.jvm.args}</argLine>
           <forkCount>${test.unit.forks}</forkCount>
+          <includes>
+            <include>**/*Test.java</include>
+            <include>**/*Measurement.java</include>
+          </includes>
+          <excludedGroups>${tags.excluded.unit}</excludedGroups>
           <additionalClasspathElements>
             <additionalClasspathElement>${test.settings}</additionalClasspathElement>
           </additionalClasspathElements>
@@ -706,6 +684,11 @@
           <useModulePath>false</useModulePath>
           <argLine>${test.jvm.quick} ${test.day} ${test.jvm.args}</argLine>
           <forkCount>${test.forks}</forkCount>
+          <includes>
+            <include>**/*IT.java</include>
+            <include>**/*Check.java</include>
+          </includes>
+          <excludedGroups>${tags.excluded.integration}</excludedGroups>
           <additionalClasspathElements>
             <additionalClasspathElement>${test.settings}</additionalClasspathElement>
           </additionalClasspathElements>
@@ -738,156 +721,311 @@
         <warnings.fail>true</warnings.fail>
       </properties>
     </profile>
-    <!-- only the kill tests, of the whole pool and of replicas: ./mvnw -Pkill-test verify -Dkills=500 -->
+    <!-- Everything that -Dpool-only leaves out. The pool's modules keep their own test dependencies in a profile
+         test-dependencies, because Maven resolves them even for skipped tests, and builds the modules that they name. -->
+    <profile>
+      <id>whole-project</id>
+      <activation>
+        <property>
+          <name>!pool-only</name>
+        </property>
+      </activation>
+      <modules>
+        <module>format.xml</module>
+        <module>otedama-stratum-v1</module>
+        <module>otedama-testkit</module>
+        <module>otedama-spring-boot-starter</module>
+        <module>examples/plain-java</module>
+        <module>examples/custom-payout</module>
+        <module>examples/custom-family</module>
+        <module>examples/wasm-algorithm</module>
+        <module>examples/plug-ins</module>
+        <module>examples/spring-boot</module>
+        <module>examples/hosting</module>
+        <module>benchmarks</module>
+        <module>simulation</module>
+        <module>release/javadoc</module>
+        <module>release/spring-boot-oldest</module>
+        <module>release</module>
+      </modules>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.awaitility</groupId>
+          <artifactId>awaitility</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>logback-classic</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- one module's fast unit tests, without lint: ./mvnw -Pquick test -pl otedama-core -am -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>pool-only</name>
+        </property>
+      </activation>
+      <properties>
+        <lint.main>-Xlint:none</lint.main>
+        <lint.tests>-Xlint:none</lint.tests>
+        <warnings.fail>false</warnings.fail>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <skipITs>true</skipITs>
+        <tags.excluded>slow | ${tags.ci} | long | manual</tags.excluded>
+        <named.modules.phase>process-test-classes</named.modules.phase>
+      </properties>
+      <build>
+        <!-- a directory of its own, or the next verify would find these classes up to date and never lint them -->
+        <directory>${project.basedir}/target/quick</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths combine.self="override" />
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>${build-helper.plugin.version}</version>
+            <executions>
+              <execution>
+                <!-- skips the tests of the modules that only -am has added to the build -->
+                <id>test-named-modules-only</id>
+                <phase>${named.modules.phase}</phase>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source>
+                    selectors = session.getRequest().getSelectedProjects();
+                    skipTests = !selectors.isEmpty();
+                    for (selector : selectors) {
+                      isNamed = selector.contains(":")
+                          ? selector.endsWith(":" + project.getArtifactId())
+                          : new File(session.getRequest().getBaseDirectory(), selector).getCanonicalFile()
+                              .equals(project.getBasedir().getCanonicalFile());
+                      if (isNamed) {
+                        skipTests = false;
+                      }
+                    }
+                  </source>
+                  <properties>
+                    <property>skipTests</property>
+                  </properties>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- the runnable pool and nothing else, compiled as in the profile quick: ./mvnw package -Dpool-only -->
+    <profile>
+      <id>pool-only</id>
+      <activation>
+        <property>
+          <name>pool-only</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <named.modules.phase>none</named.modules.phase>
+      </properties>
+    </profile>
+    <!-- adds the tests that need more than a JDK, the guides, the benchmarks and the simulation, as .ci/run does -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <tags.excluded>long | manual</tags.excluded>
+      </properties>
+    </profile>
+    <!-- only the tests with some tag: ./mvnw verify -Dgroups=browser -->
+    <profile>
+      <id>tagged-tests</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <tags.excluded>long | manual</tags.excluded>
+      </properties>
+    </profile>
+    <!-- adds the long tests, and runs all rounds of the randomised ones: ./mvnw -Plong-runs verify -->
+    <profile>
+      <id>long-runs</id>
+      <activation>
+        <property>
+          <name>otedama.long-runs</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <tags.excluded>manual</tags.excluded>
+        <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
+      </properties>
+    </profile>
+    <!-- a test that is named with -Dtest runs whatever its tags are -->
+    <profile>
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tags.excluded.unit />
+      </properties>
+    </profile>
+    <!-- and so does one that is named with -Dit.test -->
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <tags.excluded.integration />
+      </properties>
+    </profile>
+
+    <!-- Each of the following profiles runs the tests with one tag, with the JVM options that they need. -->
+    <!-- the kill tests, of the whole pool and of replicas: ./mvnw -Pkill-test verify -Dkills=500 -->
     <profile>
       <id>kill-test</id>
       <properties>
+        <groups>kill</groups>
+        <tags.excluded />
         <test.output.file>false</test.output.file>
-        <test>NoUnitTest</test>
-        <it.test>PoolKillIT,ReplicaPoolIT,PaymentPowerLossIT,ReplicaIT,ReplicaKillIT</it.test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- runs all rounds of the randomised tests, of which a normal build runs a few: ./mvnw -Plong-runs verify -->
-    <profile>
-      <id>long-runs</id>
-      <properties>
-        <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
-      </properties>
-    </profile>
-    <!-- only the guides, including the slow ones: ./mvnw -Pguides-test verify -pl examples -am -->
+    <!-- the guides, including the long ones: ./mvnw -Pguides-test verify -pl examples -am -->
     <profile>
       <id>guides-test</id>
       <properties>
-        <test>GuideCoverageTest</test>
-        <it.test>io/otedama/examples/guides/*IT</it.test>
+        <groups>guide</groups>
+        <tags.excluded />
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- only whole-pool simulations with new seeds, for an hour: ./mvnw -Psimulation verify -pl simulation -am -->
+    <!-- whole-pool simulations with new seeds, for an hour: ./mvnw -Psimulation verify -pl simulation -am -->
     <profile>
       <id>simulation</id>
       <properties>
+        <groups>fresh-seeds</groups>
+        <tags.excluded />
         <test.output.file>false</test.output.file>
-        <test>NoUnitTest</test>
-        <it.test>FreshSeedsCheck</it.test>
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.log=OFF</test.jvm.quick>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- only the JMH suites, each once and briefly: ./mvnw -Pjmh-test verify -pl benchmarks -am -->
+    <!-- the JMH suites, each once and briefly: ./mvnw -Pjmh-test verify -pl benchmarks -am -->
     <profile>
       <id>jmh-test</id>
       <properties>
-        <test>NoUnitTest</test>
-        <it.test>JmhSmokeIT</it.test>
+        <groups>jmh</groups>
+        <tags.excluded />
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- only the real daemons, of all coins; writes their table in docs/chains.md: ./mvnw -Pdaemons-test verify -pl examples -am -->
+    <!-- the real daemons of all coins; writes their table in docs/chains.md: ./mvnw -Pdaemons-test verify -pl examples -am -->
     <profile>
       <id>daemons-test</id>
       <properties>
-        <test>NoUnitTest</test>
-        <it.test>RealDaemonsIT</it.test>
+        <groups>all-coins</groups>
+        <tags.excluded />
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.coins=all</test.jvm.quick>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- only a pool behind a foreign upstream pool: ./mvnw -Pforeign-pool-test verify -pl otedama-pool -am -->
+    <!-- a pool behind a foreign upstream pool: ./mvnw -Pforeign-pool-test verify -pl otedama-pool -am -->
     <profile>
       <id>foreign-pool-test</id>
       <properties>
-        <test>NoUnitTest</test>
-        <it.test>ForeignPoolCheck</it.test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <groups>foreign-pool</groups>
+        <tags.excluded />
       </properties>
     </profile>
-    <!-- only the Stratum V2 reference applications: ./mvnw -Psv2-reference-test verify -pl otedama-pool -am -->
+    <!-- the Stratum V2 reference applications: ./mvnw -Psv2-reference-test verify -pl otedama-pool -am -->
     <profile>
       <id>sv2-reference-test</id>
       <properties>
-        <test>NoUnitTest</test>
-        <it.test>ReferencePoolCheck,ReferenceDeclaratorCheck,ReferenceDeviceCheck</it.test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <groups>sv2-reference</groups>
+        <tags.excluded />
       </properties>
     </profile>
-    <!-- only how long a restart takes: ./mvnw -Prestart-test verify -pl otedama-storage -am -->
+    <!-- how long a restart takes: ./mvnw -Prestart-test verify -pl otedama-storage -am -->
     <profile>
       <id>restart-test</id>
       <properties>
+        <groups>restart</groups>
+        <tags.excluded />
         <test.output.file>false</test.output.file>
-        <test>RestartMeasurement,SnapshotStallMeasurement</test>
         <test.jvm.quick>-XX:TieredStopAtLevel=1</test.jvm.quick> <!-- ten million shares need their memory -->
-        <it.test>NoIntegrationTest</it.test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- only what a pool needs after a day, a month and a year: ./mvnw -Pgrowth-test verify -pl examples -am -->
+    <!-- what a pool needs after a day, a month and a year: ./mvnw -Pgrowth-test verify -pl examples -am -->
     <profile>
       <id>growth-test</id>
       <properties>
+        <groups>growth</groups>
+        <tags.excluded />
         <test.output.file>false</test.output.file>
-        <test>SteadyPoolCheck,GrowthMeasurement</test>
         <test.jvm.quick>-Xmx3g</test.jvm.quick> <!-- billions of shares need the optimising compiler -->
-        <it.test>NoIntegrationTest</it.test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- only a pool that merge-mines four chains: ./mvnw -Pmerged-test verify -pl examples -am -Dminutes=60 -->
+    <!-- a pool that merge-mines four chains: ./mvnw -Pmerged-test verify -pl examples -am -Dminutes=60 -->
     <profile>
       <id>merged-test</id>
       <properties>
+        <groups>merged-hour</groups>
+        <tags.excluded />
         <test.output.file>false</test.output.file>
-        <test>MergedHourCheck</test>
-        <it.test>NoIntegrationTest</it.test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- only what each HTTP route costs a large pool: ./mvnw -Proutes-test verify -pl examples -am -->
+    <!-- what each HTTP route costs a large pool: ./mvnw -Proutes-test verify -pl examples -am -->
     <profile>
       <id>routes-test</id>
       <properties>
+        <groups>routes</groups>
+        <tags.excluded />
         <test.output.file>false</test.output.file>
-        <test>RouteMeasurement</test>
         <test.jvm.quick>-Xmx3g</test.jvm.quick>
-        <it.test>NoIntegrationTest</it.test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- only the demo on Windows and on Linux for ARM, both emulated: ./mvnw -Psystems-test verify -pl examples -am -->
+    <!-- the demo on Windows and on Linux for ARM, both emulated: ./mvnw -Psystems-test verify -pl examples -am -->
     <profile>
       <id>systems-test</id>
       <properties>
-        <test>NoUnitTest</test>
-        <it.test>SystemsCheck</it.test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <groups>systems</groups>
+        <tags.excluded />
       </properties>
     </profile>
-    <!-- only the packages: ./mvnw -Pimage,deb,package-test verify -pl examples -am -->
+    <!-- the packages: ./mvnw -Pimage,deb,package-test verify -pl examples -am -->
     <profile>
       <id>package-test</id>
       <properties>
-        <test>NoUnitTest</test>
-        <it.test>PackagesCheck</it.test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <groups>packages</groups>
+        <tags.excluded />
       </properties>
     </profile>
+
     <profile>
       <!-- the artifacts published with the jars; otedama-bom configures their signing and destination -->
       <id>release</id>

@@ -14,11 +14,13 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
+    <!-- where the runnable jar and its libraries go, also if the profile quick has moved the build directory -->
+    <runnable>${project.basedir}/target</runnable>
     <!-- output directory for the archive, the image, the Debian package and the SBOM -->
-    <packages>${project.build.directory}</packages>
-    <distribution>${project.build.directory}/otedama</distribution>
+    <packages>${runnable}</packages>
+    <distribution>${runnable}/otedama</distribution>
     <!-- the distribution with a Java runtime, at the path that it has in the image and the Debian package -->
-    <bundle.root>${project.build.directory}/bundle</bundle.root>
+    <bundle.root>${runnable}/bundle</bundle.root>
     <bundle>${bundle.root}/opt/otedama</bundle>
     <!-- the profiles that need the bundle, or its archive, set these to package -->
     <archive.phase>none</archive.phase>
@@ -35,18 +37,6 @@
       <artifactId>otedama-pool</artifactId>
     </dependency>
     <dependency>
-      <!-- so that the minimal embedding example also runs from the jar -->
-      <groupId>io.otedama.examples</groupId>
-      <artifactId>plain-java</artifactId>
-      <version>1.0</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>compile</scope>
@@ -58,17 +48,6 @@
     <dependency>
       <groupId>io.otedama</groupId>
       <artifactId>otedama-kafka</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.otedama</groupId>
-      <artifactId>otedama-kafka</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
-      <scope>test</scope>
     </dependency>
     <!-- for high availability: next to the runnable jar, not in it -->
     <dependency>
@@ -88,64 +67,32 @@
       <groupId>net.openhft</groupId>
       <artifactId>chronicle-map</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.otedama</groupId>
-      <artifactId>otedama-core</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.otedama</groupId>
-      <artifactId>otedama-pool</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.otedama</groupId>
-      <artifactId>otedama-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- its jar goes into the folder plugins of a test -->
-      <groupId>io.otedama.examples</groupId>
-      <artifactId>plug-ins</artifactId>
-      <version>1.0</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- built first, because a guide runs its jar; it and Spring stay off the class path -->
-      <groupId>io.otedama.examples</groupId>
-      <artifactId>hosting</artifactId>
-      <version>1.0</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- built first, because the guides put their jars into a plugins folder; they stay off the class path -->
-    <dependency>
-      <groupId>io.otedama</groupId>
-      <artifactId>custom-payout</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.otedama</groupId>
-      <artifactId>custom-family</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The two embedding examples also run from the jar. Their own build would need the test kit. -->
+            <id>plain-java</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.basedir}/plain-java/src/main/java</compileSourceRoot>
+              </compileSourceRoots>
+              <excludes>
+                <exclude>**/package-info.java</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- otherwise the new jar would overwrite, in place, a file that a running pool may be using -->
         <groupId>org.apache.maven.plugins</groupId>
@@ -161,7 +108,7 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
-                  <directory>${project.build.directory}</directory>
+                  <directory>${runnable}</directory>
                   <includes>
                     <include>otedama-pool.jar</include>
                     <include>otedama-replica/*</include>
@@ -190,7 +137,7 @@
             <configuration>
               <includeGroupIds>org.apache.ratis</includeGroupIds>
               <stripVersion>true</stripVersion>
-              <outputDirectory>${project.build.directory}/otedama-replica</outputDirectory>
+              <outputDirectory>${runnable}/otedama-replica</outputDirectory>
             </configuration>
           </execution>
           <execution>
@@ -203,7 +150,7 @@
               <includeScope>runtime</includeScope>
               <includeArtifactIds>kafka-clients,lz4-java,snappy-java,zstd-jni</includeArtifactIds>
               <stripVersion>true</stripVersion>
-              <outputDirectory>${project.build.directory}/otedama-kafka</outputDirectory>
+              <outputDirectory>${runnable}/otedama-kafka</outputDirectory>
             </configuration>
           </execution>
           <execution>
@@ -216,7 +163,7 @@
               <includeScope>runtime</includeScope>
               <includeGroupIds>net.openhft,com.github.jnr,org.ow2.asm,com.squareup,net.java.dev.jna</includeGroupIds>
               <stripVersion>true</stripVersion>
-              <outputDirectory>${project.build.directory}/otedama-chronicle</outputDirectory>
+              <outputDirectory>${runnable}/otedama-chronicle</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -232,7 +179,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <outputFile>${project.build.directory}/otedama-pool.jar</outputFile>
+              <outputFile>${runnable}/otedama-pool.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
@@ -303,9 +250,9 @@
               <target>
                 <copy todir="${distribution}">
                   <fileset dir="${project.basedir}/packaging/otedama" />
-                  <fileset dir="${project.build.directory}" includes="otedama-replica/* otedama-kafka/* otedama-chronicle/*" />
+                  <fileset dir="${runnable}" includes="otedama-replica/* otedama-kafka/* otedama-chronicle/*" />
                 </copy>
-                <copy file="${project.build.directory}/otedama-pool.jar" todir="${distribution}" />
+                <copy file="${runnable}/otedama-pool.jar" todir="${distribution}" />
                 <mkdir dir="${distribution}/plugins" />
                 <chmod file="${distribution}/bin/otedama" perm="755" />
               </target>
@@ -360,7 +307,95 @@
 
   <profiles>
     <profile>
-      <!-- an archive that needs no installed Java: ./mvnw -Parchive package -DskipTests -pl examples -am -->
+      <id>test-dependencies</id>
+      <activation>
+        <property>
+          <name>!pool-only</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <!-- tells an IDE where the sources of the embedding examples are -->
+          <groupId>io.otedama.examples</groupId>
+          <artifactId>plain-java</artifactId>
+          <version>1.0</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-kafka</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka_2.13</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-core</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-pool</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- its jar goes into the folder plugins of a test -->
+          <groupId>io.otedama.examples</groupId>
+          <artifactId>plug-ins</artifactId>
+          <version>1.0</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- built first, because a guide runs its jar; it and Spring stay off the class path -->
+          <groupId>io.otedama.examples</groupId>
+          <artifactId>hosting</artifactId>
+          <version>1.0</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- built first, because the guides put their jars into a plugins folder; they stay off the class path -->
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>custom-payout</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>custom-family</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- an archive that needs no installed Java: ./mvnw package -Dpool-only -Parchive -->
       <id>archive</id>
       <properties>
         <archive.phase>package</archive.phase>
@@ -368,7 +403,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- a container image, made without a daemon: ./mvnw -Pimage package -DskipTests -pl examples -am -->
+      <!-- a container image, made without a daemon: ./mvnw package -Dpool-only -Pimage -->
       <id>image</id>
       <properties>
         <bundle.phase>package</bundle.phase>
@@ -543,7 +578,7 @@
       </build>
     </profile>
     <profile>
-      <!-- a Debian package: ./mvnw -Pdeb package -DskipTests -pl examples -am -->
+      <!-- a Debian package: ./mvnw package -Dpool-only -Pdeb -->
       <id>deb</id>
       <properties>
         <bundle.phase>package</bundle.phase>
@@ -732,7 +767,7 @@
                   <outputDirectory>${packages}</outputDirectory>
                   <resources>
                     <resource>
-                      <directory>${project.build.directory}</directory>
+                      <directory>${runnable}</directory>
                       <includes>
                         <include>otedama-pool.jar</include>
                         <include>otedama-replica/*</include>
@@ -760,7 +795,7 @@
       <!-- starts the packaged pools: ./mvnw -Pimage,deb,package-test verify -pl examples -am -->
       <id>package-test</id>
       <properties>
-        <image.base>tar://${project.build.directory}/base.tar</image.base>
+        <image.base>tar://${runnable}/base.tar</image.base>
         <image.java>bundled</image.java>
         <archive.phase>package</archive.phase>
         <bundle.phase>package</bundle.phase>
@@ -782,7 +817,7 @@
                   <executable>${project.basedir}/packaging/base-image.sh</executable>
                   <arguments>
                     <argument>native</argument>
-                    <argument>${project.build.directory}/base.tar</argument>
+                    <argument>${runnable}/base.tar</argument>
                     <argument>--no-java</argument>
                   </arguments>
                 </configuration>

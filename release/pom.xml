@@ -210,6 +210,7 @@
                 </goals>
                 <configuration>
                   <test>*Check</test>
+                  <excludedGroups combine.self="override" />
                   <skipITs>false</skipITs>
                   <redirectTestOutputToFile>false</redirectTestOutputToFile>
                   <systemPropertyVariables>

@@ -23,6 +23,7 @@ import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordType;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Creating and changing the customer accounts of a running pool. */
@@ -207,6 +209,7 @@ class AccountsTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aBatchIsWrittenWholeOrNotAtAll() {
         List<Account> batch = new ArrayList<>(IntStream.range(0, 10_000)
                 .mapToObj(i -> Account.named("c" + (10_000 + i)))

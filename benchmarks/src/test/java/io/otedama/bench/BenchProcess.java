@@ -1,5 +1,6 @@
 package io.otedama.bench;
 
+import io.otedama.testkit.QuickJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,13 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class BenchProcess implements AutoCloseable {
     /** The command line of a fast-starting JVM. */
-    public static final List<String> JAVA = List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote",
-            "-Xmx256m");
+    public static final List<String> JAVA = List.copyOf(QuickJvm.command("-Xmx256m"));
 
     private static final Path JAR = Path.of("target/otedama-bench.jar");
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

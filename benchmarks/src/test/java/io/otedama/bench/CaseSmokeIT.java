@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,12 +18,13 @@ import org.junit.jupiter.params.provider.CsvSource;
  * measure speed.
  */
 @Timeout(300)
+@Tag(Tags.BENCHMARK)
 class CaseSmokeIT {
     @TempDir
     private Path directory;
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void splitCaseProducesResult() throws Exception {
         caseProducesResult("split --miners 1000 --blocks 1 --warm-up 0", "maturingMaxMicros");
     }

@@ -12,6 +12,7 @@ import io.otedama.pool.testkit.FirstAccountScheme;
 import io.otedama.pool.testkit.PluginJar;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
@@ -30,6 +32,8 @@ import org.yaml.snakeyaml.Yaml;
  * Runs the contents of the archive, the container image and the Debian package as plain processes, isolated with
  * bubblewrap in a root that has no Java. The profile {@code package-test} builds all three and runs this check.
  */
+@Tag(Tags.MANUAL)
+@Tag(Tags.PACKAGES)
 class PackagesCheck {
     private static final Path TARGET = Path.of("target").toAbsolutePath();
     private static final String DATA = "/var/lib/otedama";

@@ -2,6 +2,7 @@ package io.otedama.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Java runtimes.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
+@Tag(Tags.MANUAL)
+@Tag(Tags.SYSTEMS)
 class SystemsCheck {
     private static final Path JAR = Path.of("target/otedama-pool.jar");
     private static final Path DISTRIBUTION = Path.of("target/otedama");

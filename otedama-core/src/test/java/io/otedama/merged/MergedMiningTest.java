@@ -32,6 +32,7 @@ import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import io.otedama.testkit.FakeMergedNode;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.Tags;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -200,7 +202,7 @@ class MergedMiningTest {
             assertThat(proof().block()).isEqualTo(easy.work("e").hash());
             int before = changes.get();
             easy.advanceTip();
-            await().pollInterval(Duration.ofMillis(5)).until(() -> changes.get() > before);
+            await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5)).until(() -> changes.get() > before);
         }
         assertThat(early).isEmpty();
     }
@@ -298,6 +300,7 @@ class MergedMiningTest {
      * have missed it.
      */
     @Test
+    @Tag(Tags.SLOW)
     void unsubmittedProofSurvivesRestart() throws Exception {
         Job job = job();
         Hash256 block = easy.work("e").hash();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FreeSpaceTest {
@@ -59,6 +61,7 @@ class FreeSpaceTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void queryOfHangingDiskTimesOut() {
         CompletableFuture<Long> response = new CompletableFuture<>();
         FreeSpace hanging = new FreeSpace(response::join, clock);

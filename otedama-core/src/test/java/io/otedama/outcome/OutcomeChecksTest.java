@@ -7,6 +7,7 @@ import io.otedama.chain.SeededRandom;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.testkit.Tags;
 import io.otedama.upstream.SourceSwitch.UpstreamState;
 import java.time.Duration;
 import java.util.Arrays;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +32,7 @@ class OutcomeChecksTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag(Tags.SLOW)
     void aHealthyPoolPassesForMonths(boolean minesUpstream) {
         try (ModelPool pool = new ModelPool(random, Duration.ofHours(1 + random.nextInt(6)))) {
             pool.minesUpstream = minesUpstream;

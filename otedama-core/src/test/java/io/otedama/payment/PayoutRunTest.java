@@ -13,6 +13,7 @@ import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -240,6 +242,7 @@ class PayoutRunTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void timedOutIntentIsLookedUpInLedger() throws Exception {
         rig.close();
         rig = new PayoutRig(PayoutRig.POLICY, LEDGER_TIMEOUT_MS);

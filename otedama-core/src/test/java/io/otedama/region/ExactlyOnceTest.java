@@ -15,11 +15,13 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.RegionBatchRecord;
 import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -170,6 +172,7 @@ class ExactlyOnceTest extends RegionFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag(Tags.SLOW)
     void aWipedMainPoolDoesNotBookWhatItsPredecessorMayHavePaid(boolean isBackupFound) throws Exception {
         start();
         FaultyJournal backup = main.copyOfJournal(Long.MAX_VALUE);

@@ -21,9 +21,11 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.RegionTransport;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +76,7 @@ class MainPoolLinkTest extends RegionFixture {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aBatchThatIsRejectedAgainAndAgainCountsAsNoContact() throws Exception {
         rig.payout = "pps:reserve=100000000000";
         start();

@@ -30,6 +30,7 @@ import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.testkit.InMemoryLedgerStore;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -45,6 +46,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests when snapshots are taken, how they are verified, and which journal records may be deleted afterwards. */
@@ -297,6 +299,7 @@ class SnapshotKeeperTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void periodicSnapshotIsKeptPermanentlyToExplainOldBlocks() {
         for (int i = 0; i < StoredSnapshots.KEEP_ONE_IN + 4; i++) {
             run(RECORDS);

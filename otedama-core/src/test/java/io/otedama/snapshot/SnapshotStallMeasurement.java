@@ -19,17 +19,21 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.PlainJob;
+import io.otedama.testkit.Tags;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Measures how long the ring buffer stalls for a snapshot of 100,000 miners. Not part of the default build; run it with
  * {@code -Prestart-test}.
  */
+@Tag(Tags.MANUAL)
+@Tag(Tags.RESTART)
 class SnapshotStallMeasurement {
     private static final int MINERS = 100_000;
     private static final int ROUNDS = 20;

@@ -2,11 +2,11 @@ package io.otedama.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.QuickJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -42,11 +42,9 @@ final class SessionStoreProcess {
      */
     static long writeAndKill(Class<?> contract, Path directory, List<String> jvmArguments, Runnable whileRunning)
             throws Exception {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")); // These options speed up JVM startup.
+        List<String> command = QuickJvm.onTestClassPath();
         command.addAll(jvmArguments);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), SessionStoreProcess.class.getName()));
+        command.add(SessionStoreProcess.class.getName());
         command.addAll(List.of(contract.getName(), directory.toString()));
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -6,6 +6,7 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.PublicAccess;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -135,6 +137,7 @@ class AccessTableTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void eachScopeGrantsOnlyItsOwnRoutes() {
         for (ApiRoute route : rig.gateway.routes()) {
             VALID_CREDENTIALS.forEach((what, credential) -> {

@@ -4,20 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
 import io.otedama.chain.SeededRandom;
+import io.otedama.testkit.Tags;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Tests the dashboard's layout and accessibility in a real browser, at desktop and phone sizes. Screenshots are saved
  * as build output.
  */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
 class DashboardAppearanceIT extends BrowserSession {
     private static final String LTC = "{ticker: 'LTC', decimals: 8}";
 

@@ -13,6 +13,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests starting, closing and mounting the gateway, and pools that lack optional components. */
@@ -160,6 +162,7 @@ class GatewayLifecycleTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void idleGatewayWithAStoreTakesSnapshotsOnlyForWorkerHistory() throws Exception {
         AtomicInteger snapshots = new AtomicInteger();
         CountDownLatch rounds = new CountDownLatch(3);

@@ -20,6 +20,7 @@ import io.otedama.metrics.WorkerStatistics;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.testkit.InMemoryQueryStore;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +102,7 @@ class MinerPageRoutesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void namesConsistingOfDotsAreReachable() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
             addWorkers(rig, List.of(worker(".", "", Duration.ZERO, "a"), worker("..", "", Duration.ZERO, "a")));

@@ -10,6 +10,7 @@ import io.otedama.gateway.http.PublicAccess;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.TxOutPoint;
+import io.otedama.testkit.Tags;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -293,6 +295,7 @@ class OpenApiTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void everyResponseMatchesTheOpenApiDocument() {
         Map<String, Set<String>> seen = new TreeMap<>();
         for (Case c : CASES) {

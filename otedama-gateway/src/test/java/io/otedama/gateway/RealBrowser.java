@@ -1,5 +1,7 @@
 package io.otedama.gateway;
 
+import io.otedama.testkit.RequiredTag;
+import io.otedama.testkit.Tags;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,6 +68,7 @@ final class RealBrowser {
 
     /** Starts a browser with a fresh profile in {@code directory}. The caller must quit it. */
     static ChromeDriver start(Path directory) {
+        RequiredTag.check(Tags.BROWSER);
         Path browser = Program.BROWSER.requireOrSkip(System.getenv());
         Path driver = Program.DRIVER.requireOrSkip(System.getenv());
         ChromeOptions options = new ChromeOptions();

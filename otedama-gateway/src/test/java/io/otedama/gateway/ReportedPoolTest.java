@@ -17,6 +17,7 @@ import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.SourceView;
 import io.otedama.spi.AccountIssue;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.testkit.Tags;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A gateway that has only a pool's store and reports gives the same responses as the pool's own gateway. */
@@ -157,6 +159,7 @@ class ReportedPoolTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aFailedOutcomeCheckIsShownToTheAffectedMinerOnly() {
         String page = "/api/v1/miners/" + RigPool.ALICE;
         List<AccountIssue> late = List.of(new AccountIssue(AccountIssue.Kind.OVERDUE, 150_000_000, List.of()));

@@ -10,6 +10,7 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.RegionTransport;
 import io.otedama.spi.RegionTransport.Endpoint;
 import io.otedama.spi.RegionTransportContract;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,11 +42,12 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs against a real broker, on which anonymous clients may do everything and the SASL user only what is granted. */
+@Tag(Tags.KAFKA)
 class KafkaTransportIT extends RegionTransportContract {
     private static KafkaBroker broker;
 
@@ -115,7 +117,7 @@ class KafkaTransportIT extends RegionTransportContract {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void recoversFromAnOutageAndAWipedBroker() {
         broker.kill();
         try (Endpoint main = newTransport().openMain(0);
@@ -132,7 +134,7 @@ class KafkaTransportIT extends RegionTransportContract {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void remediesForMissingPermissionsWorkWithoutARestart() {
         KafkaTransport limited = withPassword("\"opensesame\"");
         try (Endpoint eu = limited.openServer("eu")) {

@@ -20,6 +20,7 @@ import io.otedama.monero.testkit.RandomXMiner.Share;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -27,12 +28,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares what {@code fpps} credits for shares on an old and a new job with the templates of a real daemon. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
+@Tag(Tags.DAEMON)
 class MoneroFppsIT {
     private static final int NETWORK_DIFFICULTY = 2;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

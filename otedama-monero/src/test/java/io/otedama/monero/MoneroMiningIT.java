@@ -32,6 +32,7 @@ import io.otedama.spi.CoinNode;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,11 +44,13 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** One pool on a real {@code monerod}. Its first daemon is unreachable, so every test also covers failover. */
+@Tag(Tags.DAEMON)
 class MoneroMiningIT {
     private static final int NETWORK_DIFFICULTY = 8;
     private static final List<PoolEvent> EVENTS = new CopyOnWriteArrayList<>();

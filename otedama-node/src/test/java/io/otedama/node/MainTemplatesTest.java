@@ -28,6 +28,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JobVariant;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.ParsedCoinbase;
+import io.otedama.testkit.Tags;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,6 +40,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -218,6 +220,7 @@ class MainTemplatesTest {
 
     /** Both daemons build 16 MB templates by default. Bitcoin Cash takes the same code path, without the funds. */
     @Test
+    @Tag(Tags.SLOW)
     void aFullBlockOfEcashReachesJobArchiveAndDaemon() throws Exception {
         startDaemon("ecash");
         int transactionBytes = addTransactions(80_000);

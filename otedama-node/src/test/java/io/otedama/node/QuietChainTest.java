@@ -11,11 +11,13 @@ import io.otedama.node.TestNodes.Recorder;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.spi.SubmitResult.Outcome;
+import io.otedama.testkit.Tags;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,6 +28,7 @@ class QuietChainTest {
     private static final int MAX_CONCURRENT_CALLS = 3;
 
     @Test
+    @Tag(Tags.SLOW)
     void restartsWithoutNewBlockDoNotExhaustDaemonThreads() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST)) {
             for (int i = 0; i < 20; i++) {

@@ -9,10 +9,12 @@ import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.Tags;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * one payout address. Not part of the build: run it with {@code -Dtest=AccountMemoryMeasurement}.
  */
 @Timeout(600)
+@Tag(Tags.MANUAL)
 class AccountMemoryMeasurement {
     private static final int BATCH = 1_000;
     private static final int ACCOUNTS = 100_000;

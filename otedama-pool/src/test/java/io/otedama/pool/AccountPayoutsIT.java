@@ -16,6 +16,7 @@ import io.otedama.spi.EntryKind;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StatementLine;
 import io.otedama.storage.feed.Mirror;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,14 +27,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Named accounts from their first share to their own wallets, with real daemons. Alice splits 90:10, Bob and Carol
  * share an address, Carol has her own fee, and an address mines beside them. Each finds one block under {@code prop}.
  */
+@Tag(Tags.DAEMON)
 class AccountPayoutsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -51,7 +53,7 @@ class AccountPayoutsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void bitcoindPaysNames() throws Exception {
         try (PayingChain chain = bitcoinChain()) {
             mineAndPay(chain);
@@ -59,7 +61,7 @@ class AccountPayoutsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void monerodPaysNames() throws Exception {
         try (PayingChain chain = new PayingMoneroChain(directory)) {
             mineAndPay(chain);
@@ -67,7 +69,7 @@ class AccountPayoutsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void thePoolsMoneroAddressIsRejectedWithAPaymentIdToo() throws Exception {
         try (PayingMoneroChain chain = new PayingMoneroChain(directory);
                 Otedama pool = start(chain)) {
@@ -78,7 +80,7 @@ class AccountPayoutsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void aFeeBumpKeepsItsOutputsAfterAChangeOfAddressWhoseDelaySurvivesARestart() throws Exception {
         try (PayingCoreChain chain = bitcoinChain()) {
             String before = chain.newAddress();
@@ -114,7 +116,7 @@ class AccountPayoutsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void aMirrorThatIsKilledWhileThePoolPaysEndsWithTheLedgersBalances() throws Exception {
         Mirror mirror = new Mirror(directory, SeededRandom.forTest(getClass()));
         try (PayingChain chain = new PayingCoreChain(RealNode.requireOrSkip(), directory, RealCoin.LITECOIN);

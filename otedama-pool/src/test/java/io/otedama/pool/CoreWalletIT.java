@@ -11,18 +11,21 @@ import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletContract;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.testkit.Tags;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the wallet contract against a real Litecoin Core. Each test gets its own wallet in a shared daemon. */
 @Timeout(300)
+@Tag(Tags.DAEMON)
 class CoreWalletIT extends WalletContract {
     @TempDir
     private static Path directory;

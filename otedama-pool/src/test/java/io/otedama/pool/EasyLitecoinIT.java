@@ -12,6 +12,7 @@ import io.otedama.pow.ScryptProofOfWork;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * measurement.
  */
 @Timeout(900)
+@Tag(Tags.DAEMON)
 class EasyLitecoinIT {
     private static final int SECONDS = Integer.getInteger("otedama.easychain.seconds", 2);
     private static final int BLOCKS_PER_SECOND = 3;

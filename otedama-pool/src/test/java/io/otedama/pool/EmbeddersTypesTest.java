@@ -6,13 +6,14 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import io.otedama.annotation.Internal;
-import io.otedama.testkit.HouseRules;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the types that the manual recommends to embedders, and that they expose no internal types. */
@@ -59,10 +60,11 @@ class EmbeddersTypesTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void recommendedTypesAndExamplesUseNoInternalType() {
         List<String> recommended =
                 groups().stream().flatMap(group -> group.types().stream()).toList();
-        List<JavaClass> classes = List.copyOf(HouseRules.mainClasses());
+        List<JavaClass> classes = List.copyOf(MainClasses.ALL);
         List<JavaClass> internal = classes.stream()
                 .filter(type -> type.isAnnotatedWith(Internal.class))
                 .toList();
@@ -75,7 +77,7 @@ class EmbeddersTypesTest {
                 .isNotEmpty()
                 .allSatisfy(method -> assertThat(method.getAllInvolvedRawTypes())
                         .as(method.getFullName())
-                        .doesNotContainAnyElementsOf(internal));
+                        .noneMatch(internal::contains));
         assertThat(TREE.main().stream().filter(file -> file.path().startsWith("examples")))
                 .isNotEmpty()
                 .allSatisfy(file -> assertThat(internal)

@@ -13,10 +13,12 @@ import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pow.ScryptProofOfWork;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * accepted.
  */
 @Timeout(600)
+@Tag(Tags.DAEMON)
 class EmptyBlockIT {
     private static final String WALLET = "w";
 

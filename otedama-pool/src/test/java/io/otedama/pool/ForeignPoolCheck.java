@@ -16,6 +16,7 @@ import io.otedama.stratum.client.StratumClientBuilder;
 import io.otedama.stratum.client.StratumJob;
 import io.otedama.stratum.client.SubmitReply;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import io.otedama.upstream.SourceStatus;
 import io.otedama.upstream.WorkSource;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>At the lowest difficulty an upstream accepts nearly any header, so each also gets a block: the daemon's new tip
  * proves that the upstream rebuilt the very header and coinbase that the miner hashed.
  */
+@Tag(Tags.MANUAL)
+@Tag(Tags.FOREIGN_POOL)
 class ForeignPoolCheck {
     private static final String PARA = "OTEDAMA_PARA";
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";

@@ -38,6 +38,7 @@ import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionError;
 import io.otedama.stratum.v2.message.Protocol;
 import io.otedama.stratum.v2.message.SetupFlags;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +48,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,12 +72,14 @@ class FppsIT {
     private Path directory;
 
     @Test
+    @Tag(Tags.DAEMON)
     void litecoindsFeesArePaid() throws Exception {
         checkDaemon(RealNode.requireOrSkip(), RealCoin.LITECOIN);
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
+    @Tag(Tags.DAEMON)
     void bitcoindsFeesArePaid() throws Exception {
         checkDaemon(
                 RealNode.find("bitcoin", System.getenv(), directory).orElseGet(() -> RealNode.skipWithout("bitcoin")),
@@ -204,7 +207,7 @@ class FppsIT {
 
     /** The blocks cross the regtest chain's first halving. */
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void ledgerAndQueryStoreAgreeAfterKills() throws Exception {
         Path data = directory.resolve("data");
         try (RegtestChain chain = RegtestChain.builder().transactionsPerBlock(3).build();

@@ -17,6 +17,7 @@ import io.otedama.pool.testkit.RunningCommand;
 import io.otedama.pool.testkit.TestMiner;
 import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.storage.jdbc.PostgresServer;
+import io.otedama.testkit.Tags;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.net.URI;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -219,6 +221,8 @@ class GatewayCommandIT {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
+    @Tag(Tags.POSTGRES)
     void dashboardSurvivesAlternatingPoolAndGatewayKills() throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(0x1f00ffff).build();
         try (EmbeddedPostgres server = PostgresServer.start();

@@ -8,6 +8,7 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.storage.growth.SteadyPool;
 import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.storage.journal.JournalReader;
+import io.otedama.testkit.Tags;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,6 +34,8 @@ import org.junit.jupiter.api.Test;
  * verify -pl examples -am}; {@code -Dgrowth.days=1,30} for other ages, {@code -Dgrowth.directory=DIR} for the disk,
  * which needs 50 GB for a year.
  */
+@Tag(Tags.MANUAL)
+@Tag(Tags.GROWTH)
 class GrowthMeasurement {
     private static final int MINERS = Integer.getInteger("growth.machines", 1_000);
     private static final int[] DAYS = Arrays.stream(

@@ -13,6 +13,7 @@ import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,12 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code init} gives a shared pool a wallet on a real daemon with cookie authentication, and the service takes over. */
+@Tag(Tags.DAEMON)
 class InitWalletIT {
     /** Keeps the daemon on loopback, and its wallets small. */
     private static final String CONF = """
@@ -91,7 +93,7 @@ class InitWalletIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"litecoin", "bitcoin"})
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void initPrintsTheWalletConfigLineWhenTheDaemonCannotSaveSettings(String coin) throws Throwable {
         Path executable = RealNode.find(coin, System.getenv(), home).orElseGet(() -> RealNode.skipWithout(coin));
         Path node = Files.createDirectory(home.resolve("node"));

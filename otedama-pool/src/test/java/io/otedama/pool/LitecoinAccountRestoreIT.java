@@ -11,16 +11,19 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.LoggedLines;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Named accounts are paid once by a real wallet, although a restore loses their payment and a change of address. */
 @Timeout(300)
+@Tag(Tags.DAEMON)
 class LitecoinAccountRestoreIT {
     private static final long OWED = PayingDirectory.OWED;
     private static final PaymentPolicy POLICY =

@@ -11,15 +11,18 @@ import io.otedama.chain.Network;
 import io.otedama.node.CoreNode;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.SubmitResult;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With MWEB active, a real Litecoin node decides which scripts a coinbase can pay. */
+@Tag(Tags.DAEMON)
 class LitecoinCoinbaseIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String WALLET = "w";

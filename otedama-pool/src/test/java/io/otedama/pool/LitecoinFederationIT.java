@@ -11,14 +11,15 @@ import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pow.ScryptProofOfWork;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * backlog and new blocks, including the first MWEB block.
  */
 @Timeout(600)
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
+@Tag(Tags.DAEMON)
 class LitecoinFederationIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final String WALLET = "w";

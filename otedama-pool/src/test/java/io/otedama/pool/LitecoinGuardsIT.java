@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * wrong clocks.
  */
 @Timeout(300)
+@Tag(Tags.DAEMON)
 class LitecoinGuardsIT {
     /** The mempool drops unconfirmed transactions after this time. */
     private static final Duration EXPIRY = Duration.ofDays(15);

@@ -4,6 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.RequiredTag;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -58,6 +60,7 @@ public final class LitecoinNode implements AutoCloseable {
 
     /** Starts the process; {@link #awaitReady()} waits until it responds. */
     void launch() throws IOException {
+        RequiredTag.check(Tags.DAEMON);
         ProcessBuilder builder = new ProcessBuilder(command());
         // Debian's wrapper script creates a directory in HOME, which concurrent daemons must not share.
         builder.environment().put("HOME", directory.toString());

@@ -26,11 +26,13 @@ import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Core.
  */
 @Timeout(300)
+@Tag(Tags.DAEMON)
 class LitecoinPaymentsIT {
     /** One more than the default policy's number of confirmations. */
     private static final int FINAL_DEPTH = 11;

@@ -26,6 +26,7 @@ import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * its response.
  */
 @Timeout(900)
+@Tag(Tags.DAEMON)
 class LitecoinPayoutIT {
     private static final Network NETWORK = Network.LITECOIN_REGTEST;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

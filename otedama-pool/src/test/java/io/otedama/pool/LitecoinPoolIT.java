@@ -16,11 +16,13 @@ import io.otedama.pow.ScryptProofOfWork;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * failovers. {@link WitnessVersionScenario} then runs on the same chain.
  */
 @Timeout(600)
+@Tag(Tags.DAEMON)
 class LitecoinPoolIT {
     private static final int BIP34_HEIGHT = 500;
     private static final String WALLET = "w";

@@ -3,15 +3,18 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the fixture that the other Litecoin tests rely on: real daemons start, synchronize, fail and restart. */
 @Timeout(300)
+@Tag(Tags.DAEMON)
 class LitecoinRegtestIT {
     private static final String GENESIS = "530827f38f93b43ed12af0b3ad25a288dc02ed74d6d7857862df51fc56c416f9";
     private static final Map<String, Object> RULES = Map.of("rules", List.of("segwit", "mweb"));

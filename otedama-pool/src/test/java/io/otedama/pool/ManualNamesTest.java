@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every package, test and file that the manual mentions in backticks exists. */
@@ -58,6 +60,7 @@ class ManualNamesTest {
             TREE.tests().stream().collect(Collectors.toMap(JavaSource::name, Function.identity(), (one, other) -> one));
 
     @Test
+    @Tag(Tags.SLOW)
     void everyNameInTheManualExists() {
         List<String> unknown = new ArrayList<>();
         for (ManualPage page : TREE.pages()) {
@@ -86,6 +89,7 @@ class ManualNamesTest {
      * source contains.
      */
     @Test
+    @Tag(Tags.SLOW)
     void everyNameInADiagramExists() {
         Set<String> identifiers = Stream.concat(TREE.main().stream(), TREE.tests().stream())
                 .flatMap(file -> NAME.matcher(file.code()).results())

@@ -29,6 +29,7 @@ import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +49,8 @@ import org.junit.jupiter.api.io.TempDir;
  * A pool merge-mines four chains for a configurable number of minutes, through pool and daemon restarts and
  * reorganisations. Each chain's blocks must be in its ledger exactly once, and nobody may be overpaid.
  */
+@Tag(Tags.MANUAL)
+@Tag(Tags.MERGED_HOUR)
 class MergedHourCheck {
     private static final Duration RUN_DURATION =
             Duration.ofMinutes(Integer.getInteger("minutes", 10)).dividedBy(5);

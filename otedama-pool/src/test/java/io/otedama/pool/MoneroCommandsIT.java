@@ -12,6 +12,7 @@ import io.otedama.monero.testkit.RandomXMiner;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetAddress;
@@ -25,6 +26,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +53,7 @@ class MoneroCommandsIT {
     }
 
     @Test
+    @Tag(Tags.DAEMON)
     void aBlockIsCheckedMinedAndShownWithTwelveDecimals() throws Exception {
         try (RandomX randomX = MoneroPrograms.randomX();
                 Monerod daemon = new Monerod(directory.resolve("monerod"), DIFFICULTY, Map.of())) {

@@ -12,6 +12,7 @@ import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -22,14 +23,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The runnable Monero pool gets {@code kill -9} in the middle of a payment, alone and as the leader of a cluster. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
+@Tag(Tags.DAEMON)
 class MoneroKillIT {
     private static final long AMOUNT = 2_000_000_000_000L;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

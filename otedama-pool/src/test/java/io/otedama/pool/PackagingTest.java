@@ -11,6 +11,7 @@ import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pool.testkit.SettingsProbe;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +73,7 @@ class PackagingTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void commandsReadTheSettingsOfTheService(@TempDir Path directory) throws Exception {
         Path etc = Files.createDirectory(directory.resolve("etc"));
         Files.writeString(etc.resolve("pool.yaml"), "data: " + directory.resolve("service-data"));
@@ -240,6 +243,7 @@ class PackagingTest {
                 "packaging/kubernetes-regions.yaml",
                 "pom.xml"
             })
+    @Tag(Tags.SLOW)
     void containerFilesUseOnlyExistingSettings(String file) throws IOException {
         Set<String> settingKeys = SettingsProbe.keys().keySet().stream()
                 .map(key ->

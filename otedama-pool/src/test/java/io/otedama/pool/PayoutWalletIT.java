@@ -16,6 +16,7 @@ import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TransactionState.Status;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * coins.
  */
 @Timeout(300)
+@Tag(Tags.DAEMON)
 class PayoutWalletIT {
     private static final int RECEIVERS = 300;
     private static final String SEND = "sendrawtransaction";

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.account.Logins;
 import io.otedama.chain.SeededRandom;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * credited or paid twice, and the ledger balances. At the end every miner has received exactly what it was owed. Use
  * {@code -Dkills=N} for more kills and for all points instead of a few.
  */
+@Tag(Tags.KILL)
 class PoolKillIT {
     private static final int KILLS = Integer.getInteger("kills", 3);
     private static final int MAX_SHARES = 250;

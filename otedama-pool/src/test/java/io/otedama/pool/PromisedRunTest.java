@@ -179,7 +179,8 @@ class PromisedRunTest {
                         .filter(line -> line.startsWith("check: region"))
                         .forEach(PromisedRunTest::recordLine);
                 return Stream.of(main, server)
-                        .flatMap(pool -> scrape(pool.dashboardUrl().orElseThrow().getAuthority()).stream())
+                        .flatMap(
+                                pool -> scrape(pool.dashboardUrl().orElseThrow().getAuthority()).stream())
                         .filter(REGION_METRIC.asPredicate())
                         .collect(Collectors.toCollection(TreeSet::new));
             }

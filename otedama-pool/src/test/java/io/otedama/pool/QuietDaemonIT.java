@@ -10,6 +10,7 @@ import io.otedama.pow.ScryptProofOfWork;
 import io.otedama.spi.PoolClock;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * occupies a thread until a block or transaction arrives, and here none does until the pool's own block.
  */
 @Timeout(600)
+@Tag(Tags.DAEMON)
 class QuietDaemonIT {
     private static final int RESTARTS = 50;
     private static final Duration IDLE_TIME = Duration.ofHours(6);

@@ -13,6 +13,7 @@ import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * repeats the choices of a run; a failure prints the steps that led to it.
  */
 @Timeout(3_600)
+@Tag(Tags.DAEMON)
 class RandomPayoutFaultsIT {
     private static final int CHAINS = Integer.getInteger("otedama.chains", SeededRandom.rounds(1, 6));
     private static final int STEPS = Integer.getInteger("otedama.steps", SeededRandom.rounds(6, 60));

@@ -12,6 +12,7 @@ import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.DataCommands;
 import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pow.ProofOfWorks;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dotedama.coins=dash,bells} selects the coins. {@code all} tests every coin and rewrites their rows.
  */
 @Timeout(600)
+@Tag(Tags.DAEMON)
+@Tag(Tags.ALL_COINS)
 class RealDaemonsIT {
     private static final String COINS = System.getProperty("otedama.coins", "bitcoin,dash,ecash,namecoin");
     private static final String MINER = "76a914f5bf48b397dae70be82b3cca4793f8eb2b6cdac988ac";

@@ -7,15 +7,18 @@ import io.otedama.chain.Hash256;
 import io.otedama.node.notify.TipHint;
 import io.otedama.node.notify.ZmqBlockSubscriber;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Block notifications over ZMQ from a real Bitcoin daemon. Debian's litecoind is built without ZMQ. */
+@Tag(Tags.DAEMON)
 class RealZmqIT {
     private final List<Throwable> errors = new CopyOnWriteArrayList<>();
 

@@ -66,7 +66,9 @@ class ReleasedAccountsIT extends ReleasedDirectories {
                 PoolCoin coin = pool.pool().coins().get(0);
                 Correction rebate = new Correction(RESERVE, "alice", 60_000_000L, "rebate");
 
-                assertThat(List.of(coin.corrections().write(rebate), coin.corrections().write(rebate)))
+                assertThat(List.of(
+                                coin.corrections().write(rebate),
+                                coin.corrections().write(rebate)))
                         .extracting(CorrectionReport::alreadyPaid)
                         .containsExactly(50_000_000L, 0L);
                 PayoutStatus status = pool.payouts().runNow().join();

@@ -38,7 +38,9 @@ record ReleasedTranscript(Map<String, List<String>> sections) {
         String[] words = command.split(" ", -1);
         words[words.length - 1] = root.resolve(words[words.length - 1]).toString();
         CommandRun run = CommandRun.of(words);
-        assertThat(run.exitCode()).as("%s: %s %s", command, run.out(), run.err()).isZero();
+        assertThat(run.exitCode())
+                .as("%s: %s %s", command, run.out(), run.err())
+                .isZero();
         return run.out();
     }
 

@@ -14,6 +14,7 @@ import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordType;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,12 +26,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster pays named accounts from a real wallet, and its leader gets {@code kill -9} at each step of a payout. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
+@Tag(Tags.DAEMON)
 class ReplicaAccountsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final long OWED = 100_000_000;

@@ -14,10 +14,12 @@ import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code -Dkills=N}, because five starts take a minute of CPU time.
  */
 @EnabledIfSystemProperty(named = "kills", matches = "\\d+", disabledReason = "needs -Dkills=N")
+@Tag(Tags.KILL)
 class ReplicaPoolIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 

@@ -17,6 +17,7 @@ import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import io.otedama.upstream.ScriptedUpstream;
 import io.otedama.upstream.WorkSource;
 import io.otedama.upstream.WorkSources;
@@ -29,8 +30,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Accepted shares over TCP: the pool's own threads, event loops and pipeline, together allocate less than one byte
@@ -62,7 +63,7 @@ class ShareAllocationIT {
 
     /** The upstream's difficulty is 1,024, which none of these shares meets. */
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void unforwardedUpstreamSharesAllocateLessThanOneByteEach() throws Exception {
         WorkSource upstream = WorkSource.of("hub", new ScriptedUpstream(PoolClock.system(), 1));
         extranonce2 = "00000001";

@@ -16,6 +16,7 @@ import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.storage.jdbc.PostgresServer;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.HttpReceiver;
+import io.otedama.testkit.Tags;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.net.URI;
@@ -32,6 +33,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -42,6 +44,8 @@ import org.yaml.snakeyaml.Yaml;
  * Injects six real failures at once. Every place where the operator looks must show the same cause and remedy for each.
  */
 @EnabledOnOs(OS.LINUX)
+@Tag(Tags.BROWSER)
+@Tag(Tags.POSTGRES)
 class SimultaneousFailuresIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String NO_NODE = "no node provides block templates";

@@ -22,6 +22,7 @@ import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumJob;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,15 +41,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A pool that shares an upstream's payments is killed with SIGKILL at a different stage of each payment, alone or as the
  * leader of a cluster. It starts about a dozen processes.
  */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
 class UpstreamCrashIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

@@ -36,6 +36,7 @@ import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
 import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.upstream.StratumUpstream;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import io.otedama.testkit.VirtualClock;
 import io.otedama.upstream.SourceStatus;
@@ -58,8 +59,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -366,7 +367,7 @@ class UpstreamIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void ownNodeAlternatesWithAnUpstreamUntilTheNodeFails() {
         Otedama hub = closeAfterTest(hub().start());
         RegtestServer node = closeAfterTest(RegtestServer.start(chain));

@@ -31,7 +31,8 @@ class MetadataTest {
     @BeforeAll
     static void read() throws IOException {
         JsonNode metadata = new ObjectMapper()
-                .readTree(Files.readString(Path.of("target/classes/META-INF/spring-configuration-metadata.json")));
+                .readTree(Files.readString(
+                        StarterClasses.DIRECTORY.resolve("META-INF/spring-configuration-metadata.json")));
         metadata.get("properties")
                 .forEach(entry -> PROPERTIES.put(entry.get("name").asText(), entry));
         metadata.get("hints").forEach(entry -> HINTS.put(entry.get("name").asText(), entry.findValuesAsText("value")));

@@ -18,7 +18,7 @@ class PublicTypesTest {
 
     @Test
     void everyPublicTypeIsListedOnPurpose() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("target/classes/io/otedama/spring"))) {
+        try (Stream<Path> files = Files.list(StarterClasses.DIRECTORY.resolve("io/otedama/spring"))) {
             List<Class<?>> accessible = files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".class"))
                     .<Class<?>>map(name ->

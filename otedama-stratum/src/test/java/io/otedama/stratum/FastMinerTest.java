@@ -18,6 +18,7 @@ import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -148,6 +150,7 @@ class FastMinerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag(Tags.SLOW)
     void sharesAboveRateLimitAreRejectedAtOnceButBlockAmongThemCounts(boolean v2) {
         start(v2, RARE_BLOCKS, "sha256d");
         MinerJob job = Objects.requireNonNull(miner.currentJob());

@@ -2,6 +2,7 @@ package io.otedama.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,9 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Javadoc site of {@code ./mvnw -Prelease deploy} documents the released API and nothing else. */
+@Tag(Tags.MANUAL)
 class JavadocSiteCheck {
     private static final Path SITE = OutsideMaven.RELEASE.resolve("javadoc");
 

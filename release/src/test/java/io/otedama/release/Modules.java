@@ -9,12 +9,11 @@ import java.util.stream.Stream;
 final class Modules {
     static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
     static final Pom ROOT = Pom.read(CHECKOUT.resolve("pom.xml"));
-    static final List<Pom> ALL = Stream.concat(
-                    Stream.of(ROOT),
-                    ROOT.all("modules/module").stream()
-                            .map(CHECKOUT::resolve)
-                            .map(module -> Pom.read(Files.isDirectory(module) ? module.resolve("pom.xml") : module)))
-            .toList();
+    static final List<Pom> ALL = rootAnd("(. | profiles/profile)/modules/module");
+
+    /** What a build with {@code -Dpool-only} contains. */
+    static final List<Pom> POOL_ONLY = rootAnd("modules/module");
+
     static final List<Pom> PUBLISHED = ALL.stream()
             .filter(pom -> !pom.first("properties/maven.deploy.skip").equals("true"))
             .toList();
@@ -25,6 +24,16 @@ final class Modules {
             .toList();
 
     private Modules() {}
+
+    private static List<Pom> rootAnd(String modules) {
+        return Stream.concat(
+                        Stream.of(ROOT),
+                        ROOT.all(modules).stream()
+                                .map(CHECKOUT::resolve)
+                                .map(module ->
+                                        Pom.read(Files.isDirectory(module) ? module.resolve("pom.xml") : module)))
+                .toList();
+    }
 
     static Pom named(String artifactId) {
         return ALL.stream()

@@ -60,8 +60,24 @@ class PomsTest {
     @Test
     void publishedModulesDependOnlyOnPublishedModules() {
         assertThat(Modules.PUBLISHED)
-                .allSatisfy(pom -> assertThat(pom.all("dependencies/" + OTEDAMA_DEPENDENCY + "/artifactId"))
+                .allSatisfy(pom -> assertThat(
+                                pom.all("(. | profiles/profile)/dependencies/" + OTEDAMA_DEPENDENCY + "/artifactId"))
                         .isSubsetOf(PUBLISHED));
+    }
+
+    /** The README's first command builds these modules alone, and no test-jar. */
+    @Test
+    void poolOnlyBuildNeedsNoTestsAndNoOtherModule() {
+        List<String> built = Modules.names(Modules.POOL_ONLY);
+
+        assertThat(built).contains("otedama-examples").doesNotContain("otedama-testkit");
+        assertThat(Modules.POOL_ONLY).allSatisfy(pom -> {
+            assertThat(pom.all("dependencies/dependency[scope = 'test' or type = 'test-jar']/artifactId"))
+                    .as("what belongs in the profile test-dependencies of %s", pom)
+                    .isEmpty();
+            assertThat(pom.all("dependencies/" + OTEDAMA_DEPENDENCY + "/artifactId"))
+                    .isSubsetOf(built);
+        });
     }
 
     @Test

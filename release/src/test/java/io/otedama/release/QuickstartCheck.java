@@ -15,6 +15,7 @@ import io.otedama.node.rpc.RpcLimits;
 import io.otedama.test.TestMiner;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.MissingTool;
+import io.otedama.testkit.Tags;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +32,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A new user's first project, built outside the checkout from the release folder with Maven and with Gradle. It has one
  * dependency for a short program, which runs as its own process, and one for the tests in the test kit's README.
  */
+@Tag(Tags.MANUAL)
 class QuickstartCheck {
     private static final String PROGRAM = """
             import io.otedama.pool.embed.Otedama;

@@ -2,6 +2,7 @@ package io.otedama.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,12 +13,14 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The folder of a release, as Maven Central and other programs would find it. The last step of {@code ./mvnw -Prelease deploy}. */
+@Tag(Tags.MANUAL)
 class ReleaseCheck {
     private static final Path RELEASE = OutsideMaven.RELEASE;
     private static final Path REPOSITORY = OutsideMaven.REPOSITORY;

@@ -8,6 +8,7 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.test.TestMiner;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.MissingTool;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystem;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compiles each release's embedding sample against that release's sources from the Git history, and mines a block with
  * the resulting class file on today's jars. {@code PromisedApiTest} covers the linkage of the rest of the API.
  */
+@Tag(Tags.MANUAL)
 class ReleasedProgramsCheck {
     private static final String PROGRAM = "io.otedama.examples.EmbeddedPool";
     private static final String CLASS_PATH = System.getProperty("java.class.path");

@@ -2,17 +2,21 @@ package io.otedama.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Simulates pools with new seeds for a number of minutes, or repeats one scenario. The module's README lists the options. */
 @Timeout(value = 30, unit = TimeUnit.DAYS)
+@Tag(Tags.MANUAL)
+@Tag(Tags.FRESH_SEEDS)
 class FreshSeedsCheck {
     private final String choices = System.getProperty("simulation.choices", "");
     private final List<String> failures = new ArrayList<>();

@@ -3,14 +3,16 @@ package io.otedama.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.SeededRandom;
+import io.otedama.testkit.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Months without a fault, in which variance, idle miners and dust balances must never fail an outcome check. */
 @Timeout(4 * 3_600)
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
+@Tag(Tags.SIMULATION)
 class HealthyPoolIT {
     private static final String HEALTHY =
             "days=61,faults=0,family=false,cluster=false,regions=false,backups=false,smallCapacity=false,"

@@ -2,9 +2,10 @@ package io.otedama.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * change that is being built; {@link FreshSeedsCheck} explores.
  */
 @Timeout(3_600)
+@Tag(Tags.SIMULATION)
 class WholePoolIT {
     /** Every optional feature is off, unless a scenario names it again. */
     private static final String PLAIN = "days=1,family=false,cluster=false,merged=false,upstreams=false,http=false,"
@@ -67,7 +69,7 @@ class WholePoolIT {
 
     /** The upstream stands in for one outage only, so its unassigned money never reaches the payout threshold. */
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void aShortPaymentBelowThePayoutThresholdReachesItsMiners() {
         Result result = simulate(
                 1991879536,
@@ -122,7 +124,7 @@ class WholePoolIT {
 
     /** The backup lists a split whose delay a later change has cut off, and the customer returns to it after the restore. */
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void aRestoreDoesNotShortenAnAddressDelay() {
         Result result =
                 Shrinker.runOrFail(Scenario.of(442184784, "regions=false").withHistory(Event.parse("359:restore")));
@@ -139,7 +141,7 @@ class WholePoolIT {
 
     /** The backup has a pending payment, whose input a payment that the backup lacks has spent since. */
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void payoutsResumeAfterRestoringAPaymentThatWasCancelledSinceTheBackup() {
         Result result = simulate(
                 532930927,
@@ -152,7 +154,7 @@ class WholePoolIT {
 
     /** Raft's elections take real time. */
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void manualPaymentsSurviveClusterFailover() {
         Result result =
                 simulate(4, "cluster=true,witness=true,scheme=pplns,direct=false,payer=operator,miners=2", "60:kill");
@@ -162,7 +164,7 @@ class WholePoolIT {
 
     /** Raft's elections take real time. */
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void aClusterLosesNoShareToAPowerLossOrALostDisk() {
         Result result = simulate(
                 4, "cluster=true,witness=true,scheme=pps,miners=2", "2:power-loss,6:kill,44:follower-loses-disk");

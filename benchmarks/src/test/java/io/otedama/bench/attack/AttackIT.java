@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.bench.attack.AttackCommand.AttackTable;
 import io.otedama.chain.SeededRandom;
+import io.otedama.testkit.Tags;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -32,6 +34,7 @@ import picocli.CommandLine;
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tags.BENCHMARK)
 class AttackIT {
     private static final HonestPlan HONEST = new HonestPlan(6, 3, 120);
     private static final AttackLimits LIMITS = new AttackLimits(16, 400, 16_000, 8_000_000);
@@ -48,7 +51,7 @@ class AttackIT {
     private AttackPool pool;
     private AttackSession session;
 
-    /** Returns a few random attacks in every build, and all of them with the profile {@code long-runs}. */
+    /** Returns a few random attacks, or all of them with the profile {@code long-runs}. */
     static List<String> attacks() {
         List<String> all = new ArrayList<>(
                 Attack.named(List.of()).stream().map(Attack::toString).toList());

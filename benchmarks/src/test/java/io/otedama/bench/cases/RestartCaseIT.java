@@ -2,12 +2,15 @@ package io.otedama.bench.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
+@Tag(Tags.BENCHMARK)
 class RestartCaseIT {
     @TempDir
     Path directory;

@@ -2,10 +2,13 @@ package io.otedama.bench.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
+@Tag(Tags.BENCHMARK)
 class SessionsCaseIT {
     @Test
     void everySessionIsOpenWhenMemoryIsMeasured() throws Exception {

@@ -2,6 +2,7 @@ package io.otedama.bench.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,10 +10,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.RunnerException;
 
+@Tag(Tags.JMH)
 class JmhSmokeIT {
     private static final Path RELEASED = Path.of("src/test/resources/jmh-suites.txt");
 
@@ -22,8 +25,9 @@ class JmhSmokeIT {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Every build runs one suite; the profiles {@code jmh-test} and {@code long-runs} run them all. */
+    /** CI runs one suite; the profiles {@code jmh-test} and {@code long-runs} run them all. */
     @Test
+    @Tag(Tags.BENCHMARK)
     void everyBenchmarkRuns() throws RunnerException {
         List<String> patterns = Boolean.getBoolean("otedama.long-runs") ? List.of() : List.of("Pipeline");
         assertThat(JmhSmoke.run(patterns)).isNotEmpty().isEqualTo(benchmarks(patterns));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.bench.BenchMain;
 import io.otedama.bench.run.Programs;
+import io.otedama.testkit.Tags;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The suite that the manual shows compiles with plain {@code javac} and is found beside the built-in ones. */
+@Tag(Tags.BENCHMARK)
 class OwnSuiteIT {
     private static final Path PAGE = Path.of("../docs/benchmarks.md");
     private static final Pattern SNIPPET = Pattern.compile("(?s)```java\\R(.*?)```");

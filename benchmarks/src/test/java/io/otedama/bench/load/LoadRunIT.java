@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.stratum.client.SubmitReply;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,11 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs the load generator against a real server over loopback sockets. */
 @Timeout(300)
+@Tag(Tags.BENCHMARK)
 class LoadRunIT {
     /** One hash in sixteen is a share. */
     private static final Difficulty SOME_HASHES = Difficulty.of("0.0000000037252902984619140625");

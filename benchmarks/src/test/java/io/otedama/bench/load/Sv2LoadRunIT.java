@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.chain.Difficulty;
 import io.otedama.stratum.client.SubmitReply;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.Tags;
 import java.security.SecureRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the load generator over Stratum V2 against a real server on loopback sockets. */
 @Timeout(300)
+@Tag(Tags.BENCHMARK)
 class Sv2LoadRunIT {
     /** One hash in sixteen is a share. */
     private static final Difficulty SOME_HASHES = Difficulty.of("0.0000000037252902984619140625");

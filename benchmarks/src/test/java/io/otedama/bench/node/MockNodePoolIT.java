@@ -13,12 +13,15 @@ import io.otedama.stratum.client.ClientListener;
 import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumJob;
 import io.otedama.stratum.client.SubmitOutcome;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.BENCHMARK)
 class MockNodePoolIT {
     /** So easy that every hash is a share. */
     private static final Difficulty EVERY_HASH = Difficulty.of("0.0000000002");

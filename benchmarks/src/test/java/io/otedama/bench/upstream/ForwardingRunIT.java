@@ -10,14 +10,16 @@ import io.otedama.chain.Network;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.upstream.StratumUpstream;
+import io.otedama.testkit.Tags;
 import io.otedama.upstream.WorkSource;
 import io.otedama.upstream.WorkSources;
 import java.net.InetSocketAddress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Runs the forwarding measurement against an in-process pool. It does not measure speed. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
+@Tag(Tags.BENCHMARK)
 class ForwardingRunIT {
     @Test
     void everyAcceptedShareIsTimedAtTheUpstream() {

@@ -2,9 +2,11 @@ package io.otedama.examples.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Slow
+@Tag(Tags.LONG)
 @NeedsBitcoind
 class BackupGuideIT extends GuideRunner {
     private static final String WALLET = Daemon.URL + "/wallet/pool";

@@ -4,14 +4,16 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.testkit.Tags;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.net.Socket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows the last step, "Use it". The example's own tests cover the earlier ones. */
-@Slow
+@Tag(Tags.LONG)
 class CoinFamiliesGuideIT extends GuideRunner {
     CoinFamiliesGuideIT() {
         super("docs/coin-families.md");

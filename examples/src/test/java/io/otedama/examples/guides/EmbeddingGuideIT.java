@@ -2,10 +2,12 @@ package io.otedama.examples.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Slow
+@Tag(Tags.LONG)
 @NeedsBitcoind
 class EmbeddingGuideIT extends GuideRunner {
     private final Excerpt completePool = block("class CompletePool");

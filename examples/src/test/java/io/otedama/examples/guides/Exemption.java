@@ -15,22 +15,27 @@ import java.util.stream.Collectors;
 record Exemption(String command, String reason, String file, String reference) {
     static final List<Exemption> ALL = List.of(
             new Exemption(
+                    "./mvnw package -Dpool-only",
+                    "It would replace the jar under test. PomsTest checks that its modules need nothing else.",
+                    "pom.xml",
+                    "<id>pool-only</id>"),
+            new Exemption(
                     "./mvnw -q -B package -DskipTests",
                     "The build that runs the tests has just done this.",
                     "examples/pom.xml",
                     "/otedama-pool.jar</outputFile>"),
             new Exemption(
-                    "./mvnw -q -B -Parchive package -DskipTests -pl examples -am",
+                    "./mvnw package -Dpool-only -Parchive",
                     "It would replace the jar under test. The profile package-test builds the archive.",
                     "examples/pom.xml",
                     "<id>archive</id>"),
             new Exemption(
-                    "./mvnw -q -B -Pdeb package -DskipTests -pl examples -am",
+                    "./mvnw package -Dpool-only -Pdeb",
                     "It would replace the jar under test. The profile package-test builds the package.",
                     "examples/pom.xml",
                     "<id>deb</id>"),
             new Exemption(
-                    "./mvnw -q -B -Pimage package -DskipTests -pl examples -am     # needs no Docker daemon",
+                    "./mvnw package -Dpool-only -Pimage     # needs no Docker daemon",
                     "It downloads a base image. The profile package-test builds the image on a local one.",
                     "examples/pom.xml",
                     "<id>image</id>"),
@@ -61,7 +66,8 @@ record Exemption(String command, String reason, String file, String reference) {
                     "\\\n    --rpc-bind-ip 127.0.0.1 --rpc-login pool:DAEMON_PASSWORD --detach"));
 
     static boolean covers(String line) {
-        return ALL.stream().anyMatch(exemption -> exemption.command.equals(line.strip()));
+        String command = line.strip().replaceFirst(" &&$", "");
+        return ALL.stream().anyMatch(exemption -> exemption.command.equals(command));
     }
 
     static String removeFrom(String script) {

@@ -3,11 +3,13 @@ package io.otedama.examples.guides;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Slow
+@Tag(Tags.LONG)
 @NeedsBitcoind
 class FederationGuideIT extends GuideRunner {
     private static final String NODE_AND_ADDRESS = "nodes: " + Daemon.URL + "\naddress: bc1q…\n";

@@ -2,12 +2,14 @@ package io.otedama.examples.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Slow
+@Tag(Tags.LONG)
 @NeedsBitcoind
 class HostingGuideIT extends GuideRunner {
     private final List<Excerpt> steps = blocks("bash");

@@ -11,11 +11,13 @@ import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.pool.drill.PaymentAudit;
 import io.otedama.pow.ScryptProofOfWork;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Litecoin's daemon is real. No package registry has Dogecoin's, so the embedded chain stands in for it. */
-@Slow
+@Tag(Tags.LONG)
 class MergedMiningGuideIT extends GuideRunner {
     private static final Network DOGECOIN = Network.named("dogecoin-regtest").orElseThrow();
     private static final String DOGECOIN_MINER = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";

@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
-@Slow
+@Tag(Tags.LONG)
 @EnabledIfEnvironmentVariable(named = "OTEDAMA_XMRIG", matches = ".+")
 class MoneroGuideIT extends GuideRunner {
     private static final String MINER_ADDRESS =

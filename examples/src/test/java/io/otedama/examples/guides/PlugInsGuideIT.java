@@ -2,9 +2,11 @@ package io.otedama.examples.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Slow
+@Tag(Tags.LONG)
 class PlugInsGuideIT extends GuideRunner {
     private final Excerpt contractDependency = block("test-jar");
     private final Excerpt workedExample = block("finder-bonus");

@@ -3,10 +3,12 @@ package io.otedama.examples.guides;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.testkit.Tags;
 import java.math.BigDecimal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Slow
+@Tag(Tags.LONG)
 @NeedsBitcoind
 class PoolOfPoolsGuideIT extends GuideRunner {
     private final Excerpt hubSettings = block("data: hub");

@@ -2,11 +2,13 @@ package io.otedama.examples.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.Tags;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the blocks marked {@code sh} on the reference pages. They need nothing but the demo. */
-@Slow
+@Tag(Tags.LONG)
 class ReferencePagesIT extends GuideRunner {
     ReferencePagesIT() {
         super("README.md");

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.otedama.internal.Threads;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.QuickJvm;
+import io.otedama.testkit.RequiredTag;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,6 +45,7 @@ public final class KafkaBroker implements AutoCloseable {
      * @param extraProperties further lines of {@code server.properties}
      */
     public static KafkaBroker start(Path directory, String... extraProperties) {
+        RequiredTag.check(Tags.KAFKA);
         KafkaBroker broker = new KafkaBroker(directory, List.of(extraProperties));
         broker.restart();
         return broker;
@@ -128,16 +132,9 @@ public final class KafkaBroker implements AutoCloseable {
                   <root level="WARN"><appender-ref ref="OUT" /></root>
                 </configuration>
                 """);
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:-BytecodeVerificationRemote",
+        return QuickJvm.onTestClassPath(
                 "-Xmx512m",
                 "-Dlogback.configurationFile=" + logging,
-                "-cp",
-                System.getProperty("java.class.path"),
                 BrokerMain.class.getName(),
                 Files.writeString(directory.resolve("server.properties"), properties())
                         .toString(),

@@ -10,11 +10,14 @@ import io.otedama.monero.randomx.RandomX;
 import io.otedama.monero.randomx.RandomXSeed;
 import io.otedama.monero.testkit.MoneroPrograms;
 import io.otedama.monero.testkit.MoneroSamples;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag(Tags.DAEMON)
 class MoneroFamilyTest extends CoinFamilyContract {
     private static RandomX randomX;
     private static DaemonTemplate recorded;

@@ -23,6 +23,7 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.TemplateUpdate;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
+import io.otedama.testkit.Tags;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,6 +34,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Failover and hard forks, with scripted daemons that serve recorded templates. */
@@ -121,6 +123,7 @@ class MoneroNodeTest {
     }
 
     @Test
+    @Tag(Tags.DAEMON)
     void workFollowsTheBestDaemonAndStopsAtAnUnknownFork() throws IOException {
         MoneroPrograms.randomX().close();
         try (ScriptedDaemon first = new ScriptedDaemon();
@@ -159,6 +162,7 @@ class MoneroNodeTest {
     }
 
     @Test
+    @Tag(Tags.DAEMON)
     void aDaemonThatFloodsThePoolIsDownOnlyUntilItRecovers() throws IOException {
         MoneroPrograms.randomX().close();
         try (ScriptedDaemon first = new ScriptedDaemon();
@@ -188,6 +192,7 @@ class MoneroNodeTest {
     }
 
     @Test
+    @Tag(Tags.DAEMON)
     void minersGetNoWorkAfterAnUnknownFork() throws IOException {
         StratumServer server = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))

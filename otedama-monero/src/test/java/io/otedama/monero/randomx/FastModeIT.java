@@ -3,12 +3,14 @@ package io.otedama.monero.randomx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.testkit.Tags;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Builds a real 2 GiB dataset, which takes about a minute, so it runs only with {@code -Plong-runs}. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
+@Tag(Tags.DAEMON)
 class FastModeIT {
     @Test
     void hashesAreTheSameWhileTheDatasetIsBuiltUsedAndDropped() {

@@ -3,8 +3,8 @@ package io.otedama.monero.randomx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.testkit.QuickJvm;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** Runs in a separate JVM, because JNA is initialised only once. */
@@ -22,13 +22,8 @@ class LibRandomXTest {
 
     @Test
     void jnaUnpackFailureSuggestsTmpdirInsteadOfInstallingRandomX() throws Exception {
-        Process jvm = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Djna.nounpack=true",
-                        "-Djna.nosys=true",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        LibRandomXTest.class.getName())
+        Process jvm = new ProcessBuilder(QuickJvm.onTestClassPath(
+                        "-Djna.nounpack=true", "-Djna.nosys=true", LibRandomXTest.class.getName()))
                 .redirectErrorStream(true)
                 .start();
 

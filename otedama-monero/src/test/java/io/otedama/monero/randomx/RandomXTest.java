@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.monero.testkit.MoneroPrograms;
+import io.otedama.testkit.Tags;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The vectors are those of the RandomX reference implementation (tevador/RandomX, {@code src/tests/tests.cpp}). */
@@ -23,6 +25,7 @@ class RandomXTest {
     }
 
     @Test
+    @Tag(Tags.DAEMON)
     void theOfficialVectorsPassAndAClosedSeedFailsCleanly() {
         RandomXSeed first;
         try (RandomX randomX = MoneroPrograms.randomX()) {

@@ -3,6 +3,8 @@ package io.otedama.monero.testkit;
 import io.otedama.error.ConfigurationException;
 import io.otedama.monero.randomx.RandomX;
 import io.otedama.testkit.MissingTool;
+import io.otedama.testkit.RequiredTag;
+import io.otedama.testkit.Tags;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ public final class MoneroPrograms {
     private MoneroPrograms() {}
 
     public static Path require(String program) {
+        RequiredTag.check(Tags.DAEMON);
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, program))
                 .filter(Files::isExecutable)
@@ -23,6 +26,7 @@ public final class MoneroPrograms {
 
     /** Returns a light-mode RandomX, which the caller closes. */
     public static RandomX randomX() {
+        RequiredTag.check(Tags.DAEMON);
         try {
             return new RandomX(RandomX.SYSTEM_LIBRARY, RandomX.Mode.LIGHT);
         } catch (ConfigurationException e) {

@@ -25,6 +25,7 @@ import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,8 +37,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,7 +47,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests crashes, restored backups and reorganisations with a real daemon and wallet. Every test ends by comparing what
  * the miners' wallet has received with what was owed. A pool crash is simulated by copying the journal at that moment.
  */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
+@Tag(Tags.DAEMON)
 class MoneroPaymentFaultsIT {
     private static final String OUTSIDE_ADDRESS = MoneroSamples.ALICE;
     private static final long AMOUNT = 2 * XMR;

@@ -18,11 +18,13 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.Wallet;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * End-to-end test from the first share to the miners' own wallet, with real programs. At difficulty 1 every share is a
  * block.
  */
+@Tag(Tags.DAEMON)
 class MoneroPaymentsIT {
     private static final String OUTSIDE_ADDRESS = MoneroSamples.ALICE;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

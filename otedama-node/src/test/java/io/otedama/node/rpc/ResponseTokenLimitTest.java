@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.error.NodeException;
 import io.otedama.internal.ResponseBudget;
+import io.otedama.testkit.Tags;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ResponseTokenLimitTest {
@@ -35,6 +37,7 @@ class ResponseTokenLimitTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aResponseMayHaveAsManyTokensAsTheHeapCanHold() throws IOException {
         assertThat(parse(ResponseBudget.MAX_JSON_TOKENS).isArray()).isTrue();
 

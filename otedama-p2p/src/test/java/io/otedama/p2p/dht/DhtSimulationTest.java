@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.chain.SeededRandom;
 import io.otedama.p2p.dht.SimulatedDht.LookupStats;
 import io.otedama.p2p.sim.Simulation;
+import io.otedama.testkit.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DhtSimulationTest {
@@ -24,6 +26,7 @@ class DhtSimulationTest {
 
     /** All scenarios share one simulation, because joining takes the most time. */
     @Test
+    @Tag(Tags.SLOW)
     void lookupsSucceedDespiteMessageLossAndHostilePools() {
         Simulation.of(simulation -> {
             SimulatedDht pools = pools(simulation);

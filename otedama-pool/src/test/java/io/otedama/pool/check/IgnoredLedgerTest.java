@@ -9,6 +9,7 @@ import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.testkit.Tags;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +39,7 @@ class IgnoredLedgerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void unpaidWorkDegradesHealthAndMinersAreNotified() throws Exception {
         try (Otedama shared = startSharedPool()) {
             mine(shared);

@@ -15,10 +15,12 @@ import io.otedama.storage.jdbc.PostgresServer;
 import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.Tags;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +62,7 @@ class StoreCheckIT {
     }
 
     @Test
+    @Tag(Tags.POSTGRES)
     void rejectsSchemaOfOlderPool(@TempDir Path older, @TempDir Path younger) throws IOException {
         try (EmbeddedPostgres server = PostgresServer.start()) {
             String url = "jdbc:postgresql://localhost:" + server.getPort() + "/postgres?user=postgres&currentSchema=";

@@ -26,6 +26,7 @@ import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,12 +34,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands on a journal whose oldest segments have been deleted or archived. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
 class ShortJournalCommandIT {
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final Target EASIEST = ShareTarget.of(Difficulty.MIN, 1).target();

@@ -31,6 +31,7 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.net.HttpURLConnection;
@@ -52,9 +53,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -230,7 +231,7 @@ class EmbeddedSettingsIT {
 
     /** Waits ten seconds. */
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void pluginThatHangsOnCloseIsReportedByName() {
         Otedama pool = Otedama.builder(settings(Map.of("listeners", "block-table:fail=hang-close")))
                 .build();

@@ -3,6 +3,7 @@ package io.otedama.pool.growth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.testkit.Tags;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
  * build: run {@code ./mvnw -Proutes-test verify} on Linux. {@code -Ddata=DIRECTORY} keeps the generated data for the
  * next run.
  */
+@Tag(Tags.MANUAL)
+@Tag(Tags.ROUTES)
 class RouteMeasurement {
     private static final int ACCOUNTS = Integer.getInteger("accounts", 10_000);
     private static final int BLOCKS = Integer.getInteger("blocks", 500);

@@ -3,13 +3,16 @@ package io.otedama.pool.growth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.storage.jdbc.PostgresServer;
+import io.otedama.testkit.Tags;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A small-scale version of {@link RouteMeasurement}. */
+@Tag(Tags.POSTGRES)
 class StoreResponsesIT {
     private static final int ACCOUNTS = 30;
     private static final int BLOCKS = 20;

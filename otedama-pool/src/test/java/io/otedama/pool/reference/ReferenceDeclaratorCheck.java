@@ -15,14 +15,18 @@ import io.otedama.pool.reference.ReferencePrograms.DeclarationMode;
 import io.otedama.stratum.client.sv2.Sv2Client;
 import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.math.BigInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the Stratum V2 reference job declarator client between a miner and the pool. The client falls back to solo
  * mining after any unexpected error, so a block that pays the pool also proves that it did not fall back.
  */
+@Tag(Tags.MANUAL)
+@Tag(Tags.SV2_REFERENCE)
 class ReferenceDeclaratorCheck extends ReferenceRig {
     private static final String USER = "bob.declarator";
     private static final int SHARES = 4;

@@ -10,11 +10,15 @@ import io.otedama.pool.reference.ReferencePrograms.DeclarationMode;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.spi.BlockRecord;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Stratum V2 reference mining device, a CPU miner with one standard channel, mining at its own pace. */
+@Tag(Tags.MANUAL)
+@Tag(Tags.SV2_REFERENCE)
 class ReferenceDeviceCheck extends ReferenceRig {
     private static final String USER = "carol.cpu";
     private static final int BLOCKS = 3;

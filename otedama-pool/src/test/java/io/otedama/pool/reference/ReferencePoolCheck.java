@@ -20,6 +20,7 @@ import io.otedama.stratum.client.StratumClientBuilder;
 import io.otedama.stratum.client.StratumJob;
 import io.otedama.stratum.client.SubmitReply;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import io.otedama.upstream.SourceStatus;
 import io.otedama.upstream.WorkSource;
 import java.io.IOException;
@@ -27,9 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Stratum V2 reference pool as the upstream of a farm that has its own node as a backup. */
+@Tag(Tags.MANUAL)
+@Tag(Tags.SV2_REFERENCE)
 class ReferencePoolCheck extends ReferenceRig {
     private static final String REFERENCE = "reference";
     private static final int[] ROLLED_VERSION_BITS = {0, 0x2000, 0x1fffe000};

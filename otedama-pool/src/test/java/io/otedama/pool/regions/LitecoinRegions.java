@@ -8,6 +8,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.internal.SafeClose;
 import io.otedama.pool.LitecoinNode;
 import io.otedama.pool.LitecoinRegtest;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -19,9 +20,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The base of tests in which each site of a {@link Deployment} has its own {@code litecoind}. */
+@Tag(Tags.DAEMON)
+@Tag(Tags.KAFKA)
 abstract class LitecoinRegions {
     /** Three of four hashes are a share, which counts as one hash; a regtest block counts as two. */
     static final int SHARES_PER_BLOCK = 2;

@@ -9,16 +9,19 @@ import io.otedama.monero.testkit.MoneroSamples;
 import io.otedama.monero.testkit.MoneroWalletRpc;
 import io.otedama.monero.testkit.Monerod;
 import io.otedama.monero.testkit.RandomXMiner;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two regions mine Monero. They share one {@code monerod}, because it runs offline. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
+@Tag(Tags.DAEMON)
+@Tag(Tags.KAFKA)
 class MoneroRegionIT {
     private static final int DIFFICULTY = 4;
 

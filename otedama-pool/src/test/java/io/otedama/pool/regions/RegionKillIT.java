@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.internal.Threads;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -12,12 +13,12 @@ import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 
 /** Processes get {@code kill -9} while miners submit shares. {@code -Dseed} and {@code -Dkills} vary the run. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
 class RegionKillIT extends LitecoinRegions {
     private static final int KILLS = Integer.getInteger("kills", 8);
     private static final long SEED = Long.getLong("seed", System.nanoTime());

@@ -3,12 +3,13 @@ package io.otedama.pool.regions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.testkit.Tags;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Miners notice nothing when Kafka fails. {@code -Dotedama.outage.seconds} shortens the outage. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
 class RegionOutageIT extends LitecoinRegions {
     private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("otedama.outage.seconds", 600));
     private static final String UNREACHABLE = "the Kafka broker is unreachable";

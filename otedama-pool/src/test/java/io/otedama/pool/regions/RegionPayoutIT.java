@@ -11,13 +11,14 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.LitecoinRpc;
 import io.otedama.pool.drill.PaymentAudit;
 import io.otedama.pow.ScryptProofOfWork;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Miners of two regions are paid to the base unit. */
 class RegionPayoutIT extends LitecoinRegions {
@@ -32,7 +33,7 @@ class RegionPayoutIT extends LitecoinRegions {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void fppsPaysEachShareThePriceOfItsRegionalJob() throws Exception {
         useFpps();
         sites.start();
@@ -52,7 +53,7 @@ class RegionPayoutIT extends LitecoinRegions {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void addressAndCustomerAccountEarnBothMergedCoins() throws Exception {
         String daveDoge = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
         String carolDoge = "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r";

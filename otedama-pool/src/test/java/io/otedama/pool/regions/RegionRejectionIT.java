@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.stratum.client.StratumJob;
 import io.otedama.stratum.client.WorkUnit;
+import io.otedama.testkit.Tags;
 import java.nio.file.Files;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Work that must earn nothing. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
 class RegionRejectionIT extends LitecoinRegions {
     @Test
     void shareSubmittedToTwoRegionsEarnsOnce() throws Exception {

@@ -3,14 +3,15 @@ package io.otedama.pool.regions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restored, wiped and duplicated data directories neither repeat nor skip a share. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
 class RegionRestoreIT extends LitecoinRegions {
     private static final String REPLACED = "a regional server was restored or wiped";
 

@@ -152,6 +152,7 @@ class HttpIT {
             assertThat(ban(baseUrl, key).statusCode()).isEqualTo(201);
             Awaitility.await()
                     .atMost(Duration.ofMinutes(5))
+                    .pollInterval(Duration.ofSeconds(1)) // Each check runs a whole command.
                     .until(() -> CommandRun.of("guard", "list", "--data", data.toString()).out().stream()
                             .anyMatch(line -> line.contains(BANNED_NETWORK)));
             first.kill();

@@ -3,10 +3,13 @@ package io.otedama.pool.soak;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.PooledByteBufAllocator;
+import io.otedama.testkit.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LeakWatchTest {
     @Test
+    @Tag(Tags.SLOW)
     void detectsUnreleasedBuffer() {
         try (LeakWatch watch = new LeakWatch()) {
             leak();
@@ -19,6 +22,7 @@ class LeakWatchTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void reportsNothingWithoutLeak() throws InterruptedException {
         try (LeakWatch watch = new LeakWatch()) {
             PooledByteBufAllocator.DEFAULT.directBuffer().writeByte(1).release();

@@ -22,6 +22,7 @@ import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.Sv2Config;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.Tags;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -32,8 +33,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Runs a hundred connections of every kind against a complete pool. Afterwards every request has had exactly one
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * <p>{@code -Dotedama.soak.seconds=N} makes the run longer, and {@code -Dotedama.seed=N} repeats the random choices of
  * a run.
  */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
 class SoakIT {
     private static final int SECONDS = Integer.getInteger("otedama.soak.seconds", 3);
     private static final int MAX_SECONDS = 24 * 3600;

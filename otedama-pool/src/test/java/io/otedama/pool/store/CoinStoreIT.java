@@ -13,9 +13,11 @@ import io.otedama.spi.QueryStore;
 import io.otedama.storage.jdbc.PostgresServer;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.Tags;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +34,7 @@ class CoinStoreIT {
     }
 
     @Test
+    @Tag(Tags.POSTGRES)
     void findsMergedCoinStoreOnPostgresServer() throws IOException {
         try (EmbeddedPostgres server = PostgresServer.start()) {
             String url = "jdbc:postgresql://localhost:" + server.getPort() + "/postgres?user=postgres";

@@ -3,6 +3,8 @@ package io.otedama.pool.testkit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.testkit.MissingTool;
+import io.otedama.testkit.RequiredTag;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -50,6 +52,7 @@ public final class BrowserTab implements AutoCloseable {
      * @param profile an empty directory
      */
     public static BrowserTab open(Path profile, String url) throws IOException, InterruptedException {
+        RequiredTag.check(Tags.BROWSER);
         PoolProcess browser = startOrSkip(List.of(
                 System.getenv().getOrDefault("OTEDAMA_CHROMIUM", "chromium"),
                 "--headless=new",

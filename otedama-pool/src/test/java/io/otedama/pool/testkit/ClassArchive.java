@@ -1,6 +1,7 @@
 package io.otedama.pool.testkit;
 
 import io.otedama.pool.PoolMain;
+import io.otedama.testkit.QuickJvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,14 +79,9 @@ final class ClassArchive {
 
     private static void create() throws IOException {
         Path data = Files.createTempDirectory(FILE.getParent(), "demo");
-        List<String> command = Stream.of(
-                        Stream.of(PoolProcess.JAVA),
-                        PoolProcess.QUICK_START.stream(),
-                        Stream.of("-XX:ArchiveClassesAtExit=" + FILE, "-cp", JARS, PoolMain.class.getName()),
-                        QuickDemo.arguments(data, "--http", "127.0.0.1:0", "--payout", "pplns", "--blocks", "1")
-                                .stream())
-                .flatMap(part -> part)
-                .toList();
+        List<String> command =
+                QuickJvm.command("-XX:ArchiveClassesAtExit=" + FILE, "-cp", JARS, PoolMain.class.getName());
+        command.addAll(QuickDemo.arguments(data, "--http", "127.0.0.1:0", "--payout", "pplns", "--blocks", "1"));
         Files.deleteIfExists(FILE);
         Process demo = new ProcessBuilder(command)
                 .redirectErrorStream(true)

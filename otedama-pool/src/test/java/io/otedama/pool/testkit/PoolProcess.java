@@ -1,11 +1,11 @@
 package io.otedama.pool.testkit;
 
+import io.otedama.testkit.QuickJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,15 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A program of this module in a separate process, which is killed at the latest when the test ends. */
 public final class PoolProcess extends RunningCommand {
-    public static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
-
-    /** The JVM options that the tests themselves use, for a faster startup. */
-    static final List<String> QUICK_START = List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote");
+    public static final String JAVA = QuickJvm.JAVA;
 
     /** The build sets this property so that the chain definitions do not expire in tests. */
     private static final String LAST_DAY_PROPERTY = "otedama.lastDay";
@@ -61,9 +53,16 @@ public final class PoolProcess extends RunningCommand {
         return command;
     }
 
+    /** Starts a class of a jar that is not its main class. */
+    public static PoolProcess startFromJar(Path jar, Class<?> program, String... args) {
+        List<String> command = quickJava();
+        command.addAll(List.of("-cp", jar.toString(), program.getName()));
+        command.addAll(Arrays.asList(args));
+        return launch(command, Map.of());
+    }
+
     private static List<String> quickJava() {
-        List<String> command = new ArrayList<>(List.of(JAVA));
-        command.addAll(QUICK_START);
+        List<String> command = QuickJvm.command();
         Optional.ofNullable(System.getProperty(LAST_DAY_PROPERTY))
                 .ifPresent(day -> command.add("-D" + LAST_DAY_PROPERTY + "=" + day));
         return command;

@@ -2,6 +2,7 @@ package io.otedama.node.regtest;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.testkit.QuickJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,13 +44,7 @@ final class ChainProcess {
     /** Runs the process, kills it (SIGKILL) mid-work and returns the lines that it printed. */
     static List<String> runAndKill(Path directory, int lines) throws Exception {
         Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ChainProcess.class.getName(),
-                        directory.toString())
+                        QuickJvm.onTestClassPath(ChainProcess.class.getName(), directory.toString()))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         List<String> reported = new ArrayList<>();

@@ -2,19 +2,16 @@ package io.otedama.storage.chronicle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.QuickJvm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ChronicleFlagsTest {
     @Test
     void openFailsAndNamesMissingJvmFlag(@TempDir Path directory) throws Exception {
-        Process process = new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
+        Process process = new ProcessBuilder(QuickJvm.onTestClassPath(
                         OpeningProcess.class.getName(),
                         directory.resolve("sessions.map").toString()))
                 .redirectErrorStream(true)

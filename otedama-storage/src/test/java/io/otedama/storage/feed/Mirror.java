@@ -2,6 +2,7 @@ package io.otedama.storage.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.testkit.QuickJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -39,16 +40,11 @@ public final class Mirror {
     }
 
     private Process start(Path data) throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
+        return new ProcessBuilder(QuickJvm.onTestClassPath(
                         "-Dorg.sqlite.tmpdir=" + directory, // A killed process leaves its native library behind.
-                        "-cp",
-                        System.getProperty("java.class.path"),
                         MirrorProcess.class.getName(),
                         data.toString(),
-                        url())
+                        url()))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
     }

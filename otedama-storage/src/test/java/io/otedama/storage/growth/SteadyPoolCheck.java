@@ -9,12 +9,16 @@ import io.otedama.spi.ShareRecord;
 import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Tags.MANUAL)
+@Tag(Tags.GROWTH)
 class SteadyPoolCheck {
     private static final int MINERS = 2;
     private static final int[] DAYS = {1, 5, 40};

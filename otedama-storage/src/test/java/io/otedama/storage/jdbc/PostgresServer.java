@@ -1,5 +1,7 @@
 package io.otedama.storage.jdbc;
 
+import io.otedama.testkit.RequiredTag;
+import io.otedama.testkit.Tags;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,6 +15,7 @@ public final class PostgresServer {
 
     /** Starts a server, with one retry: another process may take the free port before the server binds it. */
     public static EmbeddedPostgres start() throws IOException {
+        RequiredTag.check(Tags.POSTGRES);
         try {
             return EmbeddedPostgres.builder().setPGStartupWait(STARTUP_TIMEOUT).start();
         } catch (IOException first) {

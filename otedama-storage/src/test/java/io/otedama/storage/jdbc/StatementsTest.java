@@ -10,10 +10,12 @@ import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StatementLine;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +29,7 @@ class StatementsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"solo:fee=100", "prop:fee=100", "pplns:fee=100", "tides", "pps:fee=200,reserve=9000000000"})
+    @Tag(Tags.SLOW)
     void statementsMatchLedgerUnderEveryScheme(String scheme) {
         try (SqliteStore store = SqliteStore.open(directory.resolve("store.db"), Duration.ofMillis(20))) {
             check(store, store, scheme);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.error.JournalException;
 import io.otedama.spi.JournalCursor;
+import io.otedama.testkit.QuickJvm;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,14 +25,7 @@ class JournalProcessTest {
 
     @BeforeEach
     void start() throws IOException {
-        writer = new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        WriterProcess.class.getName(),
-                        directory.toString()))
+        writer = new ProcessBuilder(QuickJvm.onTestClassPath(WriterProcess.class.getName(), directory.toString()))
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         assertThat(readRecordCount()).isZero();

@@ -16,10 +16,12 @@ import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.FaultyDisk.Fault;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * ledger. A normal build tests one n in nine; the {@code kill-test} profile tests all.
  */
 @Timeout(300)
+@Tag(Tags.KILL)
 class PaymentPowerLossIT {
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
     private static final int MINERS = 3;

@@ -10,6 +10,7 @@ import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
 import io.otedama.storage.replica.ReplicaConfig.Member;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.QuickJvm;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -95,14 +96,9 @@ final class ProcessGroup implements AutoCloseable {
     /** @param commandPrefix a prefix for the node's command line; usually empty */
     void start(String name, String startMode, String... commandPrefix) throws IOException {
         List<String> command = new ArrayList<>(List.of(commandPrefix));
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
+        command.addAll(QuickJvm.onTestClassPath(
                 "-Xmx512m",
                 "-Dotedama.log=" + System.getProperty("otedama.log", "ERROR"),
-                "-cp",
-                System.getProperty("java.class.path"),
                 ReplicaProcess.class.getName(),
                 directoryOf(name).toString(),
                 name,

@@ -24,6 +24,7 @@ import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
 import io.otedama.storage.replica.ReplicaConfig.Member;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -38,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +95,7 @@ class ReplicaGroupTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void clusterGrowsFromSingleNode() throws Exception {
         FileJournal a = journal("a");
         Replica first = Replica.found(config("a", 1), a);
@@ -133,6 +136,7 @@ class ReplicaGroupTest {
 
     /** This is what allows a node to acknowledge a batch without an fsync of its journal. */
     @Test
+    @Tag(Tags.SLOW)
     void recordsLostInPowerLossAreReplayedFromRaftLog() throws Exception {
         ReplicaConfig config = config("a", 1);
         try (FileJournal journal = journal("a");
@@ -163,6 +167,7 @@ class ReplicaGroupTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void shareFeedResumesOnFollowerFromLeaderPosition() throws Exception {
         Replica first = Replica.found(config("a", 1), journal("a"));
         resources.add(0, first);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * keep two cores busy for minutes.
  */
 @EnabledIfSystemProperty(named = "kills", matches = "\\d+", disabledReason = "needs -Dkills=N")
+@Tag(Tags.KILL)
 class ReplicaIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

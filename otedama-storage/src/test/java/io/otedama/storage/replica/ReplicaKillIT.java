@@ -3,14 +3,17 @@ package io.otedama.storage.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.SeededRandom;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills or pauses the leader at random instants, {@code -Dkills=N} times. */
+@Tag(Tags.KILL)
 class ReplicaKillIT {
     private static final int KILLS = Integer.getInteger("kills", 3);
     private static final int PAUSE_EVERY = 5;

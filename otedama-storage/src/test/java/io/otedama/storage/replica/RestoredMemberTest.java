@@ -15,6 +15,7 @@ import io.otedama.storage.replica.JournalStateMachine.LeadershipListener;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Member;
 import io.otedama.storage.replica.ReplicaServer.StartMode;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,12 +46,12 @@ import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two full nodes and a witness in one process, whose directories are restored from older copies. */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
 class RestoredMemberTest {
     /** The Ratis injection point at the start of the thread that writes a node's Raft log. */
     private static final String LOG_WRITER_START = "SegmentedRaftLogWorker.runWorker";

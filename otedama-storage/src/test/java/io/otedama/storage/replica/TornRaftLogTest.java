@@ -15,6 +15,7 @@ import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
 import io.otedama.storage.replica.ReplicaConfig.Member;
 import io.otedama.testkit.FreePort;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,6 +29,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +59,7 @@ class TornRaftLogTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void tornLastEntryIsDroppedAndEarlierOnesAreReplayed() throws Exception {
         ReplicaConfig config = writeThreeBatches();
         Path segment = segment(config);
@@ -115,6 +118,7 @@ class TornRaftLogTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void earlierCorruptionStopsNodeWithRemedyThatKeepsItsJournal() throws Exception {
         ReplicaConfig follower = config("b", 2);
         try (FileJournal leadersJournal = journal("a");

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.storage.journal.Durability;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.Tags;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
  * memory it uses. Not part of the build: run {@code ./mvnw -Prestart-test verify -pl otedama-storage -am}, with
  * {@code -Dshares=N} to change the number of shares.
  */
+@Tag(Tags.MANUAL)
+@Tag(Tags.RESTART)
 class RestartMeasurement {
     private static final int DEFAULT_SHARES = 11_000_000;
 

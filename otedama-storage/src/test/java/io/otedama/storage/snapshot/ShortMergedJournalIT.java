@@ -35,20 +35,21 @@ import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import io.otedama.testkit.VirtualClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests a merge-mining pool whose journal deletes its oldest segments. The merged coin's ledger must continue, even
  * after a period without the coin.
  */
-@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+@Tag(Tags.LONG)
 class ShortMergedJournalIT {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
     private static final OfflineCoin COIN = OfflineCoin.of(NAMECOIN);

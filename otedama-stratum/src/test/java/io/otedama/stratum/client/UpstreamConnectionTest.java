@@ -19,6 +19,7 @@ import io.otedama.spi.UpstreamJob;
 import io.otedama.spi.UpstreamPool;
 import io.otedama.spi.UpstreamVerdict;
 import io.otedama.stratum.upstream.StratumUpstream;
+import io.otedama.testkit.Tags;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
@@ -35,8 +36,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -249,7 +250,7 @@ class UpstreamConnectionTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    @Tag(Tags.LONG)
     void hangingUpstreamTimesOutSharesAndIsDisconnected() throws InterruptedException {
         try (Conversation server = connect()) {
             server.reply(server.expect("mining.authorize"), "true");

@@ -29,6 +29,7 @@ import io.otedama.stratum.v2.message.SetupFlags;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
 import io.otedama.stratum.v2.noise.NoiseResponder;
 import io.otedama.stratum.v2.noise.ServerIdentity;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -360,6 +362,7 @@ class EdgeProxyTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void silentConnectionsUseNoMinerSlotAndTimeOut() throws Exception {
         StratumLimits limits = StratumLimits.builder()
                 .handshakeMillis(3_000)

@@ -21,11 +21,13 @@ import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannelSuc
 import io.otedama.stratum.v2.message.MiningMessages.OpenMiningChannelError;
 import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannel;
 import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannelSuccess;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -264,6 +266,7 @@ class Sv2SetupTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void silentServerCausesHandshakeOrIdleTimeout() throws IOException {
         Duration handshakeTimeout = Duration.ofMillis(50);
         // A busy host needs part of this time for the exchange before the silence.

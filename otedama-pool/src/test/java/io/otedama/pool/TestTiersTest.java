@@ -1,0 +1,95 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.testkit.Tags;
+import java.lang.reflect.Field;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** No test drops out of the build through a misspelt tag or class name, in its source or in the root POM. */
+class TestTiersTest {
+    private static final SourceTree TREE = SourceTree.ofRepository();
+    private static final List<JavaSource> TESTS = TREE.tests();
+    private static final String POM = SourceTree.read(TREE.root().resolve("pom.xml"));
+
+    private static final Pattern TAG_ANNOTATION = Pattern.compile("@(?:[\\w.]+\\.)?Tag\\s*\\(([^)]*)\\)");
+    private static final Pattern TEST_METHOD =
+            Pattern.compile("@(Test|ParameterizedTest|RepeatedTest|TestFactory|FuzzTest)\\b");
+    private static final Pattern TAG_EXPRESSION = Pattern.compile("<(?:groups|tags\\.[\\w.]+)>([^<]*)<");
+
+    private static final Set<String> CONSTANTS =
+            Arrays.stream(Tags.class.getFields()).map(Field::getName).collect(Collectors.toSet());
+
+    @Test
+    void testsUseEveryDefinedTagAndNoOther() {
+        assertThat(TESTS.stream().flatMap(TestTiersTest::tagArguments).collect(Collectors.toSet()))
+                .as("the arguments of @Tag, each of which must be a constant of Tags")
+                .containsExactlyInAnyOrderElementsOf(
+                        CONSTANTS.stream().map(name -> "Tags." + name).toList());
+    }
+
+    @Test
+    void rootPomUsesEveryDefinedTagAndNoOther() throws ReflectiveOperationException {
+        Set<String> inPom = TAG_EXPRESSION
+                .matcher(POM)
+                .results()
+                .flatMap(expression -> Stream.of(expression.group(1).split("\\|", -1)))
+                .map(String::strip)
+                .filter(tag -> !tag.startsWith("${"))
+                .collect(Collectors.toSet());
+
+        assertThat(inPom)
+                .containsExactlyInAnyOrderElementsOf(
+                        CONSTANTS.stream().map(TestTiersTest::tagOf).toList());
+        for (String constant : CONSTANTS) {
+            assertThat(Tags.class.getField(constant).get(null)).isEqualTo(tagOf(constant));
+        }
+    }
+
+    @Test
+    void ciLeavesOutOnlyLongAndManualTests() {
+        assertThat(TREE.root().resolve(".ci/run")).content().contains("./mvnw -B -Pci verify \"$@\"");
+        assertThat(POM)
+                .containsPattern("<id>ci</id>\\s*<properties>\\s*<tags.excluded>long \\| manual</tags.excluded>");
+    }
+
+    @Test
+    void checksAndMeasurementsAreTheOnlyManualTests() {
+        assertThat(names(TESTS.stream().filter(file -> tagArguments(file).anyMatch("Tags.MANUAL"::equals))))
+                .containsExactlyInAnyOrderElementsOf(
+                        names(testClasses().filter(file -> file.name().matches(".*(Check|Measurement)"))));
+    }
+
+    @Test
+    void everyTestClassHasANameThatSurefireOrFailsafeFinds() {
+        assertThat(names(testClasses())).isNotEmpty().allMatch(name -> name.matches(".*(Test|IT|Check|Measurement)"));
+    }
+
+    private static Stream<JavaSource> testClasses() {
+        return TESTS.stream()
+                .filter(file -> TEST_METHOD.matcher(file.code()).find())
+                .filter(file -> !file.code().contains("abstract class " + file.name()));
+    }
+
+    private static Stream<String> tagArguments(JavaSource file) {
+        return TAG_ANNOTATION
+                .matcher(file.code())
+                .results()
+                .map(annotation -> file.text().substring(annotation.start(1), annotation.end(1)));
+    }
+
+    private static String tagOf(String constant) {
+        return constant.toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static List<String> names(Stream<JavaSource> files) {
+        return files.map(JavaSource::name).toList();
+    }
+}
