@@ -817,11 +817,11 @@
                     selectors = session.getRequest().getSelectedProjects();
                     skipTests = !selectors.isEmpty();
                     for (selector : selectors) {
-                      isNamed = selector.contains(":")
+                      path = new File(session.getRequest().getBaseDirectory(), selector);
+                      pom = path.isDirectory() ? new File(path, "pom.xml") : path;
+                      if (selector.contains(":")
                           ? selector.endsWith(":" + project.getArtifactId())
-                          : new File(session.getRequest().getBaseDirectory(), selector).getCanonicalFile()
-                              .equals(project.getBasedir().getCanonicalFile());
-                      if (isNamed) {
+                          : pom.getCanonicalFile().equals(project.getFile().getCanonicalFile())) {
                         skipTests = false;
                       }
                     }
@@ -867,6 +867,32 @@
       <properties>
         <tags.excluded>long | manual</tags.excluded>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- any other tag would select nothing, and the build would pass -->
+                <id>known-tags</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>groups</property>
+                      <regex>(?x)(\W | slow | ${tags.ci})+</regex>
+                      <regexMessage>-Dgroups takes the tags slow | ${tags.ci}. For the others, see "Longer runs" in docs/testing.md.</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- adds the long tests, and runs all rounds of the randomised ones: ./mvnw -Plong-runs verify -->
     <profile>
@@ -907,13 +933,16 @@
       </properties>
     </profile>
 
-    <!-- Each of the following profiles runs the tests with one tag, with the JVM options that they need. -->
+    <!-- Each of the following profiles runs the tests with one tag, with the JVM options that they need.
+         -Dtest or -Dit.test narrows that down, and then matches nothing in most modules. -->
     <!-- the kill tests, of the whole pool and of replicas: ./mvnw -Pkill-test verify -Dkills=500 -->
     <profile>
       <id>kill-test</id>
       <properties>
         <groups>kill</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test.output.file>false</test.output.file>
       </properties>
     </profile>
@@ -923,6 +952,8 @@
       <properties>
         <groups>guide</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
       </properties>
     </profile>
@@ -932,6 +963,8 @@
       <properties>
         <groups>fresh-seeds</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test.output.file>false</test.output.file>
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.log=OFF</test.jvm.quick>
       </properties>
@@ -942,6 +975,8 @@
       <properties>
         <groups>jmh</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
       </properties>
     </profile>
@@ -951,6 +986,8 @@
       <properties>
         <groups>all-coins</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.coins=all</test.jvm.quick>
       </properties>
     </profile>
@@ -960,6 +997,8 @@
       <properties>
         <groups>foreign-pool</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <!-- the Stratum V2 reference applications: ./mvnw -Psv2-reference-test verify -pl otedama-pool -am -->
@@ -968,6 +1007,8 @@
       <properties>
         <groups>sv2-reference</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <!-- how long a restart takes: ./mvnw -Prestart-test verify -pl otedama-storage -am -->
@@ -976,6 +1017,8 @@
       <properties>
         <groups>restart</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test.output.file>false</test.output.file>
         <test.jvm.quick>-XX:TieredStopAtLevel=1</test.jvm.quick> <!-- ten million shares need their memory -->
       </properties>
@@ -986,6 +1029,8 @@
       <properties>
         <groups>growth</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test.output.file>false</test.output.file>
         <test.jvm.quick>-Xmx3g</test.jvm.quick> <!-- billions of shares need the optimising compiler -->
       </properties>
@@ -996,6 +1041,8 @@
       <properties>
         <groups>merged-hour</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test.output.file>false</test.output.file>
       </properties>
     </profile>
@@ -1005,6 +1052,8 @@
       <properties>
         <groups>routes</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test.output.file>false</test.output.file>
         <test.jvm.quick>-Xmx3g</test.jvm.quick>
       </properties>
@@ -1015,6 +1064,8 @@
       <properties>
         <groups>systems</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <!-- the packages: ./mvnw -Pimage,deb,package-test verify -pl examples -am -->
@@ -1023,6 +1074,8 @@
       <properties>
         <groups>packages</groups>
         <tags.excluded />
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
 

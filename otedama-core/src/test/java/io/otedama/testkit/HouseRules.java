@@ -7,7 +7,6 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import java.util.Set;
 import java.util.SortedSet;
@@ -20,7 +19,7 @@ public final class HouseRules {
     /** Suffixes that say nothing about a class's role. */
     public static final Pattern BANNED_SUFFIX = Pattern.compile(".*(Impl|Utils?|Helper|Manager|Info|Data)");
 
-    private static final Pattern TEST_JAR = Pattern.compile(".*-tests\\.jar!.*");
+    private static final Pattern TEST_CODE = Pattern.compile(".*(-tests\\.jar!|/test-classes/).*");
 
     private static final Set<String> UNBOUNDED_ALWAYS = Set.of(
             "java.util.concurrent.ConcurrentLinkedQueue",
@@ -40,8 +39,7 @@ public final class HouseRules {
     /** Returns the main classes of all modules on the class path, from directories or jars, excluding tests. */
     public static JavaClasses mainClasses() {
         return new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .withImportOption((Location location) -> !location.matches(TEST_JAR))
+                .withImportOption((Location location) -> !location.matches(TEST_CODE))
                 .importPackages("io.otedama");
     }
 

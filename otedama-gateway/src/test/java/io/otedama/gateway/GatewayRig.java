@@ -56,9 +56,13 @@ final class GatewayRig implements AutoCloseable {
         return open(builder -> builder.access(access));
     }
 
-    /** Opens a gateway for a pool that runs on another host. */
+    /**
+     * Opens a gateway for a pool that runs on another host. It does not throttle rejected keys, because a test tries the
+     * pool's key until the gateway has imported it.
+     */
     static GatewayRig forRemotePool(PoolSource reported) {
-        return open(builder -> builder.pool(reported).access(PublicAccess.POOL));
+        return open(builder ->
+                builder.pool(reported).access(PublicAccess.POOL).limits(LIMITS.withRefusedCredentials(10_000)));
     }
 
     static GatewayRig over(RigPool pool) {

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.demo.DemoWaiting;
-import io.otedama.pool.embed.EmbeddedCheck;
+import io.otedama.pool.embed.CheckOutput;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
@@ -175,7 +175,7 @@ class PromisedRunTest {
             try (Otedama main = pools.mainPool().http("127.0.0.1:0").start();
                     Otedama server = pools.regionalServer().http("127.0.0.1:0").start()) {
                 Stream.of(pools.mainPool(), pools.regionalServer())
-                        .flatMap(builder -> EmbeddedCheck.run(builder).stream())
+                        .flatMap(builder -> CheckOutput.of(builder).stream())
                         .filter(line -> line.startsWith("check: region"))
                         .forEach(PromisedRunTest::recordLine);
                 return Stream.of(main, server)

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * reorganisations, withdrawals and restores of the wallet or the data directory. No address may ever receive more than it
  * earned, and each must have received everything once the faults stop.
  *
- * <p>Every build runs one short episode per payout scheme, and {@code -Plong-runs} many long ones. {@code -Dotedama.seed=N}
+ * <p>CI runs one short episode per payout scheme, and {@code -Plong-runs} many long ones. {@code -Dotedama.seed=N}
  * repeats the choices of a run; a failure prints the steps that led to it.
  */
 @Timeout(3_600)

@@ -2,12 +2,9 @@ package io.otedama.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.testkit.Tags;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.Tag;
 
 /** Extends a measurement until it has enough data, because half a second may be too short on a busy host. */
-@Tag(Tags.MANUAL)
 final class AdaptiveMeasurement {
     private static final double FIRST_SECONDS = 0.5;
     private static final double MAX_SECONDS = 30;

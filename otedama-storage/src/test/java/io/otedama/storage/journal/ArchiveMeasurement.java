@@ -5,7 +5,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.ShareRecord;
-import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -14,13 +13,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 
 /**
  * Prints the size of an archive and how fast it is written and read. Arguments: {@code DIRECTORY [SHARES [whole]]}. Not
  * part of the build.
  */
-@Tag(Tags.MANUAL)
 final class ArchiveMeasurement {
     private static final int WORKERS = 1_000;
     private static final int BATCH = 512;

@@ -9,11 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Runs {@code check} on a builder's settings, which unlike a settings file can name an in-memory transport. */
-public final class EmbeddedCheck {
-    private EmbeddedCheck() {}
+public final class CheckOutput {
+    private CheckOutput() {}
 
     /** Returns the lines on standard output. */
-    public static List<String> run(OtedamaBuilder builder) {
+    public static List<String> of(OtedamaBuilder builder) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         CommandOutput output = new CommandOutput(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
