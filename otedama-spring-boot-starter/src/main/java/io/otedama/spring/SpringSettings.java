@@ -50,9 +50,9 @@ final class SpringSettings {
 
     /** Variables that address a list element. The lists are named because unrelated variables contain numbers too:
      * Kubernetes defines {@code OTEDAMA_POOL_0_SERVICE_HOST}. */
-    private static final Pattern NUMBERED =
-            Pattern.compile("OTEDAMA_(NODES|ZMQ|PORTS|PROXIES|MERGED|NOTIFY|LISTENERS|METRICS|HTTP[A-Z]+"
-                    + "|UPSTREAMS|REGIONS_SERVERS|DASHBOARD_EXPLORERS|GUARD_[A-Z]+|[A-Z]+_MEMBERS)_\\d+(_\\w+)?");
+    private static final Pattern NUMBERED = Pattern.compile(
+            "OTEDAMA_(NODES|ZMQ|PORTS|PROXIES|MERGED|NOTIFY|LISTENERS|METRICS|HTTP[A-Z]+"
+                    + "|UPSTREAMS|REGIONS_SERVERS|REGIONS?_KAFKA|DASHBOARD_EXPLORERS|GUARD_[A-Z]+|[A-Z]+_MEMBERS)_\\d+(_\\w+)?");
 
     /** Prefixes that are not sections: {@code OTEDAMA_HTTP_ACCESS} is {@code httpAccess}. */
     private static final Pattern FIRST_WORD = Pattern.compile("^(OTEDAMA_(?:HTTP|WALLET|SV2))_(?!FILE$)");
