@@ -51,7 +51,9 @@ class ReferenceTablesTest {
         List<String> listed = names("commands.md", "line");
 
         assertThat(Files.readAllLines(PromisedList.file("output.txt")).stream()
-                        .filter(fact -> !fact.startsWith("#") && !fact.contains("--json")))
+                        .filter(fact -> !fact.startsWith("#") && !fact.contains("--json"))
+                        // The list has the names of the test's regional servers where the manual has placeholders.
+                        .map(fact -> fact.replace("region eu1", "region NAME").replace("region-1", "region-N")))
                 .hasSizeGreaterThan(30)
                 .allSatisfy(fact ->
                         assertThat(listed).anySatisfy(line -> assertThat(line).contains(fact.split(" "))));
