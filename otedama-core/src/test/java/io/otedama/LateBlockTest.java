@@ -11,14 +11,17 @@ import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.testkit.Tags;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A block that is reported late is distributed as it would have been when it was found. */
+@Tag(Tags.SLOW)
 class LateBlockTest extends TwoHostFixture {
     @ParameterizedTest
     @ValueSource(strings = {"prop", "pplns:fee=1000", "pps:reserve=900000000000", "solo:direct=no"})

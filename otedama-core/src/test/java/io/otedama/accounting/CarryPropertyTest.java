@@ -6,15 +6,18 @@ import io.otedama.chain.SeededRandom;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.NetworkBits;
+import io.otedama.testkit.Tags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Whatever the chain does, what an account received plus what it is owed equals what it earned, and the pool holds what
  * it owes.
  */
+@Tag(Tags.SLOW)
 class CarryPropertyTest {
     private static final int SIMULATIONS = SeededRandom.rounds(6, 12);
     private static final int STEPS = 1_200;

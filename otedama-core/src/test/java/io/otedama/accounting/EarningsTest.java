@@ -18,12 +18,14 @@ import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.testkit.Tags;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -193,6 +195,7 @@ class EarningsTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
+    @Tag(Tags.SLOW)
     void yearlyPayoutsAreWithinOnePercentOfEarnedValue(long seed) {
         Random random = new Random(seed);
         long hourly = 1_000_000;

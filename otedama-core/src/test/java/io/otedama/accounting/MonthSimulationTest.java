@@ -8,6 +8,7 @@ import io.otedama.chain.Target;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.NetworkBits;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.testkit.Tags;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -15,11 +16,13 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Simulates a month with a thousand miners and a changing difficulty, and compares the ledger with {@link ReferenceLedger}.
  */
+@Tag(Tags.SLOW)
 class MonthSimulationTest {
     private static final int MINERS = 1_000;
     private static final int FEE = 137;

@@ -18,6 +18,7 @@ import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ReversalRecord.Credit;
 import io.otedama.spi.Statement;
+import io.otedama.testkit.Tags;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests blocks that leave the chain after maturing, and how statements show them. */
@@ -304,6 +306,7 @@ class ReversalTest {
 
     /** A lost block that is still credited suspends payouts. */
     @Test
+    @Tag(Tags.SLOW)
     void anInterruptedReversalLeavesTheBlockUndecided() {
         int miners = ReversalRecord.MAX_CREDITS + 10;
         IntStream.range(0, miners).forEach(miner -> rig.share("miner" + miner, 1));

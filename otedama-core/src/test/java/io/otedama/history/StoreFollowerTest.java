@@ -15,11 +15,13 @@ import io.otedama.spi.ShareRecord;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.InMemoryQueryStore;
+import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which records the follower writes at once, and which it sums up first. */
@@ -112,6 +114,7 @@ class StoreFollowerTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void sharesOfOneTotalFillATransactionOnlyAtItsSequenceLimit() {
         int limit = StoreFollower.MAX_BATCH_SEQUENCES;
         for (int shares : new int[] {limit / 4, limit / 4, limit / 4, limit / 4 - 1}) { // The journal holds fewer.

@@ -26,12 +26,14 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.PlainJob;
+import io.otedama.testkit.Tags;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests paging through a ledger feed, and how often that replays the journal. */
@@ -144,6 +146,7 @@ class FeedCacheTest {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void longRunOfSharesIsReadInBoundedSteps() {
         for (int i = 0; i < FeedWindow.MAX_RECORDS; i++) {
             share(0);

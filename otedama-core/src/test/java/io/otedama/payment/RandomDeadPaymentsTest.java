@@ -12,6 +12,7 @@ import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
+import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,12 +23,14 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Payments are abandoned or lose their inputs, the operator pays some of their miners by hand, and a backup from any
  * moment is restored. An operator who follows the pool's messages pays everybody exactly once.
  */
+@Tag(Tags.SLOW)
 class RandomDeadPaymentsTest {
     private static final int HISTORIES = Boolean.getBoolean("otedama.long-runs") ? 1_000 : 30;
 

@@ -3,7 +3,9 @@ package io.otedama.payout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.otedama.testkit.Tags;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PpsSchemeTest extends PayoutSchemeContract {
@@ -27,6 +29,7 @@ class PpsSchemeTest extends PayoutSchemeContract {
 
     /** Each share is worth 3.0625 base units, so rounding down per share would lose 2%. */
     @Test
+    @Tag(Tags.SLOW)
     void aMillionSharesAreCreditedWithoutLosingTheirFractions() {
         SchemeBench bench = bench(TWO_PERCENT);
         settle(bench, 31_250);

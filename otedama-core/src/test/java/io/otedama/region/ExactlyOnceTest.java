@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tags.SLOW)
 class ExactlyOnceTest extends RegionFixture {
     @Test
     void bookingResumesWhereverACrashEndsTheMainJournal() throws Exception {
@@ -172,7 +173,6 @@ class ExactlyOnceTest extends RegionFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag(Tags.SLOW)
     void aWipedMainPoolDoesNotBookWhatItsPredecessorMayHavePaid(boolean isBackupFound) throws Exception {
         start();
         FaultyJournal backup = main.copyOfJournal(Long.MAX_VALUE);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag(Tags.SLOW)
 class MainPoolLinkTest extends RegionFixture {
     @Test
     void loginsFollowTheMainPoolsAccountsAlsoWhileItIsDown() throws Exception {
@@ -76,7 +77,6 @@ class MainPoolLinkTest extends RegionFixture {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void aBatchThatIsRejectedAgainAndAgainCountsAsNoContact() throws Exception {
         rig.payout = "pps:reserve=100000000000";
         start();

@@ -19,10 +19,13 @@ import io.otedama.spi.ChainView;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.Tags;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class RemoteCreditTest extends RegionFixture {
     @Test
     void aRemoteBlockPaysTheSharesOfAllServersEvenIfItIsAlreadyMature() throws Exception {
