@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.Pool;
-import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
@@ -53,16 +52,18 @@ class MergedFederationIT {
             pool.start();
         }
 
-        private Hash256 tip(int chainId) {
-            return children.chain(chainId).tip().hash();
+        private String tip(int chainId) {
+            return children.chain(chainId).tip().hash() + " at height " + children.height(chainId);
         }
 
-        /** Mines until both chains have grown by this many blocks. */
+        /** Mines until each chain has grown by this many blocks. */
         private void mine(int blocks) throws Exception {
-            int height = children.minHeight() + blocks;
+            int dogecoinHeight = children.height(98) + blocks;
+            int pepecoinHeight = children.height(63) + blocks;
             try (TestMiner miner = new TestMiner(stratum.localAddress().getPort(), new ScryptProofOfWork())) {
                 miner.start();
-                await().atMost(TIMEOUT).until(() -> children.minHeight() >= height);
+                await().atMost(TIMEOUT)
+                        .until(() -> children.height(98) >= dogecoinHeight && children.height(63) >= pepecoinHeight);
             }
         }
 
@@ -96,7 +97,9 @@ class MergedFederationIT {
                 awaitEqualChains(one, other);
                 one.mine(1);
                 awaitEqualChains(one, other);
-                other.mine(1);
+                // A share that is still on its way can give the first pool one more block. One block would only tie
+                // with it.
+                other.mine(2);
                 awaitEqualChains(one, other);
             }
         }
