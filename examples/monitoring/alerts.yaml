@@ -21,13 +21,13 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }}: {{ $labels.cause }}. {{ $labels.remedy }}"
+          summary: "{{ $labels.instance }}: {{ $labels.cause }} ({{ $labels.code }}). {{ $labels.remedy }}"
       - alert: ComponentIsDegraded
         expr: otedama_trouble == 0.5
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.instance }}: {{ $labels.cause }}. {{ $labels.remedy }}"
+          summary: "{{ $labels.instance }}: {{ $labels.cause }} ({{ $labels.code }}). {{ $labels.remedy }}"
       - alert: BlockWasRefused
         expr: increase(otedama_block_submissions_total{outcome="refused"}[10m]) > 0
         labels: { severity: page }

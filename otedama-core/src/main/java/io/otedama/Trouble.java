@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param remedy what the operator should do; a fixed text that is safe to show publicly
  * @param detail the messages of all affected components, for the operator only
  * @param sinceMillis when the problem began, in epoch milliseconds; null if unknown
+ * @param code identifies the issue for alerts and programs, and does not change between versions. An issue whose
+ *     component names no code has {@code COMPONENT_DOWN} or {@code COMPONENT_DEGRADED}.
  */
 public record Trouble(
         String component,
@@ -26,9 +28,20 @@ public record Trouble(
         String cause,
         String remedy,
         String detail,
-        @Nullable Long sinceMillis) {
+        @Nullable Long sinceMillis,
+        String code) {
     private static final String DEFAULT_REMEDY =
             "See the log, or request the pool's health with an API key, for details.";
+
+    /** Creates an issue without a code of its own. */
+    public Trouble(
+            String component, Status status, String cause, String remedy, String detail, @Nullable Long sinceMillis) {
+        this(component, status, cause, remedy, detail, sinceMillis, defaultCode(status));
+    }
+
+    private static String defaultCode(Status status) {
+        return status == Status.DOWN ? "COMPONENT_DOWN" : "COMPONENT_DEGRADED";
+    }
 
     /** Groups the components' problems by cause, most severe first. */
     static List<Trouble> of(List<ComponentHealth> components) {
@@ -58,18 +71,20 @@ public record Trouble(
                     health.cause().isEmpty() ? defaultCause : health.cause(),
                     health.remedy().isEmpty() ? DEFAULT_REMEDY : health.remedy(),
                     health.component() + ": " + health.detail(),
-                    since == null ? null : Long.valueOf(since)));
+                    since == null ? null : Long.valueOf(since),
+                    health.code().isEmpty() ? defaultCode(health.status()) : health.code()));
         }
         return found;
     }
 
     private Trouble mergedWith(Trouble later) {
         Status worst = later.status == Status.DOWN ? later.status : status;
-        return new Trouble(component, worst, cause, remedy, detail + "; " + later.detail, sinceMillis);
+        String mergedCode = code.equals(defaultCode(status)) ? defaultCode(worst) : code;
+        return new Trouble(component, worst, cause, remedy, detail + "; " + later.detail, sinceMillis, mergedCode);
     }
 
     /** Returns a copy for public display, without the detail, which may contain addresses, paths and operator notes. */
     public Trouble withoutDetail() {
-        return new Trouble(component, status, cause, remedy, "", sinceMillis);
+        return new Trouble(component, status, cause, remedy, "", sinceMillis, code);
     }
 }

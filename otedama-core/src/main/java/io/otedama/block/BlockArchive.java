@@ -305,6 +305,7 @@ final class BlockArchive {
         if (error != null) {
             return ComponentHealth.degraded(NAME, error)
                     .because(
+                            "BLOCK_ARCHIVE_UNWRITABLE",
                             "found blocks cannot be saved to disk",
                             "Free space in the data directory, and make all of it writable for the pool.");
         }
@@ -312,6 +313,7 @@ final class BlockArchive {
                 .findFirst()
                 .map(file -> ComponentHealth.degraded(NAME, file)
                         .because(
+                                "BLOCK_FILE_UNREADABLE",
                                 "the file of a found block cannot be read",
                                 "Repair the file and restart, or move it away if the ledger already has that block."))
                 .orElse(null);

@@ -54,6 +54,7 @@ public final class BlockMeters {
                 ? null
                 : ComponentHealth.degraded("found blocks", last.message)
                         .because(
+                                "BLOCK_REJECTED",
                                 "every node rejected a found block",
                                 "Search the log for REJECTED and its reason, run 'check', and keep the block's file.");
     }

@@ -234,6 +234,7 @@ public final class BlockTracker implements AutoCloseable {
                                 unresolved.size() + " mature blocks left the chain, first " + unresolved.get(0) + ": "
                                         + LOSS_CONSEQUENCE)
                         .because(
+                                "BLOCKS_LOST",
                                 "mature blocks were lost to a chain reorganisation",
                                 "Check that the node is on the right chain. Then take back the unpaid credits with"
                                         + " 'ledger reverse BLOCK', or pay them at the pool's expense with"

@@ -125,6 +125,7 @@ final class LateBlocks implements AutoCloseable {
                 reportProblem(
                         hash,
                         "could not be recorded yet and will be retried: " + e.getMessage(),
+                        "BLOCK_UNRECORDED",
                         "a previously found block cannot be recorded in the journal",
                         "Check that the journal is writable, and run 'ledger verify'.");
             }
@@ -144,6 +145,7 @@ final class LateBlocks implements AutoCloseable {
             reportProblem(
                     hash,
                     "cannot be recorded yet: a cluster node runs a version that cannot read its records",
+                    "BLOCK_AWAITS_UPGRADE",
                     "a previously found block cannot be recorded until the cluster is upgraded",
                     "Upgrade every cluster node, then restart the leader.");
             return null;
@@ -180,6 +182,7 @@ final class LateBlocks implements AutoCloseable {
                     hash,
                     "is not credited to miners, because the ledger as of that block cannot be recomputed. "
                             + "Any part of the reward that its coinbase is not known to have paid goes to pool:rounding",
+                    "BLOCK_UNCREDITED",
                     "a previously found block was not credited to any miner",
                     "Once it is mature, move its reward from pool:rounding to the miners with 'ledger "
                             + "correct'. A restart clears this notice.");
@@ -192,9 +195,9 @@ final class LateBlocks implements AutoCloseable {
         }
     }
 
-    private void reportProblem(Hash256 hash, String detail, String cause, String remedy) {
+    private void reportProblem(Hash256 hash, String detail, String code, String cause, String remedy) {
         ComponentHealth problem =
-                ComponentHealth.degraded(NAME, "block " + hash + " " + detail).because(cause, remedy);
+                ComponentHealth.degraded(NAME, "block " + hash + " " + detail).because(code, cause, remedy);
         if (!problem.equals(problems.put(hash, problem))) {
             context.coin().warn(LOG, problem.detail() + ". " + remedy);
         }

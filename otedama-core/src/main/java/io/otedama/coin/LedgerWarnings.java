@@ -85,6 +85,7 @@ public final class LedgerWarnings {
         return () -> clock.epochMillis() - sinceMillis > MEMPOOL_EXPIRY_MILLIS
                 ? ComponentHealth.degraded("payments", detail)
                         .because(
+                                "PAYMENTS_UNTRACKED",
                                 "pending payments are not being tracked",
                                 "Configure the wallet that made them until they are confirmed, or stop the pool and use"
                                         + " payout run.")
@@ -109,6 +110,6 @@ public final class LedgerWarnings {
                 + " payout paid with --coin.";
         LOG.warn("{}. {}", detail, remedy);
         return ComponentHealth.degraded("payments " + coin.ticker(), detail)
-                .because("miners are owed a coin that is no longer merge-mined", remedy);
+                .because("COIN_REMOVED_WITH_BALANCES", "miners are owed a coin that is no longer merge-mined", remedy);
     }
 }

@@ -217,6 +217,7 @@ final class MissingCoinbases implements AutoCloseable {
                         "coinbases pay no older balances until the blocks since the restored backup have been checked: "
                                 + failure.getMessage())
                 .because(
+                        "RESTORE_COINBASES_UNVERIFIED",
                         "the blocks since the restored backup cannot be checked for payments to miners",
                         "Connect a synchronized node that has not pruned those blocks; the check is retried"
                                 + " automatically. Setting a wallet skips the check, so first book what those coinbases"

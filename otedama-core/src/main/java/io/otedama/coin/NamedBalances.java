@@ -67,6 +67,7 @@ record NamedBalances(List<Balance> due, boolean isPaidByCoinbase) {
         ComponentHealth health = isPaidByCoinbase && !coin.manualPayments()
                 ? ComponentHealth.degraded(COMPONENT, detail)
                         .because(
+                                "NAMED_BALANCES_UNPAID",
                                 "named accounts have balances that no coinbase has paid",
                                 "Move each balance to its owner's address with POST admin/ledger/correct or"
                                         + " Pool.corrections(); the pool then pays it. If the application settles named"

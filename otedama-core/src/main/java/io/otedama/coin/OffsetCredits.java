@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 /** Reports the {@link LateOffsets} of one coin. Only the log names the accounts. Updated by one thread, read by any. */
 final class OffsetCredits {
     private static final String COMPONENT = "offset credits";
+    private static final String CODE = "CREDITS_OFFSET";
     private static final String CAUSE =
             "credits to named accounts were not paid, because their addresses were overpaid before a restore";
     private static final String REMEDY = "Check the accounts that the log names. If a credit was new, and no repeat of"
@@ -51,7 +52,7 @@ final class OffsetCredits {
         long sum = current.values().stream().reduce(0L, Math::addExact);
         String detail = format(sum) + " of the credits to " + current.size()
                 + " named account(s) went to pool:fee, because their addresses were overpaid before a restore";
-        return ComponentHealth.degraded(COMPONENT, detail).because(CAUSE, REMEDY);
+        return ComponentHealth.degraded(COMPONENT, detail).because(CODE, CAUSE, REMEDY);
     }
 
     private String format(long amount) {

@@ -72,6 +72,7 @@ public final class PayoutSchemeChange {
                         "no payout scheme is set, so the pool keeps every block reward, but the ledger has work that an"
                                 + " earlier scheme has not paid for")
                 .because(
+                        "SCHEME_REMOVED",
                         "the payout scheme was removed while miners have unpaid work",
                         "Set payout again and restart the pool. To end payouts on purpose, set payout to none (in Java,"
                                 + " PoolBuilder.noPayout).");

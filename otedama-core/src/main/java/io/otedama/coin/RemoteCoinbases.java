@@ -167,6 +167,7 @@ final class RemoteCoinbases implements ChainView {
                                         "block " + block.getKey()
                                                 + " is not credited: its coinbase pays the pool less than a regional server claimed")
                                 .because(
+                                        "REGION_BLOCK_UNDERPAYS",
                                         "a regional server's block does not pay the pool",
                                         "If it pays an earlier address of the pool, start the pool once with that address. Otherwise the"
                                                 + " log names the server that reported the block. Check that host and its nodes, and"
@@ -178,6 +179,7 @@ final class RemoteCoinbases implements ChainView {
                                         "block " + block + " is not credited yet: no node supplies its coinbase."
                                                 + " Under a scheme with rounds, later blocks do not mature meanwhile")
                                 .because(
+                                        "REGION_BLOCK_UNVERIFIED",
                                         "a regional server's block cannot be verified",
                                         "Add a node that has not pruned the block to nodes, and restart the pool.")))
                 .orElse(null);

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports the accounts that are due while transfers are suspended after a restore. */
 public final class SuspendedTransfers {
+    public static final String CODE = "TRANSFERS_SUSPENDED";
     public static final String CAUSE = "payouts to named accounts are suspended after a restore";
     public static final String REMEDY =
             "Repeat the account changes that the backup lacks, then resume with POST admin/accounts/resume.";
@@ -42,6 +43,6 @@ public final class SuspendedTransfers {
         }
         String detail = CAUSE + "; " + CoinUnit.of(coin.chain()).format(due.getSum()) + " "
                 + coin.chain().rules().ticker() + " is due to " + due.getCount() + " account(s)";
-        return ComponentHealth.degraded(NamedBalances.COMPONENT, detail).because(CAUSE, REMEDY);
+        return ComponentHealth.degraded(NamedBalances.COMPONENT, detail).because(CODE, CAUSE, REMEDY);
     }
 }

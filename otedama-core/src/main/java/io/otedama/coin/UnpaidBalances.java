@@ -155,6 +155,7 @@ final class UnpaidBalances implements AutoCloseable {
         }
         return ComponentHealth.degraded(COMPONENT, owed + ", and no wallet is set to pay them")
                 .because(
+                        "WALLET_NOT_SET",
                         "miners have mature balances, but the pool has no wallet",
                         (coin.terms() == null ? "Set payout and wallet" : "Set wallet")
                                 + ", fund that wallet with what the pool's address has received for them, and restart the"

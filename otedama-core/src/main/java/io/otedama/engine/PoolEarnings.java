@@ -125,6 +125,7 @@ final class PoolEarnings {
             alarms.raise(AlarmKind.EARNINGS_UNASSIGNED, AccountTable.UNASSIGNED, detail);
             return ComponentHealth.degraded(NAME, detail)
                     .because(
+                            "EARNINGS_UNASSIGNED",
                             "payments from upstream pools are unassigned",
                             "List them with ledger earnings. Share the oldest with ledger assign, or close days that"
                                     + " will never be paid with ledger write-off. Later payments are then matched"
@@ -153,7 +154,7 @@ final class PoolEarnings {
             remedy = "List the unassigned payments with ledger earnings. Share the oldest with ledger assign if it pays"
                     + " for these days. Otherwise: " + remedy;
         }
-        return ComponentHealth.degraded(NAME, detail).because(cause, remedy);
+        return ComponentHealth.degraded(NAME, detail).because("EARNINGS_OVERDUE", cause, remedy);
     }
 
     /** An account that has left the settings is not overdue: an upstream may never pay a balance below its threshold. */

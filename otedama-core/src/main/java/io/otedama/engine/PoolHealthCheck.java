@@ -197,7 +197,7 @@ final class PoolHealthCheck implements AutoCloseable {
         for (FrontEnd frontEnd : settings.frontEnds) {
             ComponentHealth ports = frontEnd.health();
             boolean isClosedByGate = ports.status() == Status.DOWN && gate.status() == Status.DOWN;
-            all.add(isClosedByGate ? ports.because(gate.cause(), gate.remedy()) : ports);
+            all.add(isClosedByGate ? ports.becauseOf(gate) : ports);
         }
         if (blockDisk != null) {
             all.add(blockDisk.health("disk"));
@@ -211,6 +211,7 @@ final class PoolHealthCheck implements AutoCloseable {
 
     private static ComponentHealth stalledWrites(ComponentHealth health) {
         return health.because(
+                "JOURNAL_STALLED",
                 "journal disk writes are stalled",
                 "Check the disk or volume that holds the data directory. Shares are delayed until it responds.");
     }
@@ -223,7 +224,7 @@ final class PoolHealthCheck implements AutoCloseable {
         if (reserve != null && reserve.status() == Status.DOWN && upstreams != null && upstreams.isMiningUpstream()) {
             return reserve.saying(
                             Status.DEGRADED, "the payout reserve is exhausted; the pool mines at its upstreams only")
-                    .because("the payout reserve is exhausted", Refusals.RESERVE_REMEDY);
+                    .because("RESERVE_EXHAUSTED", "the payout reserve is exhausted", Refusals.RESERVE_REMEDY);
         }
         return reserve;
     }
@@ -242,6 +243,7 @@ final class PoolHealthCheck implements AutoCloseable {
         } else if (pipeline.isFull()) {
             health = ComponentHealth.degraded(PIPELINE, "the share queue is full; responses to miners are delayed")
                     .because(
+                            "PIPELINE_FULL",
                             "shares arrive faster than the pool can record them",
                             "Raise the share difficulty, or give the pool a faster disk or more CPU cores.");
         } else if (pipeline.refusals().isFilterFull()) {
@@ -249,7 +251,7 @@ final class PoolHealthCheck implements AutoCloseable {
                             PIPELINE,
                             "too many shares on this block: the duplicate filter is full, so all shares are rejected "
                                     + "until the next block")
-                    .because("too many shares on this block", "Raise the share difficulty.");
+                    .because("DUPLICATE_FILTER_FULL", "too many shares on this block", "Raise the share difficulty.");
         } else {
             health = overload.orElseGet(() -> ComponentHealth.up(PIPELINE, "accepting shares"));
         }

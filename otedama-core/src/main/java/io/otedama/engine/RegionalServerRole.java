@@ -90,6 +90,7 @@ final class RegionalServerRole implements RegionRole {
                 : Optional.of(ComponentHealth.degraded(
                                 "regional coins", "this server finds no blocks of " + String.join(", ", missing))
                         .because(
+                                "REGION_COIN_MISSING",
                                 "a regional server does not mine all coins of its main pool",
                                 "Add the coin with its nodes to merged on this server, and restart it."));
     }

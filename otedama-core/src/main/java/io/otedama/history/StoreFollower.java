@@ -183,6 +183,7 @@ public final class StoreFollower implements AutoCloseable {
     private static ComponentHealth catchingUp(String detail) {
         return ComponentHealth.degraded(NAME, detail)
                 .because(
+                        "STORE_CATCHING_UP",
                         "the query store is catching up with the journal",
                         "Wait for it to finish; mining is not affected.");
     }
@@ -190,8 +191,9 @@ public final class StoreFollower implements AutoCloseable {
     private static ComponentHealth failed(Throwable e) {
         ComponentHealth stale = ComponentHealth.degraded(NAME, "query results are stale: " + e.getMessage());
         return e instanceof StoreFailure failure
-                ? stale.because(failure.problem(), failure.remedy())
+                ? stale.because("STORE_FAILING", failure.problem(), failure.remedy())
                 : stale.because(
+                        "STORE_FAILING",
                         "the query store cannot be updated from the journal",
                         "Check the log for the cause; mining is not affected.");
     }

@@ -174,11 +174,12 @@ final class ChildBlocks {
                             Status.DEGRADED,
                             "the last " + unaccepted + " blocks were not accepted: " + lastBlockStatus.strip())
                     .because(
+                            "MERGED_BLOCKS_REJECTED",
                             "a merge-mined chain is not accepting the pool's blocks",
                             "Check that no other program requests merged-mining work from that daemon, and that it "
                                     + "allows submitauxblock.");
         } else if (health.status() == Status.UP && archive != null) {
-            combined = health.saying(archive.status(), archive.detail()).because(archive.cause(), archive.remedy());
+            combined = health.saying(archive.status(), archive.detail()).becauseOf(archive);
         }
         return combined.with("lastBlock", lastBlockStatus.strip()).with("untakenBlocks", unaccepted);
     }

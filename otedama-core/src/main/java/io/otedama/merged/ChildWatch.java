@@ -124,6 +124,7 @@ final class ChildWatch implements AutoCloseable {
         if (current == null) {
             return ComponentHealth.down(chain.name(), "merged mining is suspended: " + problem)
                     .because(
+                            "MERGED_NO_WORK",
                             "a merge-mined chain has no work",
                             "Start its daemon, and check that the pool can reach it and that it has peers and is "
                                     + "fully synced.");
@@ -138,6 +139,7 @@ final class ChildWatch implements AutoCloseable {
                         chain.name(), "merge-mined through " + chain.node().name())
                 : ComponentHealth.degraded(chain.name(), chain.node().name() + " " + warning)
                         .because(
+                                "MERGED_NODE_ISOLATED",
                                 "a merge-mined chain's daemon may be disconnected from its network",
                                 "Update that daemon, and check that it has peers.");
         return (tipAgeMs < staleTipMs && !warning.isEmpty() ? chain.node().explain(health) : health)

@@ -83,7 +83,10 @@ public final class FreeSpace {
     /** Returns the degraded health of a component whose disk {@linkplain #isLow is low on space}. */
     public static ComponentHealth nearlyFull(String component, String detail) {
         return ComponentHealth.degraded(component, detail)
-                .because("the disk is nearly full", "Free space or enlarge the disk. Never delete journal segments.");
+                .because(
+                        "DISK_NEARLY_FULL",
+                        "the disk is nearly full",
+                        "Free space or enlarge the disk. Never delete journal segments.");
     }
 
     /**
@@ -96,6 +99,7 @@ public final class FreeSpace {
         if (free < 0) {
             return ComponentHealth.degraded(component, "free space is unknown")
                     .because(
+                            "DISK_SPACE_UNKNOWN",
                             "the free disk space cannot be determined",
                             "Check that the data directory still exists and is readable.");
         }

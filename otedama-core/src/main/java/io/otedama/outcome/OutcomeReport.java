@@ -56,7 +56,10 @@ public record OutcomeReport(
     OutcomeReport outdatedBy(Throwable failure) {
         ComponentHealth failed = health.saying(
                         ComponentHealth.Status.DEGRADED, "the last evaluation failed: " + failure)
-                .because("the outcome checks cannot run", "Look up the error in the log, and restart the pool.");
+                .because(
+                        "OUTCOME_CHECKS_FAILING",
+                        "the outcome checks cannot run",
+                        "Look up the error in the log, and restart the pool.");
         return new OutcomeReport(failed, issuesByTicker, atStake);
     }
 }

@@ -11,97 +11,130 @@ import java.nio.file.FileSystemException;
  * The reasons why payouts can stall, each with the fixed cause and remedy that {@link ComponentHealth#because} reports.
  */
 enum Obstacle {
-    OPERATOR("payments are held by the operator", "Release the hold with POST admin/payout/release."),
+    OPERATOR(
+            "PAYMENTS_PAUSED", "payments are held by the operator", "Release the hold with POST admin/payout/release."),
     UNKNOWN_SENDS(
+            "PAYMENTS_UNBOOKED",
             "the wallet has made payments to miners that are not in the journal",
             "Run payout book to count them as payments, or payout ignore if they were not payouts."),
     UNKNOWN_PAYEES(
+            "PAYMENT_PAYEES_UNKNOWN",
             "the wallet has sent a transaction that is not in the journal, and has no record of its payees",
             "If it paid miners, book their amounts with payout paid. Then run payout ignore."),
     LOST_BLOCKS(
+            "PAYMENTS_HELD_FOR_LOST_BLOCKS",
             "mature blocks left the chain after miners were credited for them",
             "Run ledger reverse to take back the unpaid credits, or payout ignore to pay them at the pool's"
                     + " expense."),
     LOST_RECEIPTS(
+            "PAYMENTS_HELD_FOR_LOST_RECEIPTS",
             "payments from upstream pools left the chain after they were booked",
             "Wait until they are confirmed again, or run payout ignore to pay the miners at the pool's expense."),
     MISSING_PAYMENTS(
+            "WALLET_LACKS_PAYMENTS",
             "the wallet is missing payments that the journal has",
             "If the wallet was restored from a backup, unlock it and run keypoolrefill and rescanblockchain."),
     OTHER_BRANCH(
+            "WALLET_ON_OTHER_BRANCH",
             "the wallet is on another branch of the chain than the pool's nodes",
             "Upgrade or reconfigure the daemon that follows the wrong chain, or wait until the nodes have"
                     + " synced."),
     ABANDONED(
+            "PAYMENT_ABANDONED",
             "a payment was abandoned in the wallet",
             "Run payout book if you paid its miners manually. Otherwise run payout cancel, or payout raise"
                     + " to send it again."),
     SPENT_ELSEWHERE(
+            "PAYMENT_INPUT_SPENT",
             "an input of a payment was spent elsewhere",
             "When that transaction is final, run payout book if it pays the same miners. Otherwise find out"
                     + " who else has the wallet's keys, and run payout cancel."),
     COIN_GONE(
+            "PAYMENT_INPUT_REORGANISED",
             "a reorganisation removed an input of a payment",
             "When the new branch is deep enough, run payout cancel to return the amounts to the miners'"
                     + " balances."),
-    OTHER_WALLET("a pending payment was made from another wallet", "Configure that wallet until the payment is final."),
+    OTHER_WALLET(
+            "PAYMENT_FROM_OTHER_WALLET",
+            "a pending payment was made from another wallet",
+            "Configure that wallet until the payment is final."),
     UNCONFIRMED(
+            "PAYMENT_UNCONFIRMED",
             "a payment is not confirming",
             "Wait for the next blocks, or bump its fee with payout raise. The detail says why the pool could"
                     + " not."),
     STUCK(
+            "PAYMENT_STUCK",
             "a payment is stuck in the mempool, and its fee cannot be bumped",
             "Follow the instructions in the detail, which the log repeats."),
-    HALF_BOOKED("the booking of a manual payment was interrupted", "Repeat payout paid."),
+    HALF_BOOKED("MANUAL_PAYMENT_INTERRUPTED", "the booking of a manual payment was interrupted", "Repeat payout paid."),
     WRONG_BOOKING(
+            "MANUAL_PAYMENT_OVERBOOKED",
             "a manual payment was booked for more than it paid on the chain",
             "Run payout book to correct the ledger, or payout ignore if the miners received the rest in"
                     + " another way."),
     WALLET_BEHIND(
+            "WALLET_BEHIND",
             "the wallet has not caught up with the chain tip",
             "Wait until its daemon has finished syncing or rescanning."),
-    WALLET_BUSY("payouts are waiting for the wallet", "No action is needed; they resume automatically."),
+    WALLET_BUSY("WALLET_BUSY", "payouts are waiting for the wallet", "No action is needed; they resume automatically."),
     /**
      * Routine for a wallet with few UTXOs. It ends within {@link PaymentMaker#CHANGE_WAIT}, so health is not degraded.
      */
-    CHANGE_PENDING(WALLET_BUSY.cause, WALLET_BUSY.remedy),
+    CHANGE_PENDING(WALLET_BUSY.code, WALLET_BUSY.cause, WALLET_BUSY.remedy),
     WALLET_LOCKED(
+            "WALLET_LOCKED",
             "the wallet is locked",
             "Give the pool the right passphrase. If the keypool is exhausted, unlock the wallet and run"
                     + " keypoolrefill."),
-    WALLET_CANNOT_SIGN("the wallet cannot sign payments", "Give the pool a wallet that has its whole spend key."),
+    WALLET_CANNOT_SIGN(
+            "WALLET_CANNOT_SIGN",
+            "the wallet cannot sign payments",
+            "Give the pool a wallet that has its whole spend key."),
     WALLET_EMPTY(
+            "WALLET_INSUFFICIENT_FUNDS",
             "the wallet has insufficient funds to pay all miners",
             "Fund the wallet, or wait until its block rewards mature. If it has the funds, a failed cluster leader may"
                     + " have left them locked: release them with lockunspent true, or with thaw on Monero."),
     WALLET_UNREACHABLE(
-            "the wallet is unreachable", "Check that its daemon is running and that the wallet URL is correct."),
-    WALLET_REJECTS("the wallet rejects the payment", "See the daemon's error in the detail."),
+            "WALLET_UNREACHABLE",
+            "the wallet is unreachable",
+            "Check that its daemon is running and that the wallet URL is correct."),
+    WALLET_REJECTS("WALLET_REJECTS_PAYMENT", "the wallet rejects the payment", "See the daemon's error in the detail."),
     PAYEE_REJECTED(
+            "PAYEE_REJECTED",
             "the node rejects every payment to some miners",
             "Look up the node's reason in the log, and update the node or its relay policy; the pool retries once a day."
                     + " Or pay the accounts that payout plan skips from another wallet, and book that with payout paid."),
     NO_ADDRESS(
+            "PAYEE_WITHOUT_ADDRESS",
             "some balances belong to accounts whose names are not addresses",
             "Run payout plan to list them, and move each balance to its owner's address with ledger correct."),
     FEE_LIMIT(
+            "PAYMENT_FEE_TOO_HIGH",
             "the transaction fee is above the configured limit",
             "Wait for lower fees, or raise payments.maxFeeRate or payments.maxFee, whichever the detail names."),
     NODE_UNREACHABLE(
-            "no node is available to verify the wallet's chain", "Restore the connection to a node of that chain."),
-    JOURNAL("payments cannot be written to the journal", "See the journal's health check."),
+            "WALLET_CHAIN_UNVERIFIED",
+            "no node is available to verify the wallet's chain",
+            "Restore the connection to a node of that chain."),
+    JOURNAL("PAYMENT_JOURNAL_FAILING", "payments cannot be written to the journal", "See the journal's health check."),
     DISK(
+            "PAYMENT_FILE_UNWRITABLE",
             "a file that payments need cannot be written",
             "Free disk space in the data directory, and check its permissions."),
     STALLED(
+            "PAYMENTS_STALLED",
             "payouts have stalled",
             "Check that the wallet and its daemon respond. If they do and this persists, restart the pool."),
-    OTHER("payouts are failing", "See the detail. They are retried automatically.");
+    OTHER("PAYMENTS_FAILING", "payouts are failing", "See the detail. They are retried automatically.");
 
+    private final String code;
     private final String cause;
     private final String remedy;
 
-    Obstacle(String cause, String remedy) {
+    Obstacle(String code, String cause, String remedy) {
+        this.code = code;
         this.cause = cause;
         this.remedy = remedy;
     }
@@ -118,7 +151,7 @@ enum Obstacle {
     }
 
     ComponentHealth explain(ComponentHealth health) {
-        return health.because(cause, remedy);
+        return health.because(code, cause, remedy);
     }
 
     static Obstacle of(Throwable failure) {

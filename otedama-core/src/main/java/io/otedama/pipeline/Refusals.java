@@ -74,6 +74,7 @@ public final class Refusals {
         if (spent) {
             return ComponentHealth.down(RESERVE, EXHAUSTED_MESSAGE)
                     .because(
+                            "RESERVE_EXHAUSTED",
                             "the payout reserve is exhausted, so all shares are rejected",
                             RESERVE_REMEDY + " A block also refills the reserve.")
                     // Shares are debited from the reserve later, so the ledger may still show a positive balance.
@@ -84,7 +85,7 @@ public final class Refusals {
         long lowBalance = book.deposit() / LOW_RESERVE_DIVISOR;
         ComponentHealth health = balance - deficit < lowBalance
                 ? ComponentHealth.degraded(RESERVE, balance < lowBalance ? LOW_MESSAGE : DEFICIT_MESSAGE)
-                        .because("the payout reserve is low", RESERVE_REMEDY)
+                        .because("RESERVE_LOW", "the payout reserve is low", RESERVE_REMEDY)
                 : ComponentHealth.up(RESERVE, "the payout reserve is sufficient");
         return health.with("balance", balance);
     }
@@ -105,6 +106,7 @@ public final class Refusals {
                 ? ComponentHealth.down(
                                 RESERVE, "the main pool's payout reserve is exhausted, so all shares are rejected")
                         .because(
+                                "MAIN_POOL_RESERVE_EXHAUSTED",
                                 "the main pool's payout reserve is exhausted",
                                 "Apply the remedy that the main pool's health gives.")
                 : null;

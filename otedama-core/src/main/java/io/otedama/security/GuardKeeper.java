@@ -90,6 +90,7 @@ public final class GuardKeeper implements AutoCloseable {
                 ? ComponentHealth.up(NAME, "bans are being saved")
                 : ComponentHealth.degraded(NAME, "failed, will retry: " + failure)
                         .because(
+                                "GUARD_STORE_UNWRITABLE",
                                 "bans cannot be saved",
                                 "Check that the data directory has free space and is writable.");
     }

@@ -188,21 +188,28 @@ public final class TlsKeeper implements AutoCloseable {
         Instant now = now();
         String error = loadError;
         String detail = "valid until " + material.expiresAt();
+        String code = "";
         String cause = "";
         if (error != null) {
             detail = "the old certificate remains in use, " + detail + ": " + error;
+            code = "TLS_RELOAD_FAILING";
             cause = "the new TLS certificate cannot be used";
         } else if (!material.isValidAt(now)) {
             detail = "the certificate is outside its validity period: " + material;
+            code = "TLS_CERTIFICATE_INVALID";
             cause = "the TLS certificate is not valid";
         } else if (expiresSoon(material, now)) {
             detail = "the certificate expires soon, " + detail;
+            code = "TLS_CERTIFICATE_EXPIRING";
             cause = "the TLS certificate expires soon";
         }
         ComponentHealth health = cause.isEmpty()
                 ? ComponentHealth.up(NAME, detail)
                 : ComponentHealth.degraded(NAME, detail)
-                        .because(cause, "Replace the certificate and key files; they are reloaded without a restart.");
+                        .because(
+                                code,
+                                cause,
+                                "Replace the certificate and key files; they are reloaded without a restart.");
         return health.with(EXPIRES_FACT, material.expiresAt());
     }
 

@@ -125,12 +125,14 @@ public final class SessionKeeper implements AutoCloseable {
         if (failure != null) {
             return ComponentHealth.degraded(NAME, "saving failed and will be retried: " + failure)
                     .because(
+                            "SESSION_STORE_UNWRITABLE",
                             "worker difficulties cannot be saved to the session store",
                             "Check that the data directory is writable and has free space.");
         }
         return full
                 ? ComponentHealth.degraded(NAME, "is full: some workers are not saved across restarts")
                         .because(
+                                "SESSION_STORE_FULL",
                                 "the session store is full",
                                 "Check for a client that generates worker names, and ban its network. No share is lost.")
                 : ComponentHealth.up(NAME, "remembers workers");

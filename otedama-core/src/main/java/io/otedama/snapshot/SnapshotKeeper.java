@@ -130,6 +130,7 @@ public final class SnapshotKeeper implements AutoCloseable {
                             "snapshots are suspended: the journal has a ledger for " + String.join(", ", unknown)
                                     + ", whose definition is missing; put it back")
                     .because(
+                            "CHAIN_DEFINITION_MISSING",
                             "the definition of a chain in the ledger is missing",
                             "Restore the chain definition file and restart.");
             LOG.warn("{}: {}", NAME, health.detail());
@@ -163,6 +164,7 @@ public final class SnapshotKeeper implements AutoCloseable {
                             "the ledger differs from the journal, so snapshots and journal pruning have stopped; stop the"
                                     + " pool and run 'ledger verify': " + e.getMessage())
                     .because(
+                            "LEDGER_DIVERGED",
                             "the ledger differs from the journal",
                             "Stop the pool and run 'ledger verify'. Make no payments until the difference is explained.");
             errors.onError(NAME, e, false);
@@ -181,6 +183,7 @@ public final class SnapshotKeeper implements AutoCloseable {
                             "the latest snapshot is at record " + lastSequence + "; the next one failed: "
                                     + e.getMessage())
                     .because(
+                            "SNAPSHOTS_FAILING",
                             "ledger snapshots are failing",
                             "Check that the data directory is writable and has free space.");
             retryAtMillis = clock.epochMillis() + RETRY_MS;

@@ -16,6 +16,7 @@ import java.util.Objects;
  * @param parts subcomponents that can fail individually, such as a node's daemons
  * @param cause why it is not up (see {@link #because}); empty if it is up or gives no cause
  * @param remedy one sentence on what the operator should do; empty if there is nothing to do
+ * @param code identifies the cause for programs, such as {@code DISK_NEARLY_FULL}; empty if the cause has none
  */
 public record ComponentHealth(
         String component,
@@ -24,15 +25,29 @@ public record ComponentHealth(
         Map<String, String> facts,
         List<ComponentHealth> parts,
         String cause,
-        String remedy) {
+        String remedy,
+        String code) {
     /** The key of the fact that the pool adds to record when a component stopped being up, in epoch milliseconds. */
     public static final String SINCE = "sinceMillis";
 
     public ComponentHealth {
         facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
         parts = List.copyOf(parts);
-        cause = Objects.requireNonNullElse(cause, ""); // Reports from older versions have neither a cause nor a remedy.
+        cause = Objects.requireNonNullElse(cause, ""); // Reports from older versions lack these three.
         remedy = Objects.requireNonNullElse(remedy, "");
+        code = Objects.requireNonNullElse(code, "");
+    }
+
+    /** Creates a result without a code. */
+    public ComponentHealth(
+            String component,
+            Status status,
+            String detail,
+            Map<String, String> facts,
+            List<ComponentHealth> parts,
+            String cause,
+            String remedy) {
+        this(component, status, detail, facts, parts, cause, remedy, "");
     }
 
     /** Creates a result without cause and remedy. */
@@ -69,19 +84,19 @@ public record ComponentHealth(
     public ComponentHealth with(String fact, Object value) {
         Map<String, String> extended = new LinkedHashMap<>(facts);
         extended.put(fact, String.valueOf(value));
-        return new ComponentHealth(component, status, detail, extended, parts, cause, remedy);
+        return new ComponentHealth(component, status, detail, extended, parts, cause, remedy, code);
     }
 
     /** Returns a copy with an additional subcomponent. */
     public ComponentHealth with(ComponentHealth part) {
         List<ComponentHealth> extended = new ArrayList<>(parts);
         extended.add(part);
-        return new ComponentHealth(component, status, detail, facts, extended, cause, remedy);
+        return new ComponentHealth(component, status, detail, facts, extended, cause, remedy, code);
     }
 
     /** Returns a copy with the given remedy. */
     public ComponentHealth withRemedy(String remedy) {
-        return because(cause, remedy);
+        return because(code, cause, remedy);
     }
 
     /**
@@ -91,21 +106,35 @@ public record ComponentHealth(
      * @param cause for example "the disk is nearly full"
      */
     public ComponentHealth because(String cause, String remedy) {
-        return new ComponentHealth(component, status, detail, facts, parts, cause, remedy);
+        return because("", cause, remedy);
+    }
+
+    /**
+     * Like {@link #because(String, String)}, with a code that alerts and programs can match.
+     *
+     * @param code upper-case words joined by underscores. It stays the same when the cause is reworded.
+     */
+    public ComponentHealth because(String code, String cause, String remedy) {
+        return new ComponentHealth(component, status, detail, facts, parts, cause, remedy, code);
+    }
+
+    /** Returns a copy with the code, cause and remedy of another component, whose problem explains this one's. */
+    public ComponentHealth becauseOf(ComponentHealth other) {
+        return because(other.code, other.cause, other.remedy);
     }
 
     /** Returns a copy with another component name. */
     public ComponentHealth named(String component) {
-        return new ComponentHealth(component, status, detail, facts, parts, cause, remedy);
+        return new ComponentHealth(component, status, detail, facts, parts, cause, remedy, code);
     }
 
     /** Returns a copy with another status and detail. */
     public ComponentHealth saying(Status status, String detail) {
-        return new ComponentHealth(component, status, detail, facts, parts, cause, remedy);
+        return new ComponentHealth(component, status, detail, facts, parts, cause, remedy, code);
     }
 
     /** Returns a copy with its subcomponents replaced. */
     public ComponentHealth withParts(List<ComponentHealth> parts) {
-        return new ComponentHealth(component, status, detail, facts, parts, cause, remedy);
+        return new ComponentHealth(component, status, detail, facts, parts, cause, remedy, code);
     }
 }

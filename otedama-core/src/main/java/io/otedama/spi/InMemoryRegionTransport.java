@@ -125,7 +125,10 @@ public final class InMemoryRegionTransport implements RegionTransport {
             return isAvailable
                     ? ComponentHealth.up(NAME, "in memory")
                     : ComponentHealth.degraded(NAME, "the in-memory transport is switched off")
-                            .because("the broker is unreachable", "Make the transport available again.");
+                            .because(
+                                    "BROKER_UNREACHABLE",
+                                    "the broker is unreachable",
+                                    "Make the transport available again.");
         }
 
         @Override

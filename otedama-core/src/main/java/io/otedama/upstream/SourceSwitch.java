@@ -249,14 +249,20 @@ public final class SourceSwitch {
         ComponentHealth overall;
         if (snapshot.active() == null) {
             overall = ComponentHealth.down(COMPONENT, "no work source is usable; " + describe(snapshot.health()))
-                    .because("no work source is usable", "Check the upstream pools and this host's network.");
+                    .because(
+                            "UPSTREAMS_ALL_DOWN",
+                            "no work source is usable",
+                            "Check the upstream pools and this host's network.");
         } else if (failing.isEmpty()) {
             overall = ComponentHealth.up(COMPONENT, "mining for " + snapshot.active());
         } else {
             // Report uncredited work first: unlike a source that is down, it has no backup.
             ComponentHealth first = Objects.requireNonNullElse(snapshot.issue(), failing.get(0));
-            overall = ComponentHealth.degraded(COMPONENT, "mining for " + snapshot.active() + "; " + describe(failing))
-                    .because(snapshot.issue() == null ? "a work source is down" : first.cause(), first.remedy());
+            ComponentHealth degraded =
+                    ComponentHealth.degraded(COMPONENT, "mining for " + snapshot.active() + "; " + describe(failing));
+            overall = snapshot.issue() == null
+                    ? degraded.because("UPSTREAM_DOWN", "a work source is down", first.remedy())
+                    : degraded.becauseOf(first);
         }
         return overall.withParts(snapshot.health());
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class UpstreamDifficulty {
 
+    private static final String CODE = "UPSTREAM_DIFFICULTY_TOO_LOW";
     private static final String CAUSE = "an upstream's difficulty is below a miner's minimum, so work goes unpaid";
     private static final String REMEDY =
             "Raise the difficulty at the upstream to the miner's minimum, through its port,"
@@ -149,6 +150,6 @@ final class UpstreamDifficulty {
     ComponentHealth healthIssue() {
         return capDescription == null
                 ? null
-                : ComponentHealth.degraded(name, capDescription).because(CAUSE, REMEDY);
+                : ComponentHealth.degraded(name, capDescription).because(CODE, CAUSE, REMEDY);
     }
 }

@@ -160,6 +160,7 @@ public final class WorkWatch {
         ComponentHealth health = miningHealth(job);
         if (health.status() != Status.UP && job instanceof Job issued && issued.upstream() != null) {
             health = health.because(
+                    "UPSTREAM_COINBASE_TOO_LARGE",
                     "the upstream's coinbase is larger than most miner firmware supports",
                     "Use an upstream or port with a smaller coinbase, or lower coinbaseBytes for an Otedama upstream. If"
                             + " your miners support this size, list them in a file named by the firmware setting.");
@@ -185,6 +186,7 @@ public final class WorkWatch {
                 ? ComponentHealth.up(WORK, detail)
                 : ComponentHealth.degraded(WORK, detail)
                         .because(
+                                "COINBASE_TOO_LARGE",
                                 "this block needs a larger coinbase than most miner firmware supports",
                                 "Wait for the next block. If your miners support a larger coinbase, list them in a file "
                                         + "named by the firmware setting.");
@@ -193,8 +195,10 @@ public final class WorkWatch {
     private static ComponentHealth withCause(ComponentHealth work, ComponentHealth node) {
         return node.cause().isEmpty()
                 ? work.because(
-                        "miners have no work", "Check the log for why no job can be built from the node's templates.")
-                : work.because(node.cause(), node.remedy());
+                        "NO_WORK",
+                        "miners have no work",
+                        "Check the log for why no job can be built from the node's templates.")
+                : work.becauseOf(node);
     }
 
     public ComponentHealth clock() {
@@ -208,6 +212,7 @@ public final class WorkWatch {
                                 CLOCK,
                                 "differs from the node's by " + Math.abs(skew) + " s: one of the two clocks is wrong")
                         .because(
+                                "CLOCK_SKEW",
                                 "the clocks of the pool's host and the node differ",
                                 "Synchronise both hosts with NTP.");
         return health.with("skewSeconds", skew);

@@ -339,6 +339,10 @@ public final class Gateway implements PoolComponent {
         if (address == null) {
             return mounted.isEmpty()
                     ? ComponentHealth.down(NAME, "not listening")
+                            .because(
+                                    "GATEWAY_NOT_LISTENING",
+                                    "the HTTP gateway is not listening",
+                                    "Wait until the pool has started. If it has, see the log and restart it.")
                     : ComponentHealth.up(NAME, "mounted on the application's server");
         }
         ComponentHealth listeningHealth = ComponentHealth.up(

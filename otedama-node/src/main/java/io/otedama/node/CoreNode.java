@@ -133,7 +133,8 @@ public final class CoreNode implements CoinNode {
         }
         return currentStage == Stage.NEW
                 ? NodeHealth.beforeStart(daemons.guard().outage())
-                : ComponentHealth.down(NAME, "closed");
+                : ComponentHealth.down(NAME, "closed")
+                        .because("NODE_CLOSED", "the connection to the nodes is closed", "Start the pool again.");
     }
 
     /** Aborts all calls in progress, so it returns promptly even if a daemon hangs. */

@@ -39,17 +39,23 @@ public final class DaemonAge {
 
     /** The kinds of version problem, most severe first. */
     public enum Kind {
-        TOO_OLD("a node is too old for its network", "Install a newer version of the coin daemon"),
-        SOON_TOO_OLD("a node will soon be too old for its network", "Install a newer version of the coin daemon"),
+        TOO_OLD("NODE_TOO_OLD", "a node is too old for its network", "Install a newer version of the coin daemon"),
+        SOON_TOO_OLD(
+                "NODE_SOON_TOO_OLD",
+                "a node will soon be too old for its network",
+                "Install a newer version of the coin daemon"),
         NOT_KNOWN(
+                "CHAIN_DEFINITION_OUTDATED",
                 "a chain definition file is too old",
                 "Extract the chain definition file from the jar of the latest release, or copy it and update"
                         + " it from the daemon's release notes; put it beside pool.yaml and restart the pool");
 
+        private final String code;
         private final String cause;
         private final String remedy;
 
-        Kind(String cause, String remedy) {
+        Kind(String code, String cause, String remedy) {
+            this.code = code;
             this.cause = cause;
             this.remedy = remedy;
         }
@@ -60,7 +66,7 @@ public final class DaemonAge {
 
         /** Returns {@code health} with this problem as its cause. */
         public ComponentHealth explain(ComponentHealth health) {
-            return health.because(cause, remedy + ".");
+            return health.because(code, cause, remedy + ".");
         }
     }
 

@@ -27,29 +27,35 @@ final class NodeHealth {
     /** Why the node is not healthy, and what the operator can do about it. */
     private enum Cause {
         NO_TEMPLATES(
+                "NODE_NO_TEMPLATES",
                 "no node provides block templates",
                 "Start the coin daemon, and check that the pool can reach it, that it has peers and that it"
                         + " is fully synchronized."),
         STALE_TEMPLATES(
+                "NODE_STALE_TEMPLATES",
                 "the node provides no new block templates",
                 "Check that the coin daemon is not overloaded, has peers and is fully synchronized."),
         DAEMON_UNAVAILABLE(
+                "NODE_UNAVAILABLE",
                 "one of the nodes is unavailable",
                 "Start that coin daemon or let it catch up; another one provides block templates meanwhile."),
         CHAIN_SPLIT(
+                "NODE_CHAIN_SPLIT",
                 "a node may be on another chain",
                 "Compare its best block with a block explorer, and upgrade or repair the daemon that differs.");
 
+        private final String code;
         private final String text;
         private final String remedy;
 
-        Cause(String text, String remedy) {
+        Cause(String code, String text, String remedy) {
+            this.code = code;
             this.text = text;
             this.remedy = remedy;
         }
 
         ComponentHealth explain(ComponentHealth health) {
-            return health.because(text, remedy);
+            return health.because(code, text, remedy);
         }
     }
 
@@ -80,7 +86,10 @@ final class NodeHealth {
     static ComponentHealth beforeStart(String outage) {
         return outage.isEmpty()
                 ? ComponentHealth.down(NAME, "not started")
-                        .because("the pool is still starting", "Wait until it has replayed its journal.")
+                        .because(
+                                "POOL_STARTING",
+                                "the pool is still starting",
+                                "Wait until it has replayed its journal.")
                 : Cause.NO_TEMPLATES.explain(ComponentHealth.down(NAME, outage));
     }
 

@@ -72,10 +72,12 @@ public record MemberState(
                 : linked
                         ? ComponentHealth.degraded(componentName, detail)
                                 .because(
+                                        "PEER_ON_OTHER_CHAIN",
                                         "a peer pool builds on a different chain",
                                         "Compare the best blocks of both nodes with a block explorer, and upgrade the daemon that differs.")
                         : ComponentHealth.degraded(componentName, "no link with " + componentName + ": " + detail)
                                 .because(
+                                        "PEER_DISCONNECTED",
                                         "a peer pool is not connected",
                                         "Check that it is running, and that each pool has the other's address and key.");
         health = height < 0 ? health : health.with("height", height);

@@ -27,8 +27,8 @@ class ManualNamesTest {
     /** {@code io.otedama.spi}, {@code io.otedama.Pool}. */
     private static final Pattern QUALIFIED = Pattern.compile("io\\.otedama(\\.\\w+)*");
 
-    /** {@code MinerSessionTest}, {@code MinerSessionTest#rule18_*}. */
-    private static final Pattern TEST = Pattern.compile("(\\w+(?:Test|IT|Contract))(?:#(\\w+)(\\*?))?");
+    /** {@code MinerSessionTest}, {@code MinerSessionTest#rule18_*}, but not {@code NODE_CHAIN_SPLIT}. */
+    private static final Pattern TEST = Pattern.compile("((?=\\w*[a-z])\\w+(?:Test|IT|Contract))(?:#(\\w+)(\\*?))?");
 
     /** Matches {@code benchmarks/results} and {@code examples/pool.yaml}, but not build output. */
     private static final Pattern FILE = Pattern.compile("([\\w.-]+)/(?!target\\b)[\\w./-]*");

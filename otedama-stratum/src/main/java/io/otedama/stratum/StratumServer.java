@@ -246,7 +246,11 @@ public final class StratumServer implements FrontEnd {
     public ComponentHealth health() {
         Running current = running;
         if (current == null) {
-            return ComponentHealth.down(name(), "not running");
+            return ComponentHealth.down(name(), "not running")
+                    .because(
+                            "STRATUM_NOT_RUNNING",
+                            "the Stratum server is not running",
+                            "Wait until the pool has started. If it has, see the log and restart it.");
         }
         int open = connections();
         String detail = open + " connections on " + (config.ports().size() == 1 ? "port " : "ports ")
@@ -257,11 +261,13 @@ public final class StratumServer implements FrontEnd {
         if (suspended) {
             state = ComponentHealth.down(name(), "closed until the pool has work, " + detail)
                     .because(
+                            "STRATUM_PORTS_CLOSED",
                             "the Stratum ports are closed",
                             "If the pool has work, check the log for why they cannot be opened; another process may be using them.");
         } else if (draining) {
             state = ComponentHealth.degraded(name(), detail + ", draining")
                     .because(
+                            "STRATUM_DRAINED",
                             "the pool accepts no more miners",
                             "The pool was drained. Restart it to accept miners again.");
         } else {

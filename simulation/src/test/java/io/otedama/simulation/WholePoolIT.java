@@ -116,7 +116,7 @@ class WholePoolIT {
                         + "backups=true,backupHours=12",
                 "6:lost-topics,8:region-restore,12:broker-outage,14:region-kill,76:restore,92:region-wipe");
 
-        assertThat(result.notes()).anyMatch(note -> note.contains("the mining ports are closed"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("MAIN_POOL_NO_CONTACT"));
         assertThat(result.notes()).anyMatch(note -> note.contains("are booked again"));
         assertThat(result.notes()).anyMatch(note -> note.contains("payout book"));
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator accepts the loss"));
@@ -148,7 +148,7 @@ class WholePoolIT {
                 "scheme=prop,window=1,direct=false,fee=0,miners=8,smallCapacity=true,threshold=500000000,"
                         + "backups=true,backupHours=12,lateRestores=true",
                 "42:deep-reorganisation,107:restore");
-        assertThat(result.notes()).anyMatch(note -> note.contains("an input of a payment was spent elsewhere"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("PAYMENT_INPUT_SPENT"));
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator runs payout book"));
     }
 

@@ -119,7 +119,7 @@ final class Customers implements MinerAuthenticator, PoolComponent {
         return lastFailure.isEmpty()
                 ? ComponentHealth.up(name(), customers.size() + " customers may mine")
                 : ComponentHealth.degraded(name(), lastFailure)
-                        .because("customers cannot be read", "Check the customer database");
+                        .because("CUSTOMERS_UNREADABLE", "customers cannot be read", "Check the customer database");
     }
 
     @Override

@@ -57,7 +57,7 @@ public final class PrometheusExposition implements AutoCloseable {
             "Numeric health details reported by components; the fact label ends with the unit");
     private final MultiGauge issues = multiGauge(
             "otedama.trouble",
-            "Current health issues, labelled with cause and remedy: 1 down, 0.5 degraded, 0 no issue");
+            "Current health issues, labelled with code, cause and remedy: 1 down, 0.5 degraded, 0 no issue");
     private volatile @Nullable Supplier<PoolHealth> healthSource;
 
     /**
@@ -126,7 +126,7 @@ public final class PrometheusExposition implements AutoCloseable {
      *   otedama_pool_live  _ready  _started        1 or 0
      *   otedama_component_status{component}        1 up, 0.5 degraded, 0 down
      *   otedama_component_fact{component,fact}     freeBytes, height, tipAgeSeconds, ...
-     *   otedama_trouble{component,cause,remedy}    1 down, 0.5 degraded; one row of 0 without labels when nothing is wrong
+     *   otedama_trouble{component,code,cause,remedy}   1 down, 0.5 degraded; one row of 0 when nothing is wrong
      * </pre>
      */
     private synchronized void exportHealth(Supplier<PoolHealth> source) {
@@ -146,9 +146,9 @@ public final class PrometheusExposition implements AutoCloseable {
         List<MultiGauge.Row<?>> issueRows = new ArrayList<>();
         health.troubles().stream()
                 .limit(MAX_COMPONENTS)
-                .forEach(issue -> issueRows.add(
-                        row(issue.component(), issue.cause(), issue.remedy(), 1 - value(issue.status()))));
-        issues.register(issueRows.isEmpty() ? List.of(row("", "", "", 0)) : issueRows, true);
+                .forEach(issue -> issueRows.add(row(
+                        issue.component(), issue.code(), issue.cause(), issue.remedy(), 1 - value(issue.status()))));
+        issues.register(issueRows.isEmpty() ? List.of(row("", "", "", "", 0)) : issueRows, true);
     }
 
     /** There may be more regional servers than exported components, and they have metrics of their own. */
@@ -156,9 +156,18 @@ public final class PrometheusExposition implements AutoCloseable {
         return health.component().startsWith("region ");
     }
 
-    private static MultiGauge.Row<?> row(String component, String cause, String remedy, double weight) {
+    private static MultiGauge.Row<?> row(String component, String code, String cause, String remedy, double weight) {
         return MultiGauge.Row.of(
-                Tags.of("component", component.toLowerCase(Locale.ROOT), "cause", cause, "remedy", remedy), weight);
+                Tags.of(
+                        "component",
+                        component.toLowerCase(Locale.ROOT),
+                        "code",
+                        code,
+                        "cause",
+                        cause,
+                        "remedy",
+                        remedy),
+                weight);
     }
 
     private static MultiGauge.Row<?> row(String probe, boolean passes) {

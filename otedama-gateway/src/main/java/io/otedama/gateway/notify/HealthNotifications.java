@@ -119,6 +119,7 @@ final class HealthNotifications {
         Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("component", issue.component());
         facts.put("status", issue.status().name());
+        facts.put("code", issue.code());
         facts.put("cause", issue.cause());
         facts.put("remedy", issue.remedy());
         if (issue.sinceMillis() != null) {

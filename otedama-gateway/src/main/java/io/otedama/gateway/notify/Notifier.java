@@ -120,6 +120,7 @@ public final class Notifier implements AutoCloseable {
         if (failure != null) {
             parts.add(ComponentHealth.degraded("outbox", failure)
                     .because(
+                            "NOTIFICATIONS_UNSAVED",
                             "notifications cannot be collected or saved",
                             "Check that the data directory has free space and is readable and writable."));
         }

@@ -209,6 +209,7 @@ final class TargetQueue implements AutoCloseable {
     private static ComponentHealth degraded(String message) {
         return ComponentHealth.degraded(NAME, message)
                 .because(
+                        "NOTIFICATIONS_UNDELIVERED",
                         "a recipient is not accepting notifications",
                         "Check its server, and its address and secret under notify; run 'notify test' to try each recipient.");
     }

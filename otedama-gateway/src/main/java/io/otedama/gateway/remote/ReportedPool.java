@@ -184,6 +184,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     private static ComponentHealth reportMissing(String detail) {
         return ComponentHealth.down(REPORT, detail)
                 .because(
+                        "GATEWAY_NO_REPORTS",
                         "this gateway receives no reports from the pool",
                         "Check that the pool and the database are running, and that pool and gateway use the same store.");
     }

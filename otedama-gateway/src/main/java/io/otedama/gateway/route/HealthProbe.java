@@ -124,6 +124,6 @@ public final class HealthProbe {
             redactedParts.add(redacted(part, genericName ? part.component() : name + " " + (redactedParts.size() + 1)));
         }
         return new ComponentHealth(
-                name, health.status(), "", safeFacts, redactedParts, health.cause(), health.remedy());
+                name, health.status(), "", safeFacts, redactedParts, health.cause(), health.remedy(), health.code());
     }
 }

@@ -223,12 +223,18 @@ public final class MoneroNode implements CoinNode {
                 .orElse(null);
         if (fork != null) {
             return ComponentHealth.down(NAME, fork.problem())
-                    .because("Monero has hard-forked to rules that this pool does not support", "Upgrade Otedama.");
+                    .because(
+                            "MONERO_HARD_FORK",
+                            "Monero has hard-forked to rules that this pool does not support",
+                            "Upgrade Otedama.");
         }
         Throwable failed = failure;
         if (failed != null) {
             return ComponentHealth.down(NAME, String.valueOf(failed.getMessage()))
-                    .because("block templates cannot be published", "See the log for the error.");
+                    .because(
+                            "TEMPLATES_UNPUBLISHED",
+                            "block templates cannot be published",
+                            "See the log for the error.");
         }
         String detail = usable + " of " + daemons.size() + " daemons are usable";
         if (usable == daemons.size()) {
@@ -236,8 +242,9 @@ public final class MoneroNode implements CoinNode {
         }
         String remedy = "Check that monerod is running, synchronized and connected to peers.";
         return usable == 0
-                ? ComponentHealth.down(NAME, detail).because("no Monero daemon is usable", remedy)
-                : ComponentHealth.degraded(NAME, detail).because("a Monero daemon is not usable", remedy);
+                ? ComponentHealth.down(NAME, detail).because("NODE_NO_TEMPLATES", "no Monero daemon is usable", remedy)
+                : ComponentHealth.degraded(NAME, detail)
+                        .because("NODE_UNAVAILABLE", "a Monero daemon is not usable", remedy);
     }
 
     @Override

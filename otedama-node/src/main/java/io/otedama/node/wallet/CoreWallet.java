@@ -343,6 +343,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         return ComponentHealth.degraded(
                         NAME, rpc.name() + " has not responded to listtransactions for " + waited.toSeconds() + " s")
                 .because(
+                        "WALLET_HISTORY_SLOW",
                         "the wallet is slow to list its history",
                         "If a large payment is unconfirmed, restart the daemon with spendzeroconfchange=0. Otherwise"
                                 + " check that the daemon responds.");

@@ -51,7 +51,7 @@ public final class IgnoredLedger {
                         "no payout scheme is set, so the pool keeps every block reward and ignores the ledger in "
                                 + DataDirectory.DEFAULT_PATH.toAbsolutePath()
                                 + ", where miners have unpaid work or balances")
-                .because("the payout scheme was removed while miners are unpaid", REMEDY + "."));
+                .because("LEDGER_IGNORED", "the payout scheme was removed while miners are unpaid", REMEDY + "."));
     }
 
     private static boolean ignoresDefaultLedger(PoolSettings settings) {

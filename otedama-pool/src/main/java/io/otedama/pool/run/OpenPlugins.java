@@ -199,7 +199,11 @@ public final class OpenPlugins implements AutoCloseable {
             ComponentHealth reported = component.health();
             return reported.saying(reported.status(), choice.parameters().hide(reported.detail()));
         } catch (RuntimeException | Error e) {
-            return ComponentHealth.degraded(choice.key(), choice.describeFailure("failed to report its health", e));
+            return ComponentHealth.degraded(choice.key(), choice.describeFailure("failed to report its health", e))
+                    .because(
+                            "PLUGIN_HEALTH_FAILING",
+                            "a plug-in fails to report its health",
+                            "Send the error in the detail to the author of the plug-in.");
         }
     }
 

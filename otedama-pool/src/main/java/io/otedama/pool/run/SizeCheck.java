@@ -44,6 +44,7 @@ final class SizeCheck {
         return isSmall && connections > MAX_SMALL_CONNECTIONS
                 ? ComponentHealth.degraded("size", connections + " connections on a pool of size small")
                         .because(
+                                "SIZE_OUTGROWN",
                                 "the pool has outgrown its size setting",
                                 "Set size to standard, and reload or restart the pool.")
                 : null;

@@ -224,6 +224,7 @@ public final class FileJournal implements ShareJournal {
         if (failure != null) {
             health = ComponentHealth.down("journal", failure)
                     .because(
+                            "JOURNAL_UNWRITABLE",
                             "the journal cannot write shares to disk",
                             "Free disk space or repair the disk; the pool resumes automatically.");
         } else if (freeSpace.isLow()) {

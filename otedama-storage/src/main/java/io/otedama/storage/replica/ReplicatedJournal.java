@@ -196,6 +196,7 @@ public final class ReplicatedJournal implements ShareJournal {
         return ended.isDone()
                 ? ComponentHealth.down("journal", notLeaderMessage())
                         .because(
+                                "CLUSTER_LEADERSHIP_LOST",
                                 "this node is no longer the leader",
                                 "Check with `replica status` that another node is the leader, and see the log for why this"
                                         + " one stepped down.")

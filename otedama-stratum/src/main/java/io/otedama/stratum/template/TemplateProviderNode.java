@@ -165,6 +165,7 @@ public final class TemplateProviderNode implements CoinNode {
                 : nodeHealth
                         .saying(Status.DEGRADED, detail)
                         .because(
+                                "TEMPLATE_PROVIDER_DOWN",
                                 "the Template Provider is not delivering templates",
                                 "Check that it is running, and its address and key. The node supplies templates meanwhile.");
     }

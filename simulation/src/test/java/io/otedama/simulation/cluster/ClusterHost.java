@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * one node is down while the pool is up.
  */
 public final class ClusterHost implements Host {
-    public static final String UNRESPONSIVE = "a cluster node does not respond";
+    public static final String UNRESPONSIVE = "CLUSTER_NODE_DOWN";
 
     /** The problems that pass by themselves, in real time, once the nodes have found each other. */
     private static final Pattern CONVERGING = Pattern.compile("^replica.*(no leader|only a witness|is behind)");
@@ -338,7 +338,7 @@ public final class ClusterHost implements Host {
     private boolean hasConverged() {
         List<Issue> issues = issuesOfAllNodes();
         List<String> unresponsive = issues.stream()
-                .filter(issue -> issue.cause().equals(UNRESPONSIVE))
+                .filter(issue -> issue.code().equals(UNRESPONSIVE))
                 .map(issue -> issue.detail().split("@", 2)[0])
                 .toList();
         return unresponsive.equals(outage == null ? List.of() : List.of(outage.node.name()))

@@ -40,11 +40,11 @@ final class RestoreRemedies implements Feature {
         world.coins().forEach(coin -> records.put(coin, new PaymentRecords(world, coin)));
         world.on(World.Hook.RESTORED, () -> {
             isSuspended = true;
-            world.excuses().allowAlways("overpaid before a restore");
+            world.excuses().allowAlways("CREDITS_OFFSET");
         });
         world.on(World.Hook.BEFORE_TIMERS, () -> {
             if (isSuspended) {
-                world.excuses().allow("suspended after a restore", 1);
+                world.excuses().allow("TRANSFERS_SUSPENDED", 1);
             }
         });
         world.operator().on(PaymentRemedies.BOOKING, issue -> bookWithCharges(world.coinOf(issue)));

@@ -45,13 +45,10 @@ final class StuckPayments implements Feature {
 
     private void excuse(World world, Transaction payment) {
         if (coin.chain().omissions(payment.id()) >= FamilyWallet.STUCK_BLOCKS) {
-            world.excuses().allow("^payments: a payment is stuck", REPORTING_STEPS);
+            world.excuses().allow("^payments: PAYMENT_STUCK", REPORTING_STEPS);
         }
         if (!coin.chain().isValid(payment)) {
-            world.excuses()
-                    .allow(
-                            "^payments: (a payment is not confirming|a reorganisation removed an input)",
-                            REPORTING_STEPS);
+            world.excuses().allow("^payments: (PAYMENT_UNCONFIRMED|PAYMENT_INPUT_REORGANISED)", REPORTING_STEPS);
         }
     }
 }

@@ -85,7 +85,7 @@ final class VerifierOverload implements Feature {
 
     private void overload() {
         world.payees().add(FARM);
-        world.excuses().allow("^pipeline: shares arrive faster", World.STEPS_PER_HOUR);
+        world.excuses().allow("PIPELINE_FULL|VERIFICATION_OVERLOADED", World.STEPS_PER_HOUR);
         world.excuses().allow("^outcomes/credit", Excuses.AFTERMATH_STEPS);
         coin.verificationCost().set(TIME_PER_SHARE);
         try {

@@ -54,7 +54,7 @@ public final class Backups implements Feature {
             world.host().stop();
             world.host().restore(directory);
             rollback.run();
-            world.excuses().allow("not in the journal|^earnings", 2 * World.STEPS_PER_DAY);
+            world.excuses().allow("PAYMENTS_UNBOOKED|PAYMENT_PAYEES_UNKNOWN|^earnings", 2 * World.STEPS_PER_DAY);
             world.fire(World.Hook.RESTORED);
         } else {
             world.note("there is no backup to restore yet");

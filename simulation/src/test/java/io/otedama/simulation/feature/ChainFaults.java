@@ -9,9 +9,10 @@ import java.util.SplittableRandom;
 /** Reorganisations of any of the pool's chains, and outages of their nodes and wallets. */
 public final class ChainFaults implements Feature {
     /** What a deep reorganisation leaves for the operator to resolve. Health shows these one after another. */
-    private static final String DAMAGE = "^(payments|blocks).*(: mature blocks|input of a payment|a payment is stuck)";
+    private static final String DAMAGE =
+            "BLOCKS_LOST|PAYMENTS_HELD_FOR_LOST_BLOCKS|PAYMENT_INPUT_(SPENT|REORGANISED)|PAYMENT_STUCK";
 
-    private static final Issue LOST_BLOCKS = new Issue("blocks", "mature blocks were lost", "", "");
+    private static final Issue LOST_BLOCKS = new Issue("blocks", "BLOCKS_LOST", "", "");
 
     private World world;
 

@@ -25,13 +25,13 @@ public final class Cluster implements Feature {
 
     private static void excuseIssues(World world, ClusterHost cluster) {
         if (cluster.hasOutage()) {
-            world.excuses().allow("^replica: " + ClusterHost.UNRESPONSIVE, 0);
+            world.excuses().allow(ClusterHost.UNRESPONSIVE, 0);
             // The node reports its lag in real time, which may be many steps after its start
-            world.excuses().allowAlways("^replica: a cluster node is behind");
+            world.excuses().allowAlways("CLUSTER_NODE_BEHIND");
         }
         if (!world.coins().stream().allMatch(world::isReachable)) {
             // A follower that has just started checks its daemons
-            world.excuses().allow("^replica: a cluster node could not run the pool", 1);
+            world.excuses().allow("CLUSTER_NODE_CANNOT_LEAD", 1);
         }
     }
 }

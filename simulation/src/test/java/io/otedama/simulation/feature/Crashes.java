@@ -10,7 +10,7 @@ public final class Crashes implements Feature {
     @Override
     public void install(World world) {
         // The query store follows the journal in real time, so its rebuild can take simulated hours
-        world.excuses().allowAlways("^store.*catching up");
+        world.excuses().allowAlways("STORE_CATCHING_UP");
         world.operator().waitsOn("^Wait for it to finish");
         world.addFault("restart", fault -> world.restart());
         world.addFault("downtime", fault -> {
@@ -32,7 +32,7 @@ public final class Crashes implements Feature {
                 world.note("the pool is killed at " + stage);
                 if (stage == PaymentStage.SIGNED && world.choices().isChosen("cluster")) {
                     // Only the killed node knows which UTXOs it locked, so they stay locked until it leads again.
-                    world.excuses().allowAlways("insufficient funds|waiting for the wallet");
+                    world.excuses().allowAlways("WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY");
                 }
             } else {
                 killAtNextPayment(world, coin, stage);

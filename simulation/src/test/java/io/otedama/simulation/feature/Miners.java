@@ -54,7 +54,7 @@ public final class Miners implements Feature {
         world.addFault("reconnect", fault -> {
             world.fleet().disconnect();
             if (hasHardwareFloor) { // Each connection starts the detection of a floor anew.
-                world.excuses().allow("^outcomes/credit.*far above their assigned difficulty", FLOOR_DETECTION_STEPS);
+                world.excuses().allow("CREDIT_HARDWARE_FLOOR", FLOOR_DETECTION_STEPS);
             }
         });
         world.operator()

@@ -18,7 +18,7 @@ public final class Overload implements Feature {
         pipeline.put("ringSize", 64);
         pipeline.put("duplicateCapacity", SMALL_LIMIT);
         pipeline.put("maxSharesPerBlock", SMALL_LIMIT);
-        world.excuses().allowAlways("^pipeline: too many shares");
+        world.excuses().allowAlways("DUPLICATE_FILTER_FULL");
         world.addFault("flood", fault -> {
             int steps = fault.nextInt(2, 6);
             world.fleet().setHashratePercent(2_000);

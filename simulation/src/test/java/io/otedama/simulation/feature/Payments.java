@@ -45,7 +45,7 @@ public final class Payments implements Feature {
             world.coin().setCongested(true);
             world.excuses()
                     .allow(
-                            "^payments: (.*fee is above|a payment is not confirming|.*waiting for the wallet)|^outcomes/payment",
+                            "^payments: (PAYMENT_FEE_TOO_HIGH|PAYMENT_UNCONFIRMED|WALLET_BUSY)|^outcomes/payment",
                             steps + 12);
             world.after(steps, () -> world.coin().setCongested(false));
         });
@@ -75,7 +75,7 @@ public final class Payments implements Feature {
         world.setPaymentTerms(coin, terms);
         world.on(World.Hook.AFTER_MINING, () -> {
             if (!terms.minersPayFees() && world.oracle().terms().feeBasisPoints() == 0) {
-                world.excuses().allow("insufficient funds|waiting for the wallet", World.STEPS_PER_DAY);
+                world.excuses().allow("WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY", World.STEPS_PER_DAY);
             }
         });
     }

@@ -43,7 +43,7 @@ public final class PayoutSchemes implements Feature {
             world.restart();
         });
 
-        world.excuses().allowAfter("the payout reserve is exhausted", "^outcomes/credit|^upstreams");
+        world.excuses().allowAfter(": RESERVE_EXHAUSTED", "^outcomes/credit|^upstreams");
         world.operator().on("Raise reserve=", issue -> {
             world.note("the operator adds to the reserve");
             deposit();
@@ -93,7 +93,7 @@ public final class PayoutSchemes implements Feature {
                 deposit();
             }
             text.append(",reserve=").append(reserve);
-            world.excuses().allowAlways("the payout reserve is|insufficient funds|waiting for the wallet");
+            world.excuses().allowAlways(": RESERVE_(LOW|EXHAUSTED)|WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY");
         }
         world.oracle().setTerms(terms);
         world.settings().set("payout", text.toString());

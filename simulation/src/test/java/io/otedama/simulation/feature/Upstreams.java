@@ -79,7 +79,7 @@ public final class Upstreams implements Feature {
     private Map<String, Object> upstream(String name, int priority) {
         boolean followsSuggestions = world.choices().chance(name + "FollowsSuggestions", 70);
         if (!followsSuggestions) {
-            world.excuses().allowAlways("^upstreams.*difficulty");
+            world.excuses().allowAlways("UPSTREAM_DIFFICULTY_TOO_LOW");
             world.on(World.Hook.NEW_TIP, this::excuseLowDifficulty);
         }
         Upstream upstream = new Upstream(world, name, followsSuggestions);

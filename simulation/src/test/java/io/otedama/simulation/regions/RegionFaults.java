@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 final class RegionFaults implements Feature {
     private static final int BACKUP_STEPS = 6 * World.STEPS_PER_HOUR;
     private static final int FIRST_BACKUP_STEP = 4;
-    private static final String UNBOOKED = "^outcomes/credit: shares that a regional server has accepted";
+    private static final String UNBOOKED = "CREDIT_REGION_UNBOOKED";
 
     private final Broker broker;
     private final List<RegionalServer> servers;
@@ -79,7 +79,7 @@ final class RegionFaults implements Feature {
             int steps = fault.nextInt(2, 40);
             world.note("the broker is down for " + steps + " steps");
             broker.setAvailable(false);
-            world.excuses().allow("^region transport: the broker is unreachable", steps - 1);
+            world.excuses().allow("BROKER_UNREACHABLE", steps - 1);
             world.after(steps, () -> broker.setAvailable(true));
         }
     }
@@ -97,24 +97,23 @@ final class RegionFaults implements Feature {
     }
 
     private void excuseIssues(RegionalServer server) {
-        String component = "^region " + server.name() + ": a regional server";
+        String component = "^region " + server.name() + ": ";
         if (!server.hasContact()) {
-            world.excuses()
-                    .allow(component + "'s shares reach the ledger late|^main pool: the main pool has not booked", 0);
+            world.excuses().allow(component + "REGION_LAGGING|^main pool: MAIN_POOL_LAGGING", 0);
             world.excuses().allow(UNBOOKED, 1);
             if (server.isNearMaxLag()) {
-                world.excuses().allow("^(stratum|main pool): the main pool has booked nothing for region.maxLag", 0);
+                world.excuses().allow("^(stratum|main pool): MAIN_POOL_NO_CONTACT", 0);
             }
         }
         schemes.add(String.valueOf(world.oracle().terms().scheme()));
         if (schemes.size() > 1) {
-            world.excuses().allow(component + "'s earlier work is credited under a later", 0);
+            world.excuses().allow(component + "REGION_REPRICED", 0);
         }
         if (replaced.contains(server.name())) {
-            world.excuses().allow(component + " was restored or wiped", 0);
+            world.excuses().allow(component + "REGION_JOURNAL_REPLACED", 0);
         }
         if (!server.issues().isEmpty()) { // Those need an excuse of their own.
-            world.excuses().allow(component + " reports a health issue", 1);
+            world.excuses().allow(component + "REGION_UNHEALTHY", 1);
         }
     }
 

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** One regional server, as its operator and its miners handle it. */
 final class RegionalServer implements Site {
-    private static final String PORTS_CLOSED = "main pool: the main pool has booked nothing for region.maxLag";
+    private static final String PORTS_CLOSED = "main pool: MAIN_POOL_NO_CONTACT";
 
     /** After this silence, a server that shuts down does not wait in real time for its main pool. */
     private static final Duration SILENCE = Duration.ofSeconds(6);
@@ -160,7 +160,7 @@ final class RegionalServer implements Site {
                 ? List.of()
                 : Issue.of(health()).stream()
                         .map(issue -> new Issue(
-                                issue.component(), issue.cause(), issue.remedy(), "on " + name + ": " + issue.detail()))
+                                issue.component(), issue.code(), issue.remedy(), "on " + name + ": " + issue.detail()))
                         .toList();
     }
 

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * The health issues that the configuration or an injected fault explains. Any other issue is a false alarm, or the
- * symptom of a bug. Patterns are regular expressions that are searched for in an issue's component and cause.
+ * symptom of a bug. Patterns are regular expressions that are searched for in {@code COMPONENT: CODE} of an issue.
  */
 public final class Excuses {
     /** How long the outcome checks may keep reporting a problem after its cause has ended. */

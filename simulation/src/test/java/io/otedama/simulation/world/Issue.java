@@ -9,8 +9,9 @@ import java.util.List;
  * A problem that the pool's health reports.
  *
  * @param component the path of the component, such as {@code payments/wallet}
+ * @param code the stable code of its cause, which excuses match
  */
-public record Issue(String component, String cause, String remedy, String detail) {
+public record Issue(String component, String code, String remedy, String detail) {
     public static List<Issue> of(PoolHealth health) {
         List<Issue> issues = new ArrayList<>();
         health.components().forEach(component -> collect(component.component(), component, issues));
@@ -25,12 +26,12 @@ public record Issue(String component, String cause, String remedy, String detail
             health.parts().forEach(part -> collect(path + "/" + part.component(), part, issues));
         }
         if (!isUp && issues.size() == before) {
-            issues.add(new Issue(path, health.cause(), health.remedy(), health.detail()));
+            issues.add(new Issue(path, health.code(), health.remedy(), health.detail()));
         }
     }
 
     /** Returns what stays the same for as long as the problem lasts. */
     public String key() {
-        return component + ": " + cause;
+        return component + ": " + code;
     }
 }
