@@ -337,6 +337,11 @@ public final class Accounting implements AutoCloseable {
         return state.rules.supportsAccounts();
     }
 
+    /** Returns whether every reader of the journal supports the records of BOOT format 9. */
+    public boolean tracksFunds() {
+        return state.rules.tracksFunds();
+    }
+
     /** Returns the registered accounts. Unlike the rest of the ledger, they may be read on any thread. */
     public Customers customers() {
         return state.customers;

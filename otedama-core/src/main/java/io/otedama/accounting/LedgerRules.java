@@ -30,6 +30,7 @@ import io.otedama.spi.BootRecord;
  *   <li>Version 9 starts with BOOT format 7. The state keeps customer accounts, their transfers and settlements, and
  *       the transaction fees of recent jobs. An account's own fee replaces the pool's.
  *   <li>Version 10 starts with BOOT format 8. The state keeps how far the journals of regional servers are booked.
+ *   <li>Version 11 starts with BOOT format 9. The state keeps what ties the ledger to its wallet.
  * </ul>
  */
 final class LedgerRules {
@@ -42,7 +43,8 @@ final class LedgerRules {
     static final int RESTORES = 8;
     static final int ACCOUNTS = 9;
     static final int REGIONS = 10;
-    static final int NEWEST = REGIONS;
+    static final int FUNDS = 11;
+    static final int NEWEST = FUNDS;
 
     private int version = OLDEST;
 
@@ -57,7 +59,9 @@ final class LedgerRules {
                     + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
                     + " version or a later one");
         }
-        if (boot.supportsRegions()) {
+        if (boot.tracksFunds()) {
+            upgradeTo(FUNDS);
+        } else if (boot.supportsRegions()) {
             upgradeTo(REGIONS);
         } else if (boot.supportsAccounts()) {
             upgradeTo(ACCOUNTS);
@@ -105,6 +109,10 @@ final class LedgerRules {
 
     boolean tracksRestores() {
         return version >= RESTORES;
+    }
+
+    boolean tracksFunds() {
+        return version >= FUNDS;
     }
 
     boolean supportsRegions() {

@@ -38,6 +38,8 @@ public final class BootRecord extends RecordView {
     /** The first format that allows regional servers. */
     public static final int FORMAT_REGIONS = 8;
 
+    private static final byte FORMAT_FUNDS = 9;
+
     /**
      * Format 3.
      *
@@ -51,7 +53,7 @@ public final class BootRecord extends RecordView {
 
     /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
-        return FORMAT_REGIONS;
+        return FORMAT_FUNDS;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -125,6 +127,12 @@ public final class BootRecord extends RecordView {
     @Internal
     public boolean supportsRegions() {
         return format() >= FORMAT_REGIONS;
+    }
+
+    /** Returns whether the records that tie the ledger to its wallet and to the operator's decisions may follow. */
+    @Internal
+    public boolean tracksFunds() {
+        return format() >= FORMAT_FUNDS;
     }
 
     public long bootNumber() {
