@@ -4,11 +4,16 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
+import io.otedama.operator.ConfirmNewLedgerAction;
+import io.otedama.operator.DepositAction;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.OperatorLedger;
+import io.otedama.operator.RecoveredRewardsQuery;
 import io.otedama.operator.ReversalAction;
+import io.otedama.operator.RewardSharingAction;
 import io.otedama.operator.WithdrawalAction;
 import io.otedama.operator.WriteOffAction;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -45,6 +50,43 @@ public final class Treasury {
     /** Records a withdrawal. The record is durable on return. */
     public Withdrawal.Report withdraw(Withdrawal withdrawal) {
         return ledger.apply(new WithdrawalAction(withdrawal));
+    }
+
+    /** Returns what {@link #deposit} would do, and writes nothing. */
+    public Deposit.Report preview(Deposit deposit) {
+        return ledger.preview(new DepositAction(deposit));
+    }
+
+    /** Records a deposit. The record is durable on return. */
+    public Deposit.Report deposit(Deposit deposit) {
+        return ledger.apply(new DepositAction(deposit));
+    }
+
+    /** Returns the rewards in the wallet whose blocks the ledger lacks. Blocks on the ledger. */
+    public List<RecoveredReward> recoveredRewards() {
+        return ledger.preview(new RecoveredRewardsQuery()).rewards();
+    }
+
+    /** Returns what {@link #share} would do, and writes nothing. */
+    public RewardSharing.Report preview(RewardSharing sharing) {
+        return ledger.preview(new RewardSharingAction(sharing));
+    }
+
+    /**
+     * Shares recovered rewards, or writes them off. The records are durable on return. The scheme's parts may differ
+     * slightly from those returned, since mining continues.
+     */
+    public RewardSharing.Report share(RewardSharing sharing) {
+        return ledger.apply(new RewardSharingAction(sharing));
+    }
+
+    /**
+     * Confirms that this ledger is meant to be new, although a pool has used its wallet before.
+     *
+     * @return false if health did not ask for that
+     */
+    public boolean confirmNewLedger() {
+        return ledger.apply(new ConfirmNewLedgerAction()).needed();
     }
 
     /** Returns what {@link #reverse} would do, and writes nothing. Replays the journal from before the block matured. */

@@ -62,6 +62,7 @@ class ArchitectureTest {
             Set.of("accounting", "session", "merged"),
             Set.of("pipeline", "family"),
             Set.of("payment", "snapshot", "history", "watch", "upstream"),
+            Set.of("funds"),
             Set.of("coin"),
             Set.of("host", "outcome"),
             Set.of(VALUES),
@@ -75,7 +76,18 @@ class ArchitectureTest {
 
     /** Packages that handle money, targets and credited work, and so must not use floating point. */
     private static final Set<String> NO_FLOATING_POINT = Set.of(
-            "chain", "pow", "spi", "job", "ledger", "share", "block", "payout", "accounting", "merged", "payment");
+            "chain",
+            "pow",
+            "spi",
+            "job",
+            "ledger",
+            "share",
+            "block",
+            "payout",
+            "accounting",
+            "merged",
+            "payment",
+            "funds");
 
     /** Classes that create an unbounded queue, each with the reason why it stays short. */
     private static final Map<String, String> UNBOUNDED_ALLOWED = Map.of(

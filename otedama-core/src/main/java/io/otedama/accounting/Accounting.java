@@ -20,6 +20,7 @@ import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.EarningsRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.JournalSource;
@@ -131,6 +132,7 @@ public final class Accounting implements AutoCloseable {
             case SETTLEMENT -> state.decisions.apply((SettlementRecord) new SettlementRecord().wrap(record));
             case REGION_BATCH -> remoteCredits.onBatch((RegionBatchRecord) new RegionBatchRecord().wrap(record));
             case REGION_NOTE -> state.regions.onNote((RegionNoteRecord) new RegionNoteRecord().wrap(record));
+            case FUNDS -> applyFunds((FundsRecord) new FundsRecord().wrap(record));
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
         if (record.type() != RecordType.SHARE) { // Shares cause no postings.
@@ -160,6 +162,9 @@ public final class Accounting implements AutoCloseable {
         if (state.bootNumber == 0 && boot.supportsRegions()) {
             state.regions.onFirstBoot(boot.bootNumber());
         }
+        if (boot.tracksFunds()) {
+            state.origin.onBoot(boot, state.bootNumber);
+        }
         state.bootNumber = boot.bootNumber();
         state.poolName = boot.poolName();
         state.genesis = boot.genesis();
@@ -175,8 +180,32 @@ public final class Accounting implements AutoCloseable {
 
     private void applyCorrection(CorrectionRecord correction) {
         long unassigned = state.earnings.unassigned();
+        if (correction.from().equals(AccountTable.UNASSIGNED)
+                && state.recovered.unassigned() > 0
+                && correction.amount() > unassigned) {
+            state.decisions.reject(correction); // Recovered rewards leave that account only whole.
+            return;
+        }
         state.decisions.apply(correction);
         state.earnings.onMovedOut(unassigned - state.earnings.unassigned());
+    }
+
+    private void applyFunds(FundsRecord record) {
+        boolean isAccepted = true;
+        switch (record.kind()) {
+            case DEPOSIT -> isAccepted = state.decisions.onDeposit(record);
+            case REWARD_RECOVERED -> isAccepted = state.recovered.onRecovered(record);
+            case SHARED_BY_SCHEME -> isAccepted = state.recovered.onSharedByScheme(record);
+            case SHARED_BY_LIST -> isAccepted = state.recovered.onSharedByList(record);
+            case REWARDS_CHECKED -> state.recovered.onChecked(record.height());
+            case EARLIER_LEDGER -> state.origin.onEarlierLedger(record.reason());
+            case NEW_LEDGER_CONFIRMED -> state.origin.onConfirmed();
+        }
+        if (isAccepted) {
+            state.schemes.publishTerms();
+        } else {
+            state.decisions.reject(record);
+        }
     }
 
     private void applyOverpayment(OverpaymentRecord overpayment) {
@@ -288,6 +317,7 @@ public final class Accounting implements AutoCloseable {
         if (block.status() == Status.MATURE) {
             state.schemes.onMature(state.lifecycle.lastMatured());
         }
+        state.recovered.onBlock(block);
         state.schemes.publishTerms();
     }
 
@@ -360,6 +390,15 @@ public final class Accounting implements AutoCloseable {
     /** Returns the references of recent corrections. */
     public CorrectionReferences correctionReferences() {
         return state.decisions.references();
+    }
+
+    public LedgerOrigin origin() {
+        return state.origin;
+    }
+
+    /** Returns the rewards in the wallet whose blocks this ledger lacks. */
+    public RecoveredRewards recoveredRewards() {
+        return state.recovered;
     }
 
     public RegionBook regions() {

@@ -31,7 +31,7 @@ public final class CorrectionReferences {
                     "reference",
                     "was already used to " + (from == to ? "withdraw " : "move ") + amount + " base units from "
                             + accounts.name(from) + (from == to ? "" : " to " + accounts.name(to)),
-                    "Give each correction and withdrawal a reference of its own");
+                    "Give each correction, deposit and withdrawal a reference of its own");
         }
     }
 

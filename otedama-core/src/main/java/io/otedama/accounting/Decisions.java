@@ -10,6 +10,7 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
@@ -110,13 +111,35 @@ final class Decisions {
         if (correction.isAdditional()) {
             overpayments.lateOffsets().onAdditional(correction.to(), amount);
         } else if (!correction.isReturn()) {
-            long offset = overpayments.onCorrection(correction.to(), amount, transfers.customers());
-            if (transfers.isNamed(to)) {
-                repeatedTransfers.onCredit(to, amount - offset);
-            }
+            offsetRepeatedCredit(correction.to(), amount);
         }
         references.add(correction.reference(), new CorrectionReferences.Use(from, to, amount, correction.sequence()));
         schemes.publishTerms();
+    }
+
+    /** Offsets a credit that the operator has made against what payments recorded after a restore have paid of it. */
+    void offsetRepeatedCredit(String name, long amount) {
+        long offset = overpayments.onCorrection(name, amount, transfers.customers());
+        int account = accounts.find(name);
+        if (transfers.isNamed(account)) {
+            repeatedTransfers.onCredit(account, amount - offset);
+        }
+    }
+
+    /** Applies a deposit. Returns false, and changes nothing, if its reference has been used. */
+    boolean onDeposit(FundsRecord deposit) {
+        if (references.find(deposit.reference()) != null) {
+            return false;
+        }
+        deposit.amounts().forEach((name, amount) -> {
+            int account = accounts.acquire(name);
+            ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -amount);
+            ledger.post(account, Bucket.PAYABLE, amount);
+            references.add(
+                    deposit.reference(),
+                    new CorrectionReferences.Use(AccountTable.CHAIN, account, amount, deposit.sequence()));
+        });
+        return true;
     }
 
     /** Call before an account is stored, to notice that it adopts a balance. */

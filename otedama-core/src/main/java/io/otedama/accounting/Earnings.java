@@ -54,6 +54,7 @@ public final class Earnings {
     private final ActiveSchemes schemes;
     private final OwnFees ownFees;
     private final Overpayments overpayments;
+    private final RecoveredRewards recovered;
 
     /** Entries are never removed, because an upstream may pay long after it was removed from the settings. */
     private final Map<String, EarningsAccount> byAddress = new LinkedHashMap<>();
@@ -73,7 +74,9 @@ public final class Earnings {
             Ledger ledger,
             ActiveSchemes schemes,
             OwnFees ownFees,
-            Overpayments overpayments) {
+            Overpayments overpayments,
+            RecoveredRewards recovered) {
+        this.recovered = recovered;
         this.rules = rules;
         this.accounts = accounts;
         this.ledger = ledger;
@@ -307,10 +310,10 @@ public final class Earnings {
         return receipt.sharedAt() == 0 && !waiting.isCovered(receipt.paid(), unassigned());
     }
 
-    /** Returns the balance of {@code pool:unassigned}, in base units. */
+    /** Returns the balance of {@code pool:unassigned} without the {@link RecoveredRewards} in it, in base units. */
     public long unassigned() {
         int account = accounts.find(AccountTable.UNASSIGNED);
-        return account < 0 ? 0 : ledger.balance(account, Bucket.PAYABLE);
+        return account < 0 ? 0 : ledger.balance(account, Bucket.PAYABLE) - recovered.unassigned();
     }
 
     /** Returns how the latest receipt was divided, if this instance applied the record that distributed it. */

@@ -30,7 +30,8 @@ import io.otedama.spi.BootRecord;
  *   <li>Version 9 starts with BOOT format 7. The state keeps customer accounts, their transfers and settlements, and
  *       the transaction fees of recent jobs. An account's own fee replaces the pool's.
  *   <li>Version 10 starts with BOOT format 8. The state keeps how far the journals of regional servers are booked.
- *   <li>Version 11 starts with BOOT format 9. The state keeps what ties the ledger to its wallet.
+ *   <li>Version 11 starts with BOOT format 9. Deposits can be recorded. The state keeps when the ledger began, and the
+ *       rewards in the wallet whose blocks the ledger lacks.
  * </ul>
  */
 final class LedgerRules {

@@ -24,6 +24,8 @@ final class LedgerState {
     final CoinbaseSplits splits = new CoinbaseSplits();
     final PayoutScripts scripts = new PayoutScripts();
     final RegionBook regions = new RegionBook();
+    final LedgerOrigin origin = new LedgerOrigin();
+    final RecoveredRewards recovered = new RecoveredRewards(this);
     final LedgerRules rules = new LedgerRules();
     final BlockBook blocks = new BlockBook(rules::keepsHistory);
 
@@ -58,7 +60,7 @@ final class LedgerState {
         reversals = new Reversals(ledger, carriedDebts);
         overpayments = new Overpayments(accounts, ledger);
         restoreStatus = new RestoreStatus(journal);
-        earnings = new Earnings(rules, accounts, ledger, schemes, ownFees, overpayments);
+        earnings = new Earnings(rules, accounts, ledger, schemes, ownFees, overpayments, recovered);
 
         transfers = new Transfers(accounts, ledger, customers);
         decisions = new Decisions(rules, accounts, ledger, schemes, payments, carriedDebts, overpayments, transfers);
@@ -107,6 +109,10 @@ final class LedgerState {
         if (format >= LedgerRules.REGIONS) {
             regions.write(out);
         }
+        if (format >= LedgerRules.FUNDS) {
+            origin.write(out);
+            recovered.write(out);
+        }
         if (!earnings.isEmpty()) {
             earnings.write(out);
         }
@@ -147,6 +153,10 @@ final class LedgerState {
         }
         if (format >= LedgerRules.REGIONS) {
             regions.read(in);
+        }
+        if (format >= LedgerRules.FUNDS) {
+            origin.read(in);
+            recovered.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

@@ -6,6 +6,7 @@ import io.otedama.payout.PayoutBook;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * The weights by which a block found now would be divided, read without changing the ledger or ending a round.
@@ -37,12 +38,17 @@ public record PendingWeights(Map<String, BigInteger> miners, BigInteger retained
     }
 
     private static BlockWeights weights(Accounting accounting) {
-        PayoutBook book = accounting.book();
+        return weights(accounting.schemes(), accounting::forecast);
+    }
+
+    /** @param forecast supplies {@link BlockWeigher#forecast} */
+    static BlockWeights weights(ActiveSchemes schemes, Supplier<BlockWeights> forecast) {
+        PayoutBook book = schemes.book();
         if (book == null || !book.weighsShares()) {
             return BlockWeights.reserve();
         }
         // Weighing ends a round, so a round-based scheme is weighed on a copy.
-        byte[] round = book.isRoundBased() ? accounting.schemes().rounds().get(SchemePart.CURRENT) : null;
-        return round == null ? accounting.forecast() : accounting.schemes().weigh(round, AccountTable.POOL);
+        byte[] round = book.isRoundBased() ? schemes.rounds().get(SchemePart.CURRENT) : null;
+        return round == null ? forecast.get() : schemes.weigh(round, AccountTable.POOL);
     }
 }

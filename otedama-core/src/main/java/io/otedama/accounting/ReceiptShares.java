@@ -3,10 +3,8 @@ package io.otedama.accounting;
 import io.otedama.ledger.AccountTable;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.WalletReceipt;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
 
 /**
  * How one payment from an upstream pool (a receipt) is divided among accounts. Amounts are in base units; fee, donation
@@ -32,21 +30,14 @@ public record ReceiptShares(
             WalletReceipt receipt, EarningsMatch match, PayoutTerms terms, OwnFees ownFees, AccountTable accounts) {
         Map<Integer, Long> expected = new TreeMap<>();
         match.weights().forEach((value, account) -> expected.put(account, EarningsPeriod.toBaseUnits(value)));
-        long amount = receipt.amount();
-        long fee = PayoutTerms.part(amount, terms.feeBasisPoints());
-        long rest = terms.minersPart(amount);
-        LongFunction<AccountAmounts> divide =
-                total -> AccountAmounts.divide(total, match.weights(), AccountAmounts.NONE, accounts);
-        AccountAmounts parts = divide.apply(rest);
-        AccountAmounts converted = FeeRates.of(terms)
-                .apply(parts, ownFees.ofWeighed(List.of(match.weights())), fee, () -> divide.apply(rest + fee));
+        RewardDivision division = RewardDivision.of(receipt.amount(), match.weights(), terms, ownFees, accounts);
         return new ReceiptShares(
                 receipt,
                 match.fromHour() * EarningsPeriod.HOUR_MILLIS,
                 match.toHour() * EarningsPeriod.HOUR_MILLIS,
-                fee + parts.total() - converted.total(),
-                PayoutTerms.part(amount, terms.donationBasisPoints()),
-                converted,
+                division.fee(),
+                division.donation(),
+                division.parts(),
                 AccountAmounts.of(expected),
                 AccountAmounts.NONE);
     }

@@ -1,5 +1,6 @@
 package io.otedama.chain;
 
+import io.otedama.internal.ByteArrays;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -132,6 +133,16 @@ public final class RawTransaction {
     /** Returns the serialised inputs and outputs, little-endian. Their counts and lengths have been validated. */
     public ByteBuffer body() {
         return ByteBuffer.wrap(bytes, bodyStart, bodyEnd - bodyStart).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the script of the first input, which in a coinbase is the miner's own data. */
+    public byte[] firstInputScript() {
+        ByteBuffer in = body();
+        if (CompactSize.read(in) == 0) {
+            return new byte[0];
+        }
+        skip(in, OUTPOINT_BYTES);
+        return ByteArrays.take(in, CompactSize.read(in));
     }
 
     /** Returns the serialisation without witness, which the txid hashes. */

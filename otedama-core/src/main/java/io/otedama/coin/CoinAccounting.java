@@ -13,6 +13,9 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.error.ErrorHandler;
+import io.otedama.funds.AuditedCoin;
+import io.otedama.funds.FundsAudit;
+import io.otedama.funds.NewLedgerCheck;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
 import io.otedama.ledger.AccountTable;
@@ -76,6 +79,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private final RemoteCoinbases remoteCoinbases;
     private final BlockTracker tracker;
     private final @Nullable PayoutRun payouts;
+    private final @Nullable FundsAudit fundsAudit;
     private final UnpaidBalances unpaidBalances;
 
     /** The status of every block ever found: 100 bytes each, or 2 MB for a year of 50 blocks a day. */
@@ -84,6 +88,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private final AtomicInteger target = new AtomicInteger();
     private final List<RecordView> startupRecords = new ArrayList<>();
     private volatile long boot;
+    private volatile int tipHeight;
     private volatile boolean journalsLosses;
     private volatile Set<Hash256> resolvedLosses = Set.of();
     private volatile @Nullable DirectSplits splits;
@@ -129,6 +134,23 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
                         coin.chain(),
                         clock,
                         coinErrors);
+        this.fundsAudit = payouts == null ? null : new FundsAudit(auditedCoin(), payouts);
+    }
+
+    private AuditedCoin auditedCoin() {
+        String address = Optional.ofNullable(coin.rewardAddress())
+                .flatMap(text -> Address.tryParse(text, coin.chain()))
+                .map(Address::canonical)
+                .orElse(null);
+        return new AuditedCoin(
+                coin.chain(),
+                gate,
+                coin.view(),
+                clock,
+                address,
+                coin.maturity(),
+                coin.payments().threshold(),
+                () -> tipHeight);
     }
 
     /**
@@ -195,6 +217,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             }
             payouts.start();
         }
+        if (fundsAudit != null) {
+            var unused = fundsAudit.request(); // The outcome checks repeat it, but only after a minute.
+        }
     }
 
     /** Sets the block that miners are working on; null if there is none. */
@@ -209,6 +234,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     /** Reports a new tip of this coin's chain. */
     public void onTip(int height, boolean reorg) {
+        tipHeight = height;
         tracker.onTip(height, reorg);
     }
 
@@ -400,12 +426,18 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         return payouts;
     }
 
+    /** Returns the comparison of ledger and wallet; null without a wallet. */
+    public @Nullable FundsAudit fundsAudit() {
+        return fundsAudit;
+    }
+
     /**
      * Registers the health checks for blocks, accounts and payments. Each returns null while it has nothing to report.
      */
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
         health.accept(() -> coin.labelled(tracker.health(this::isLossResolved)));
         health.accept(this::lateBlocksHealth);
+        health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin())));
         health.accept(() -> coin.labelled(remoteCoinbases.health()));
         health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());
         health.accept(() ->

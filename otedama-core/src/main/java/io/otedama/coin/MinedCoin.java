@@ -21,6 +21,7 @@ import org.slf4j.Logger;
  * @param wallet pays miners; null if balances stay owed or coinbases pay them
  * @param keepsRewards whether the operator has confirmed that there is no payout scheme
  * @param manualPayments whether the operator pays the balances if there is no wallet
+ * @param rewardAddress the address that receives the pool's block rewards; null if coinbases pay only miners
  */
 public record MinedCoin(
         Network chain,
@@ -32,7 +33,8 @@ public record MinedCoin(
         @Nullable Wallet wallet,
         PaymentPolicy payments,
         boolean keepsRewards,
-        boolean manualPayments) {
+        boolean manualPayments,
+        @Nullable String rewardAddress) {
     /**
      * Marks text as belonging to one coin: a prefix for its messages, and a suffix for the names of its health
      * components.

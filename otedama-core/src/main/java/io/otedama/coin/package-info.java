@@ -8,6 +8,7 @@
  *
  *   CoinAccounting -> BlockTracker   polls the chain for each block's status -> BlockRecord -> BooksGate
  *                  -> PayoutRun      pays miners from the wallet
+ *                  -> FundsAudit     compares the ledger with the wallet
  *                  -> DirectSplits   builds coinbases that pay miners directly
  *                  -> LateBlocks     records blocks that the journal missed, weighed with PastLedger
  *

@@ -30,7 +30,8 @@ final class MergedCoins {
                 ExplicitValues.withDefaults(
                         coin.payments(), PaymentPolicy.defaults(), MergedCoin.defaultPayments(coin.chain())),
                 pool.keepsRewards(),
-                pool.manualPayments());
+                pool.manualPayments(),
+                coin.address());
     }
 
     /**

@@ -310,7 +310,8 @@ public final class PoolSetup implements Cloneable {
                 wallet,
                 payments,
                 config.keepsRewards(),
-                config.manualPayments());
+                config.manualPayments(),
+                config.payoutAddress());
     }
 
     /** Describes a merge-mined coin. */

@@ -9,6 +9,7 @@ import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordView;
@@ -153,6 +154,7 @@ public final class FeedEntries implements PostingListener {
                 };
             case WEIGHING -> Kind.BLOCK;
             case CONFIG -> Kind.FUNDING;
+            case FUNDS -> RecordSubject.isDeposit(record) ? Kind.FUNDING : Kind.CORRECTION;
             case REVERSAL -> Kind.REVERSAL;
             case WITHDRAWAL -> Kind.WITHDRAWAL;
             case RECEIPT, ASSIGNMENT, WRITE_OFF, EARNINGS -> Kind.RECEIPT;
@@ -179,6 +181,12 @@ public final class FeedEntries implements PostingListener {
             case WITHDRAWAL -> {
                 WithdrawalRecord withdrawal = (WithdrawalRecord) new WithdrawalRecord().wrap(record);
                 yield new RecordSubject(withdrawal.reference(), 0, withdrawal.reason());
+            }
+            case FUNDS -> {
+                FundsRecord funds = (FundsRecord) new FundsRecord().wrap(record);
+                yield RecordSubject.isDeposit(record)
+                        ? new RecordSubject(funds.reference(), 0, funds.reason())
+                        : RecordSubject.of(record, accounting);
             }
             default -> RecordSubject.of(record, accounting);
         };

@@ -4,6 +4,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.ReceiptRecord;
@@ -56,8 +57,17 @@ record RecordSubject(String reference, long number, String reason) {
             case CORRECTION -> ofReason(((CorrectionRecord) new CorrectionRecord().wrap(record)).reason());
             case WITHDRAWAL -> ofReason(((WithdrawalRecord) new WithdrawalRecord().wrap(record)).reason());
             case JOIN -> ofReason(((JoinRecord) new JoinRecord().wrap(record)).reason());
+            case FUNDS -> {
+                FundsRecord funds = (FundsRecord) new FundsRecord().wrap(record);
+                yield new RecordSubject(isDeposit(record) ? "" : funds.block().toString(), 0, funds.reason());
+            }
             default -> NONE;
         };
+    }
+
+    /** @param funds a FUNDS record */
+    static boolean isDeposit(RecordView funds) {
+        return ((FundsRecord) new FundsRecord().wrap(funds)).kind() == FundsRecord.Kind.DEPOSIT;
     }
 
     private static RecordSubject ofReason(String reason) {

@@ -93,6 +93,10 @@ public final class StatementEntries implements PostingListener {
                     case PAYMENT_STATUS ->
                         Map.of(EntryKind.PAYMENT, -change.paid, EntryKind.NETWORK_FEE, change.unpaid + change.paid);
                     case CONFIG -> Map.of(EntryKind.FUNDING, change.unpaid);
+                    case FUNDS ->
+                        Map.of(
+                                RecordSubject.isDeposit(record) ? EntryKind.FUNDING : EntryKind.CORRECTION,
+                                change.unpaid);
                     case REVERSAL ->
                         Map.of(EntryKind.REVERSAL, change.unpaid + change.paid, EntryKind.COINBASE, -change.paid);
                     case WITHDRAWAL -> Map.of(EntryKind.WITHDRAWAL, change.unpaid);

@@ -32,7 +32,8 @@ public final class AccountTable {
     public static final int FIRST_MINER = 4;
 
     /**
-     * Holds upstream payments that match no work. Unlike the pool's other accounts it is opened on first use, among the
+     * Holds upstream payments that match no work, and rewards of blocks that the ledger lacks.
+     * Unlike the pool's other accounts it is opened on first use, among the
      * miners' numbers, and cannot go negative.
      */
     public static final String UNASSIGNED = "pool:unassigned";

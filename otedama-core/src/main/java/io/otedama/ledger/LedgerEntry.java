@@ -44,7 +44,7 @@ public record LedgerEntry(
         SHARES,
         /** A share of a payment from an upstream pool. */
         RECEIPT,
-        /** A change of the reserve that the operator configured. */
+        /** A deposit, or a change of the reserve that the operator configured. */
         FUNDING,
         /** Money that the operator moved between accounts, or an unpaid transfer that returned to its named account. */
         CORRECTION,

@@ -34,7 +34,8 @@ public final class LedgerReports {
                 sum(ledger, AccountTable.POOL, AccountTable.CHAIN, Bucket.PAID),
                 sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.IMMATURE),
                 sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.PAYABLE)
-                        - accounting.earnings().unassigned(),
+                        - accounting.earnings().unassigned()
+                        - accounting.recoveredRewards().unassigned(),
                 sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.PAYING),
                 null);
     }

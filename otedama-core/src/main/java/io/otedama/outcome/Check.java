@@ -2,12 +2,13 @@ package io.otedama.outcome;
 
 import java.util.Locale;
 
-/** The four outcome checks. */
+/** The five outcome checks. */
 public enum Check {
     CREDIT,
     TIP,
     PAYABILITY,
-    PAYMENT;
+    PAYMENT,
+    FUNDS;
 
     /** Returns the check's name in health and metrics. */
     public String label() {

@@ -6,10 +6,13 @@ import io.otedama.chain.Work;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.CoinAccounting.NextBlock;
 import io.otedama.coin.MinedCoin;
+import io.otedama.funds.FundsAudit;
+import io.otedama.funds.FundsReading;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.BooksGate;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param coinbasePays whether coinbases pay miners directly, which is never so for a merge-mined coin
  * @param nextBlock supplies the block that is being mined, or null if there is none
  * @param history the credits from before the pool started
+ * @param fundsAudit starts a comparison of the ledger with the wallet; null without a wallet
  */
 public record CheckedCoin(
         Network chain,
@@ -34,8 +38,8 @@ public record CheckedCoin(
         boolean manualPayments,
         BooksGate ledger,
         Supplier<@Nullable NextBlock> nextBlock,
-        CreditHistory history) {
-
+        CreditHistory history,
+        @Nullable Supplier<CompletableFuture<FundsReading>> fundsAudit) {
     /** The configured means of paying the coin's balances. */
     public enum Payer {
         WALLET,
@@ -50,6 +54,7 @@ public record CheckedCoin(
     /** Describes a coin that the pool mines. */
     public static CheckedCoin of(CoinAccounting accounting, CreditHistory history) {
         MinedCoin coin = accounting.coin();
+        FundsAudit audit = accounting.fundsAudit();
         return new CheckedCoin(
                 coin.chain(),
                 coin.label().suffix(),
@@ -61,7 +66,8 @@ public record CheckedCoin(
                 coin.manualPayments(),
                 accounting.gate(),
                 accounting::nextBlock,
-                history);
+                history,
+                audit == null ? null : audit::request);
     }
 
     /** Describes a coin that is no longer merge-mined, but whose ledger remains. */
@@ -77,7 +83,8 @@ public record CheckedCoin(
                 false,
                 ledger,
                 () -> null,
-                CreditHistory.NONE);
+                CreditHistory.NONE,
+                null);
     }
 
     private static Payer payerOf(@Nullable PayoutRun payouts) {

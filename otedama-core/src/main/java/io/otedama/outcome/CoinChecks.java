@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one coin's ledger and runs the two checks that concern its balances. Not thread-safe. */
+/** Reads one coin's ledger and runs the three checks that concern its balances. Not thread-safe. */
 final class CoinChecks {
     /** How long the ledger may fail to respond before that is a finding itself. */
     private static final long UNRESPONSIVE_NS = TimeUnit.MINUTES.toNanos(5);
@@ -22,6 +22,7 @@ final class CoinChecks {
     private final BoundedCall<LedgerReading> ledger;
     private final PayabilityCheck payability;
     private final PaymentCheck payment;
+    private final FundsCheck funds;
     private @Nullable LedgerReading lastReading;
     private long lastReadNs;
     private @Nullable Long unresponsiveSinceNs;
@@ -35,10 +36,11 @@ final class CoinChecks {
         Payees payees = new Payees(coin.chain(), coin.policy());
         this.payability = new PayabilityCheck(coin, payees);
         this.payment = new PaymentCheck(coin, payees, downtime, readers);
+        this.funds = new FundsCheck(coin);
     }
 
     /**
-     * Returns the results of both checks. While the ledger cannot be read, their last findings are kept.
+     * Returns the results of these checks. While the ledger cannot be read, their last findings are kept.
      *
      * @param splitId the split of the coinbase that the next block is likely to have
      */
@@ -50,7 +52,8 @@ final class CoinChecks {
         }
         return List.of(
                 new CheckResult(Check.PAYABILITY, coin, "all earnings have a way to their owners", unpayable),
-                new CheckResult(Check.PAYMENT, coin, "no payout is late", late));
+                new CheckResult(Check.PAYMENT, coin, "no payout is late", late),
+                funds.evaluate());
     }
 
     private void read(long nowNs, long nowMillis, long splitId) {

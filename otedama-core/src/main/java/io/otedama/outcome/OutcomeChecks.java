@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the four outcome checks once a minute, on a thread of their own. Thread-safe.
+ * Runs the five outcome checks once a minute, on a thread of their own. Thread-safe.
  *
  * <p>A ledger with more than 10,000 balances is read less often, down to every ten minutes.
  */
@@ -96,7 +96,8 @@ public final class OutcomeChecks implements AutoCloseable {
     private static List<CheckResult> unevaluated(List<CheckedCoin> coins) {
         List<CheckResult> results = new ArrayList<>();
         for (CheckedCoin coin : coins) {
-            List<Check> checks = results.isEmpty() ? List.of(Check.values()) : List.of(Check.PAYABILITY, Check.PAYMENT);
+            List<Check> checks =
+                    results.isEmpty() ? List.of(Check.values()) : List.of(Check.PAYABILITY, Check.PAYMENT, Check.FUNDS);
             checks.forEach(check -> results.add(new CheckResult(check, coin, "not evaluated yet", List.of())));
         }
         return results;

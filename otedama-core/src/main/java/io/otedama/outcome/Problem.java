@@ -139,7 +139,26 @@ enum Problem {
             Kind.OVERDUE,
             "LEDGER_UNRESPONSIVE",
             "the ledger does not respond, so credit and payments cannot be verified",
-            "If journal or pipeline reports an issue, apply its remedy. Otherwise restart the pool.");
+            "If journal or pipeline reports an issue, apply its remedy. Otherwise restart the pool."),
+    SHORTFALL(
+            Kind.UNPAYABLE,
+            "FUNDS_SHORTFALL",
+            "the wallet does not cover the miners' balances and the reserve",
+            "If blocks reports an issue, or the wallet has made payments that are not booked, resolve that first. Otherwise"
+                    + " find out where the coins went, and send the missing amount to the wallet. If you keep coins"
+                    + " outside it, declare them in payments.coldStorage."),
+    REWARDS_UNASSIGNED(
+            Kind.UNPAYABLE,
+            "FUNDS_REWARDS_UNASSIGNED",
+            "rewards of blocks that the ledger lacks have not reached the miners",
+            "Wait until any regional servers have caught up. Then list the rewards with ledger rewards, and share them"
+                    + " or write them off with ledger share."),
+    REWARDS_UNBOOKED(
+            Kind.UNPAYABLE,
+            "FUNDS_REWARDS_UNBOOKED",
+            "the wallet has rewards of blocks that the ledger lacks",
+            "Wait until they mature, and book any payments that the ledger lacks. The rewards then go to"
+                    + " pool:unassigned, from where you can share them.");
 
     private final Kind effect;
     private final String code;

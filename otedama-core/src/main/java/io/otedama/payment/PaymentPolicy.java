@@ -42,6 +42,8 @@ import java.util.function.Consumer;
  * @param approval whether each run needs the operator's approval
  * @param maxFeeRate payouts wait while the fee rate is above this, in base units per 1,000 virtual bytes; 0 for no
  *     limit
+ * @param coldStorage the pool's coins that are kept outside its wallet, in base units. The funds check counts them
+ *     without verifying them
  */
 public record PaymentPolicy(
         long threshold,
@@ -55,7 +57,8 @@ public record PaymentPolicy(
         long dust,
         int maxOutputs,
         Approval approval,
-        long maxFeeRate) {
+        long maxFeeRate,
+        long coldStorage) {
     /** Whether a due run starts without the operator. */
     public enum Approval {
         /** A run starts as soon as it is due. */
@@ -96,6 +99,36 @@ public record PaymentPolicy(
         if (dust == Fees.USUAL.dust()) {
             ExplicitValues.unset(this, DUST);
         }
+    }
+
+    /** Creates a policy without cold storage. */
+    public PaymentPolicy(
+            long threshold,
+            Map<String, Long> thresholds,
+            Duration interval,
+            Duration checkInterval,
+            FeeRate feeRate,
+            FeePayer feePayer,
+            long maxFee,
+            int confirmations,
+            long dust,
+            int maxOutputs,
+            Approval approval,
+            long maxFeeRate) {
+        this(
+                threshold,
+                thresholds,
+                interval,
+                checkInterval,
+                feeRate,
+                feePayer,
+                maxFee,
+                confirmations,
+                dust,
+                maxOutputs,
+                approval,
+                maxFeeRate,
+                0);
     }
 
     /** Creates a policy without a limit on the fee rate. */
@@ -214,6 +247,11 @@ public record PaymentPolicy(
         return with(draft -> draft.maxFeeRate = unitsPerKilobyte, "maxFeeRate");
     }
 
+    /** Declares that this many base units of the pool's coins are kept outside its wallet. */
+    public PaymentPolicy withColdStorage(long units) {
+        return with(draft -> draft.coldStorage = units, "coldStorage");
+    }
+
     public PaymentPolicy withConfirmations(int depth) {
         return with(draft -> draft.confirmations = depth, "confirmations");
     }
@@ -259,6 +297,7 @@ public record PaymentPolicy(
                 "Use at least " + lowestRate + " base units per 1,000 virtual bytes, or 0 for no limit");
         checks.atLeast("confirmations", confirmations, 1);
         checks.require(dust >= 0, "dust", "is " + dust, "Use 0 or more base units");
+        checks.require(coldStorage >= 0, "coldStorage", "is " + coldStorage, "Use 0 or more base units");
         checks.range("maxOutputs", maxOutputs, 1, TransactionPlan.MAX_OUTPUTS);
         return checks.problems();
     }
@@ -302,7 +341,8 @@ public record PaymentPolicy(
                 draft.dust,
                 draft.maxOutputs,
                 draft.approval,
-                draft.maxFeeRate);
+                draft.maxFeeRate,
+                draft.coldStorage);
         return ExplicitValues.derived(this, copy, List.of(components));
     }
 
@@ -320,5 +360,6 @@ public record PaymentPolicy(
         private int maxOutputs = maxOutputs();
         private Approval approval = approval();
         private long maxFeeRate = maxFeeRate();
+        private long coldStorage = coldStorage();
     }
 }

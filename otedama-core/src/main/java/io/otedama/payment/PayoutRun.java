@@ -260,6 +260,12 @@ public final class PayoutRun implements PoolComponent {
         return funds.get();
     }
 
+    /** Runs a task that needs the wallet on the payment thread. It does not start a round. */
+    @Internal
+    public <T> CompletableFuture<T> inspect(Function<WalletAccess, T> task) {
+        return request(() -> task.apply(new WalletAccess(context, sends)));
+    }
+
     /** Returns the status after the last round. Does not block. */
     public PayoutStatus status() {
         return rounds.status();

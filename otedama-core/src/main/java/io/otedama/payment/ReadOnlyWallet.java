@@ -17,6 +17,7 @@ final class ReadOnlyWallet implements InvocationHandler {
     private static final Set<String> QUERIES = Set.of(
             "abandoned",
             "checkCanSign",
+            "coinbaseData",
             "find",
             "funds",
             "fundsWithout",

@@ -8,7 +8,7 @@ public enum EntryKind {
     BLOCK(1, Category.CREDIT),
     /** What a per-share scheme such as {@code pps} credited during one hour. */
     SHARES(2, Category.CREDIT),
-    /** A change of the {@code pps} reserve that the operator configured. */
+    /** A deposit, or a change of the {@code pps} reserve that the operator configured. */
     FUNDING(3, Category.CREDIT),
     /** An immature credit was cancelled because its block was orphaned. The balance does not change. */
     ORPHAN(4, Category.CORRECTION),

@@ -31,7 +31,8 @@ public enum RecordType {
     TRANSFER(28),
     SETTLEMENT(29),
     REGION_BATCH(30),
-    REGION_NOTE(31);
+    REGION_NOTE(31),
+    FUNDS(32);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

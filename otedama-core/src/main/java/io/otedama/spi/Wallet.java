@@ -211,7 +211,7 @@ public interface Wallet {
     /**
      * Returns what confirmed transactions have paid to these addresses, in any order, including immature coinbases.
      * Transactions that spend this wallet's own UTXOs must be left out, or the pool would share its own money as
-     * income. Only a pool that shares the earnings of upstream pools calls this.
+     * income. The pool uses this to share the earnings of upstream pools, and to find block rewards that its ledger lacks.
      *
      * @param addresses in their canonical spelling
      * @param depth receipts with more confirmations than this may be omitted
@@ -221,6 +221,17 @@ public interface Wallet {
         throw new WalletException(
                 WalletException.Reason.REFUSED,
                 "this wallet cannot list incoming payments, so upstream earnings are not shared");
+    }
+
+    /**
+     * Returns the bytes that the miner of a block chose in its coinbase, such as the input script. The pool recognises
+     * its own blocks by the boot number in them.
+     *
+     * @param txid a coinbase transaction among the {@link #receipts}
+     * @return empty if the wallet cannot tell; rewards that the ledger lacks then go unnoticed
+     */
+    default byte[] coinbaseData(Hash256 txid) {
+        return new byte[0];
     }
 
     /**

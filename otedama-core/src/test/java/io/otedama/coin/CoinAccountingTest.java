@@ -46,7 +46,7 @@ class CoinAccountingTest {
             null,
             PaymentPolicy.defaults(),
             false,
-            false);
+            false, null);
     private final CoinContext context = new CoinContext(
             coin,
             ring,

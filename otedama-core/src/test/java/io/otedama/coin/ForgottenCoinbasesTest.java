@@ -80,7 +80,7 @@ class ForgottenCoinbasesTest {
                     null,
                     PaymentPolicy.defaults(),
                     false,
-                    true),
+                    true, null),
             ring,
             new PastLedger(journal, null, journal::durableSequence),
             new BlockFinders(ring, new WorkerTable(1), clock),

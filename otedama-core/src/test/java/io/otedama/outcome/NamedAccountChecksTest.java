@@ -59,7 +59,7 @@ class NamedAccountChecksTest {
                     false,
                     new Gate(),
                     () -> null,
-                    CreditHistory.NONE),
+                    CreditHistory.NONE, null),
             new Downtime(nowMillis, nowMillis),
             Runnable::run);
 

@@ -55,6 +55,7 @@ public final class FakeWallet implements Wallet {
     private final Map<Hash256, FakeTransaction> transactionsById = new LinkedHashMap<>();
     private final Map<Hash256, Integer> heights = new HashMap<>();
     private final Map<Hash256, Long> sentAt = new LinkedHashMap<>();
+    private final Map<Hash256, byte[]> coinbaseScripts = new HashMap<>();
     private final Set<Hash256> mempool = new HashSet<>();
     private final Set<Hash256> prepared = new HashSet<>();
     private final Set<TxOutPoint> locked = new HashSet<>();
@@ -598,6 +599,17 @@ public final class FakeWallet implements Wallet {
     @Override
     public synchronized List<WalletReceipt> receipts(Set<String> addresses, int depth) {
         return List.copyOf(incoming.values());
+    }
+
+    @Override
+    public synchronized byte[] coinbaseData(Hash256 txid) {
+        return coinbaseScripts.getOrDefault(txid, new byte[0]);
+    }
+
+    /** Lists a block reward among the receipts. It does not add to the funds. */
+    public synchronized void listReward(WalletReceipt reward, byte[] coinbaseScript) {
+        incoming.put(reward.txid(), reward);
+        coinbaseScripts.put(reward.txid(), coinbaseScript);
     }
 
     private TransactionState find(Hash256 txid, List<TxOutPoint> inputs) {

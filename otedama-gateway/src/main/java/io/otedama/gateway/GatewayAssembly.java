@@ -23,6 +23,7 @@ import io.otedama.gateway.http.RequestPools;
 import io.otedama.gateway.http.StaticPages;
 import io.otedama.gateway.route.AccountRoutes;
 import io.otedama.gateway.route.ControlRoutes;
+import io.otedama.gateway.route.FundsRoutes;
 import io.otedama.gateway.route.HealthProbe;
 import io.otedama.gateway.route.KeyRoutes;
 import io.otedama.gateway.route.LedgerFeedRoute;
@@ -166,6 +167,7 @@ final class GatewayAssembly implements AutoCloseable {
                         new ControlRoutes(pool).routes(),
                         new PayoutRoutes(parts.clock()).routes(),
                         new LedgerRoutes(pool, parts.clock()).routes(),
+                        new FundsRoutes(pool).routes(),
                         ledgerFeed.routes(),
                         new RegionRoutes(pool).routes(),
                         new AccountRoutes(pool, parts.clock()).routes(),

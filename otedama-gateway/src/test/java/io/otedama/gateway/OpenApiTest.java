@@ -207,6 +207,14 @@ class OpenApiTest {
         addCase("POST", correct, correct, correction("pool:fee", 5, false), 409);
         String withdraw = admin + "ledger/withdraw";
         addCase("POST", withdraw, withdraw, "{\"amount\":5,\"reason\":\"no fees yet\"}", 409);
+        String deposit = admin + "ledger/deposit";
+        addCase("POST", deposit, deposit, "{\"amount\":5,\"reason\":\"own coins\",\"dryRun\":true}", 200);
+        addCase("POST", deposit, deposit, "{\"to\":\"alice\",\"amount\":5,\"reason\":\"own coins\"}", 400);
+        get(admin + "ledger/rewards");
+        String share = admin + "ledger/share";
+        addCase("POST", share, share, "{\"method\":\"scheme\",\"reason\":\"none is lost\"}", 409);
+        addCase("POST", share, share, "{\"method\":\"scheme\",\"amounts\":{\"a\":1},\"reason\":\"both\"}", 400);
+        addCase("POST", admin + "ledger/confirm-new", admin + "ledger/confirm-new", "{}", 200);
         String assign = admin + "ledger/assign";
         addCase("POST", assign, assign, EarningsJournal.assignment(EarningsJournal.DAY, false), 409);
         String writeOff = admin + "ledger/write-off";

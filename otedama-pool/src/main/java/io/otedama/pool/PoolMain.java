@@ -20,10 +20,14 @@ import io.otedama.pool.data.GuardCommands;
 import io.otedama.pool.data.JournalInspectCommand;
 import io.otedama.pool.data.JournalTailCommand;
 import io.otedama.pool.data.LedgerAssignCommand;
+import io.otedama.pool.data.LedgerConfirmNewCommand;
 import io.otedama.pool.data.LedgerCorrectCommand;
+import io.otedama.pool.data.LedgerDepositCommand;
 import io.otedama.pool.data.LedgerEarningsCommand;
 import io.otedama.pool.data.LedgerExplainCommand;
 import io.otedama.pool.data.LedgerReverseCommand;
+import io.otedama.pool.data.LedgerRewardsCommand;
+import io.otedama.pool.data.LedgerShareCommand;
 import io.otedama.pool.data.LedgerShowCommand;
 import io.otedama.pool.data.LedgerStatementCommand;
 import io.otedama.pool.data.LedgerSummaryCommand;
@@ -321,7 +325,7 @@ public final class PoolMain extends CommandGroup {
     @Command(
             name = "ledger",
             description =
-                    "Shows and verifies balances, statements and finances; records corrections, withdrawals and reversals.",
+                    "Shows and verifies balances, statements and finances; records corrections, deposits, withdrawals and reversals.",
             subcommands = {
                 LedgerVerifyCommand.class,
                 LedgerShowCommand.class,
@@ -329,7 +333,11 @@ public final class PoolMain extends CommandGroup {
                 LedgerStatementCommand.class,
                 LedgerSummaryCommand.class,
                 LedgerCorrectCommand.class,
+                LedgerDepositCommand.class,
                 LedgerWithdrawCommand.class,
+                LedgerRewardsCommand.class,
+                LedgerShareCommand.class,
+                LedgerConfirmNewCommand.class,
                 LedgerEarningsCommand.class,
                 LedgerAssignCommand.class,
                 LedgerWriteOffCommand.class,

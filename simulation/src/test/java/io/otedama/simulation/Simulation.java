@@ -10,6 +10,7 @@ import io.otedama.simulation.feature.Cluster;
 import io.otedama.simulation.feature.Corrections;
 import io.otedama.simulation.feature.Crashes;
 import io.otedama.simulation.feature.FeeMarket;
+import io.otedama.simulation.feature.Funds;
 import io.otedama.simulation.feature.MergedMining;
 import io.otedama.simulation.feature.Miners;
 import io.otedama.simulation.feature.Monitoring;
@@ -81,6 +82,7 @@ final class Simulation {
                 new Payments(),
                 new PaymentRemedies(),
                 new OutcomeRemedies(),
+                new Funds(),
                 new CustomerAccounts(),
                 new Corrections(),
                 new ChainFaults(),
@@ -267,6 +269,7 @@ final class Simulation {
             }
         }
         money.checkNobodyIsOverpaid();
+        new WalletInvariants(world).checkSettled();
         world.fire(World.Hook.FINISHED);
         world.host().stop();
         world.host().command("ledger", "verify");

@@ -15,6 +15,8 @@ final class Violation extends AssertionError {
         UNPAID,
         /** Miners have lost work or waited for money while health was UP. */
         SILENT_LOSS,
+        /** A wallet holds more or less than the ledger says, and the history does not explain it. */
+        WALLET_MISMATCH,
         /** The pool rejects valid shares, and no fault explains it. */
         REJECTED_SHARES,
         /** Health reports an issue that no fault explains. */

@@ -34,7 +34,16 @@ class WholePoolIT {
                 "14:kill-while-paying,22:power-loss,30:reorganisation,42:refund,62:restore,80:change-scheme");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("the pool is killed at"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("shares a recovered reward: LIST"));
         assertThat(result.notes()).anyMatch(note -> note.contains("payout book"));
+    }
+
+    @Test
+    void perSharePoolNoticesEmptiedWalletAndMissingVolume() {
+        Result result = simulate(3, "scheme=fpps,miners=2", "30:empty-volume,50:emptied-wallet");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("mounts the data volume"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("covers a shortfall"));
     }
 
     @Test

@@ -254,6 +254,10 @@ public record ApiRequest(
         return amounts;
     }
 
+    public boolean hasBodyField(String name) {
+        return node(name) != null;
+    }
+
     /** Returns a body field, or empty if it is absent. A value of the wrong type is rejected. */
     private Optional<JsonNode> field(String name, String expected, Predicate<JsonNode> isValid) {
         JsonNode node = node(name);

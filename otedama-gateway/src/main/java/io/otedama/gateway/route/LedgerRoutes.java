@@ -129,15 +129,18 @@ public final class LedgerRoutes {
                 pool, request, new WithdrawalAction(new Withdrawal(account, amount, reason, reference(request))))));
     }
 
-    private static @Nullable String reference(ApiRequest request) {
+    static @Nullable String reference(ApiRequest request) {
         return request.optionalBodyText("reference", Correction.MAX_REFERENCE_CHARS)
                 .orElse(null);
     }
 
-    private Reply reverse(ApiRequest request) {
-        String hash = request.bodyText("block", ApiRequest.MAX_TEXT_CHARS);
-        Hash256 block = Calls.parsed(() -> Hash256.ofDisplay(hash))
+    static Hash256 blockHash(String text) {
+        return Calls.parsed(() -> Hash256.ofDisplay(text))
                 .orElseThrow(() -> ApiRequest.badRequest("'block' must be a block hash of 64 hexadecimal digits"));
+    }
+
+    private Reply reverse(ApiRequest request) {
+        Hash256 block = blockHash(request.bodyText("block", ApiRequest.MAX_TEXT_CHARS));
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         Reversal reversal = validated(() -> new Reversal(block, reason));
         return Reply.ok(perform(pool, request, new ReversalAction(reversal)));
@@ -211,7 +214,7 @@ public final class LedgerRoutes {
                 .orElseThrow(ApiRequest::notStarted);
     }
 
-    private static <T> T validated(Supplier<T> action) {
+    static <T> T validated(Supplier<T> action) {
         try {
             return action.get();
         } catch (ConfigurationException e) {

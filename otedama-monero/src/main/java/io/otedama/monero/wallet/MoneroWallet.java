@@ -22,6 +22,7 @@ import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.net.URI;
@@ -390,6 +391,20 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     @Override
     public List<PaymentOutput> sentBy(Hash256 txid) {
         return find(txid).map(WalletTransaction::outputs).orElse(List.of());
+    }
+
+    @Override
+    public List<WalletReceipt> receipts(Set<String> addresses, int depth) {
+        return execute(() -> ReceiptHistory.read(wallet, daemons.select(), addresses, depth));
+    }
+
+    @Override
+    public byte[] coinbaseData(Hash256 txid) {
+        return execute(() -> daemons.select()
+                .transaction(txid)
+                .map(Transaction::blob)
+                .map(ReceiptHistory::reservedBytes)
+                .orElse(new byte[0]));
     }
 
     @Override

@@ -216,6 +216,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public byte[] coinbaseData(Hash256 txid) {
+        return execute(() -> receipts.coinbaseScript(txid));
+    }
+
+    @Override
     public void abandon(Hash256 txid) {
         execute(() -> {
             history.abandon(txid);

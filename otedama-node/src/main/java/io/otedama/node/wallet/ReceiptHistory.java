@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.chain.RawTransaction;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletReceipt;
@@ -55,6 +56,14 @@ final class ReceiptHistory {
                         .toList();
             }
         }
+    }
+
+    /** Returns the input script of a coinbase; empty if the wallet does not have that transaction. */
+    byte[] coinbaseScript(Hash256 txid) {
+        return rpc.find(txid)
+                .map(transaction -> RawTransaction.parse(rpc.bytes("gettransaction", transaction.path("hex")), 0)
+                        .firstInputScript())
+                .orElse(new byte[0]);
     }
 
     /** Returns the canonical address of a confirmed incoming output, and an empty string for any other entry. */

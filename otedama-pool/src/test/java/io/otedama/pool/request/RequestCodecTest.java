@@ -10,9 +10,12 @@ import io.otedama.AccountPayout;
 import io.otedama.Assignment;
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
+import io.otedama.Deposit;
 import io.otedama.EarningsReport;
 import io.otedama.ReceiptStatement;
+import io.otedama.RecoveredReward;
 import io.otedama.Reversal;
+import io.otedama.RewardSharing;
 import io.otedama.Withdrawal;
 import io.otedama.WriteOff;
 import io.otedama.account.Account;
@@ -26,13 +29,17 @@ import io.otedama.operator.AcceptRegionLossAction;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
+import io.otedama.operator.ConfirmNewLedgerAction;
 import io.otedama.operator.CorrectionAction;
+import io.otedama.operator.DepositAction;
 import io.otedama.operator.EditAccountAction;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.PutAccountsAction;
+import io.otedama.operator.RecoveredRewardsQuery;
 import io.otedama.operator.ResumeTransfersAction;
 import io.otedama.operator.ReversalAction;
+import io.otedama.operator.RewardSharingAction;
 import io.otedama.operator.SettlementAction;
 import io.otedama.operator.WatcherAction;
 import io.otedama.operator.WithdrawalAction;
@@ -120,11 +127,21 @@ class RequestCodecTest {
             new ResumeTransfersAction(),
             true);
 
+    private static final Map<OperatorAction<?>, Object> FUNDS_SAMPLES = Map.of(
+            new DepositAction(new Deposit("pool:reserve", 5, "own coins", "key")),
+            new Deposit.Report("pool:reserve", 5, 1, 6, 7L, false),
+            new RecoveredRewardsQuery(),
+            new RecoveredRewardsQuery.Report(List.of(new RecoveredReward(HASH.toString(), 3, 5, true)), 5),
+            new RewardSharingAction(RewardSharing.byList(HASH, Map.of("alice", 4L), "restore")),
+            new RewardSharing.Report(List.of(HASH.toString()), 5, Map.of("alice", 4L, "pool:fee", 1L), 7L),
+            new ConfirmNewLedgerAction(),
+            new ConfirmNewLedgerAction.Report(true, 7L));
+
     private static final Map<OperatorAction<?>, Object> REGION_SAMPLES =
             Map.of(new AcceptRegionLossAction("eu1"), new AcceptRegionLossAction.Report("eu1", 1, 2));
 
     private static final Map<OperatorAction<?>, Object> REPORT_BY_ACTION = Stream.of(
-                    LEDGER_SAMPLES, ACCOUNT_SAMPLES, REGION_SAMPLES)
+                    LEDGER_SAMPLES, ACCOUNT_SAMPLES, FUNDS_SAMPLES, REGION_SAMPLES)
             .flatMap(samples -> samples.entrySet().stream())
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 

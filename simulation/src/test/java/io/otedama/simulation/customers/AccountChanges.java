@@ -132,7 +132,7 @@ final class AccountChanges implements Feature {
                         .anyMatch(customer -> Integer.valueOf(0).equals(customer.feeBasisPoints))
                 && !world.coins().stream()
                         .allMatch(coin -> world.paymentTerms(coin).minersPayFees())) {
-            world.excuses().allow("WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY", World.STEPS_PER_DAY);
+            world.excuses().allow("FUNDS_SHORTFALL|WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY", World.STEPS_PER_DAY);
         }
     }
 }

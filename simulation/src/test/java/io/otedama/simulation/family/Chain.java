@@ -25,6 +25,7 @@ final class Chain {
     private final List<Hash256> blocks = new ArrayList<>(List.of(SimulatedFamily.NETWORK.genesis()));
     private final Map<Hash256, Integer> heights = new HashMap<>(Map.of(blocks.get(0), 0));
     private final Map<Hash256, Mined> mined = new LinkedHashMap<>();
+    private final Map<Hash256, Long> bootNumbers = new HashMap<>();
     private final Map<Hash256, Transaction> mempool = new LinkedHashMap<>();
 
     /** The height of the tip when each transaction last entered the mempool. */
@@ -67,14 +68,23 @@ final class Chain {
     }
 
     /** Returns false if the block does not extend the tip. Fees are burnt, so every reward is the subsidy. */
-    synchronized boolean addPoolBlock(Hash256 block, Hash256 parent) {
+    synchronized boolean addPoolBlock(Hash256 block, Hash256 parent, long boot) {
         if (!parent.equals(tip())) {
             return false;
         }
         append(block, transaction -> true);
         Transaction reward = Transaction.fromOutside("reward of " + block, List.of(), SimulatedFamily.SUBSIDY);
         mined.put(reward.id(), new Mined(reward.id(), reward, height(), SimulatedFamily.MATURITY));
+        bootNumbers.put(reward.id(), boot);
         return true;
+    }
+
+    synchronized List<Mined> rewards() {
+        return mined.values().stream().filter(Chain::isReward).toList();
+    }
+
+    synchronized long bootNumberOf(Hash256 reward) {
+        return bootNumbers.get(reward);
     }
 
     synchronized void addForeignBlock(Predicate<Transaction> includes) {

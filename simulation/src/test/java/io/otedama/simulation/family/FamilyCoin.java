@@ -83,8 +83,8 @@ final class FamilyCoin implements Coin {
     }
 
     /** Returns whether the block has become the tip. */
-    boolean submit(Hash256 block, Hash256 parent) {
-        boolean isAdded = chain.addPoolBlock(block, parent);
+    boolean submit(Hash256 block, Hash256 parent, long boot) {
+        boolean isAdded = chain.addPoolBlock(block, parent, boot);
         if (isAdded) {
             submittedBlocks.add(block.toString());
             tipListeners.forEach(Runnable::run);
@@ -174,6 +174,11 @@ final class FamilyCoin implements Coin {
                         text, List.of(new PaymentOutput(address.getBytes(StandardCharsets.US_ASCII), amount)), 0);
         chain.addToMempool(transaction);
         return transaction.id().toString();
+    }
+
+    @Override
+    public long walletBalance() {
+        return chain.unspent().stream().mapToLong(Chain.Mined::amount).sum();
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.otedama.spi.SubmitResult;
 import io.otedama.spi.TemplateListener;
 import io.otedama.spi.TemplateSource;
 import io.otedama.spi.TemplateUpdate;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
@@ -89,7 +90,9 @@ final class FamilyNode implements CoinNode, TemplateSource, BlockSubmitter, Chai
         if (!Hash256.ofInternal(Headers.sha256d(block)).equals(hash) || !SimulatedFamily.BLOCK_TARGET.isMetBy(hash)) {
             return new SubmitResult(SubmitResult.Outcome.REJECTED, "invalid proof of work");
         }
-        return coin.submit(hash, new SimulatedFamily().parentOf(block).orElseThrow())
+        // A block is the text PARENT/BOOT-JOB/EXTRANONCE/NONCE.
+        long boot = Long.parseLong(new String(block, StandardCharsets.US_ASCII).split("[/-]", -1)[1]);
+        return coin.submit(hash, new SimulatedFamily().parentOf(block).orElseThrow(), boot)
                 ? SubmitResult.ACCEPTED
                 : new SubmitResult(SubmitResult.Outcome.INCONCLUSIVE, "does not extend the tip");
     }

@@ -19,8 +19,10 @@ import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -71,6 +73,29 @@ final class FamilyWallet implements Wallet {
                         .filter(transaction -> transaction.isFromWallet() && chain.isValid(transaction))
                         .mapToLong(Transaction::toWallet)
                         .sum());
+    }
+
+    /** Lists only rewards, because this coin has no upstream pools. */
+    @Override
+    public List<WalletReceipt> receipts(Set<String> addresses, int depth) {
+        return ask(() -> chain.rewards().stream()
+                .map(reward -> new WalletReceipt(
+                        reward.id(),
+                        FamilyCoin.WALLET_ADDRESS,
+                        reward.amount(),
+                        chain.blockAt(reward.height()),
+                        reward.height(),
+                        0,
+                        true,
+                        chain.height() - reward.height() + 1))
+                .toList());
+    }
+
+    @Override
+    public byte[] coinbaseData(Hash256 txid) {
+        return ask(() -> ByteBuffer.allocate(Long.BYTES)
+                .putLong(chain.bootNumberOf(txid))
+                .array());
     }
 
     /** @param own outputs that count although they are locked */

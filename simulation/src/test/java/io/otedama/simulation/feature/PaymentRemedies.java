@@ -46,7 +46,7 @@ public final class PaymentRemedies implements Feature {
         operator.on("^Fund the wallet", issue -> {
             Coin coin = world.coinOf(issue);
             world.note("the operator funds the wallet of " + coin.name());
-            coin.send(coin.newWalletAddress(), FUNDING_BLOCKS * coin.subsidy());
+            world.fundWallet(coin, FUNDING_BLOCKS * coin.subsidy());
         });
         operator.waitsOn(
                 "^Wait for the next blocks",

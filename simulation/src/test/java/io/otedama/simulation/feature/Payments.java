@@ -75,7 +75,7 @@ public final class Payments implements Feature {
         world.setPaymentTerms(coin, terms);
         world.on(World.Hook.AFTER_MINING, () -> {
             if (!terms.minersPayFees() && world.oracle().terms().feeBasisPoints() == 0) {
-                world.excuses().allow("WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY", World.STEPS_PER_DAY);
+                world.excuses().allow("FUNDS_SHORTFALL|WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY", World.STEPS_PER_DAY);
             }
         });
     }

@@ -18,9 +18,14 @@ public final class PayoutSchemes implements Feature {
             List.of(DEFAULT_MAX_FEES_PERCENT, DEFAULT_MAX_FEES_PERCENT, 20, 200);
     private static final int DEPOSIT_BLOCKS = 20;
 
+    private static final String UNFUNDED = "FUNDS_SHORTFALL|WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY";
+
     private World world;
     private boolean canPayInCoinbase;
     private long reserve;
+
+    /** What {@code reserve=} has put into the ledger. */
+    private long declaredReserve;
 
     @Override
     public void install(World newWorld) {
@@ -44,6 +49,7 @@ public final class PayoutSchemes implements Feature {
         });
 
         world.excuses().allowAfter(": RESERVE_EXHAUSTED", "^outcomes/credit|^upstreams");
+        world.excuses().allowAfter(": RESERVE_(LOW|EXHAUSTED)", UNFUNDED);
         world.operator().on("Raise reserve=", issue -> {
             world.note("the operator adds to the reserve");
             deposit();
@@ -72,7 +78,8 @@ public final class PayoutSchemes implements Feature {
     private void deposit() {
         long amount = DEPOSIT_BLOCKS * world.coin().subsidy();
         reserve += amount;
-        world.after(1, () -> world.coin().send(world.coin().newWalletAddress(), amount));
+        world.after(1, () -> world.fundWallet(world.coin(), amount));
+        world.excuses().allow(UNFUNDED, World.STEPS_PER_HOUR);
     }
 
     private void apply(Terms terms) {
@@ -93,8 +100,11 @@ public final class PayoutSchemes implements Feature {
                 deposit();
             }
             text.append(",reserve=").append(reserve);
-            world.excuses().allowAlways(": RESERVE_(LOW|EXHAUSTED)|WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY");
+            world.excuses().allowAlways(": RESERVE_(LOW|EXHAUSTED)");
         }
+        long declared = terms.paysPerShare() ? reserve : 0;
+        world.addOutsideFunds(world.coin(), declaredReserve - declared);
+        declaredReserve = declared;
         world.oracle().setTerms(terms);
         world.settings().set("payout", text.toString());
     }

@@ -45,6 +45,9 @@ final class CoinEarnings {
         /** Whether a restore has removed it from the pool's journal. */
         private boolean isForgotten;
 
+        /** Whether the operator has credited its reward again after a restore. */
+        private boolean isRecovered;
+
         /** Null until the block has matured. */
         private Map<String, Bounds> finalParts;
 
@@ -100,6 +103,7 @@ final class CoinEarnings {
     /** Forgets the blocks after the first {@code kept}, as a restored journal has. */
     void forgetAfter(int kept) {
         blocks.subList(kept, blocks.size()).forEach(block -> block.isForgotten = true);
+        blocks.forEach(block -> block.isRecovered = false);
     }
 
     /**
@@ -141,6 +145,33 @@ final class CoinEarnings {
         }
     }
 
+    /** See {@link Oracle#recover}. */
+    Map<String, Long> recover(String id) {
+        Block block = blocks.stream()
+                .filter(found -> found.id.equals(id))
+                .reduce((older, newer) -> newer)
+                .orElseThrow();
+        if (termsOnCoin.apply(block.finder.terms).direct() || block.isLost) {
+            return Map.of();
+        }
+        if (!block.hasMatured) {
+            block.finalParts = parts(block);
+            block.settledAtMaturity = destinations.settled();
+            block.hasMatured = true;
+        }
+        Map<String, Long> parts = new HashMap<>();
+        block.finalParts.forEach((miner, part) -> parts.put(miner, part.least() - ROUNDING / 2));
+        parts.values().removeIf(part -> part <= 0);
+        return parts;
+    }
+
+    /** See {@link Oracle#onRecovered}. */
+    void onRecovered(String id) {
+        blocks.stream()
+                .filter(block -> block.id.equals(id) && block.hasMatured)
+                .forEach(block -> block.isRecovered = true);
+    }
+
     void closeLosses() {
         losses.forEach(Loss::close);
     }
@@ -163,7 +194,9 @@ final class CoinEarnings {
         }
         if (block.hasMatured) {
             Bounds part = block.finalParts.getOrDefault(miner, Bounds.ZERO);
-            return new Bounds(block.isForgotten ? 0 : Math.max(0, part.least() - ROUNDING), part.most() + ROUNDING);
+            return new Bounds(
+                    block.isForgotten && !block.isRecovered ? 0 : Math.max(0, part.least() - ROUNDING),
+                    part.most() + ROUNDING);
         }
         if (!termsOnCoin.apply(block.finder.terms).direct() || chain.confirmations(block.id) == 0) {
             return Bounds.ZERO;

@@ -146,7 +146,7 @@ public final class Destinations {
         settled.merge(name, total, Math::max);
     }
 
-    Map<String, Long> settled() {
+    public Map<String, Long> settled() {
         return Map.copyOf(settled);
     }
 

@@ -174,6 +174,19 @@ public final class Oracle implements ShareLog {
         };
     }
 
+    /**
+     * Returns what each miner earned from a mature block that a restore has lost, as an operator with perfect records would
+     * list it. It is empty if the coinbase has paid miners itself.
+     */
+    public Map<String, Long> recover(ObservedChain chain, String block) {
+        return coins.get(chain).recover(block);
+    }
+
+    /** Notes that the operator has credited that list, so that the miners must receive it. */
+    public void onRecovered(ObservedChain chain, String block) {
+        coins.get(chain).onRecovered(block);
+    }
+
     /** Returns all that a miner has earned in one coin. */
     public Bounds earned(ObservedChain chain, String miner) {
         Bounds earned = earnedByMining(chain, miner);

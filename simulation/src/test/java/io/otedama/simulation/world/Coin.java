@@ -38,6 +38,14 @@ public interface Coin extends ObservedChain, AutoCloseable {
     /** Pays an address from outside the pool's wallet, and returns the transaction id. */
     String send(String address, long amount);
 
+    /** Returns the confirmed, mature coins of the pool's wallet, including locked ones. */
+    long walletBalance();
+
+    /** Returns what thefts in the best chain have taken from the pool's wallet, with their transaction fees. */
+    default long stolen() {
+        return 0;
+    }
+
     /** Returns whether a coinbase, as ISO 8859-1 text, commits to a block on the tip of this merge-mined chain. */
     default boolean isMergeMinedBy(String coinbase) {
         return false;

@@ -100,13 +100,17 @@ final class Daemon implements AutoCloseable {
 
     /** Calls a method as somebody other than the pool, and returns its result as text. */
     String call(String method, Object... parameters) {
+        return callForJson(method, parameters).asText();
+    }
+
+    JsonNode callForJson(String method, Object... parameters) {
         try {
             JsonNode request = JSON.valueToTree(Map.of("method", method, "params", List.of(parameters)));
             JsonNode response = Json.parse(Json.write(methods.call(request).body()));
             if (response.hasNonNull("error")) {
                 throw new IllegalStateException(method + " failed: " + response.get("error"));
             }
-            return response.path("result").asText();
+            return response.path("result");
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(method + " failed", e);
         }

@@ -94,7 +94,7 @@ public final class Fleet {
         sources.removeIf(OwnWork.class::isInstance);
     }
 
-    boolean hasWorkingSource() {
+    public boolean hasWorkingSource() {
         return sources.stream().anyMatch(WorkSource::isWorking);
     }
 

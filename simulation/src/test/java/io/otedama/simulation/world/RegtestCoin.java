@@ -1,5 +1,6 @@
 package io.otedama.simulation.world;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Address;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
@@ -14,6 +15,7 @@ import io.otedama.node.regtest.RegtestInternals;
 import io.otedama.node.regtest.RegtestTransaction;
 import io.otedama.node.regtest.TxInput;
 import io.otedama.node.regtest.TxOutput;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
 /** A Bitcoin-like coin on the validating regtest chain, which the pool reaches over JSON-RPC. */
 public final class RegtestCoin implements Coin {
     private static final long OUTSIDE_FEE = 10_000;
+    private static final long THEFT_FEE = 200_000;
     private static final int VERSION = 0x20000000;
 
     /** The rewards that {@link #payFee} leaves for the operator's deposits and payments. */
@@ -50,6 +53,7 @@ public final class RegtestCoin implements Coin {
     private final Map<Hash256, Long> otherPeoplesFees = new HashMap<>();
 
     private int emptyBlocks;
+    private int thefts;
 
     /** @param workBits the binary logarithm of the expected hashes per block, from 9 to 15 */
     public RegtestCoin(Network network, int workBits, RegtestChainBuilder builder) {
@@ -202,6 +206,50 @@ public final class RegtestCoin implements Coin {
                         new TxOutput(amount, Address.parse(address, network).script()),
                         new TxOutput(change, scriptOf("somebody else"))));
         return daemon.call("sendrawtransaction", Hex.encode(transaction.toBytes()));
+    }
+
+    @Override
+    public long walletBalance() {
+        return toBaseUnits(daemon.callForJson("getbalance"));
+    }
+
+    private long toBaseUnits(JsonNode coins) {
+        return new BigDecimal(coins.asText()).movePointRight(decimals()).longValueExact();
+    }
+
+    /** Sends all that the pool's wallet can spend to a stranger. */
+    public void emptyWallet() {
+        List<TxInput> inputs = new ArrayList<>();
+        long amount = -THEFT_FEE;
+        for (JsonNode utxo : daemon.callForJson("listunspent")) {
+            OutPoint outPoint = new OutPoint(
+                    Hash256.ofDisplay(utxo.path("txid").asText()),
+                    utxo.path("vout").asInt());
+            inputs.add(new TxInput(outPoint, new byte[0], TxInput.FINAL_SEQUENCE, List.of()));
+            amount += toBaseUnits(utxo.path("amount"));
+        }
+        if (amount > THEFT_FEE) {
+            RegtestTransaction theft =
+                    RegtestInternals.transaction(inputs, List.of(new TxOutput(amount, scriptOf(thief(++thefts)))));
+            daemon.call(
+                    "sendrawtransaction",
+                    daemon.callForJson("signrawtransactionwithwallet", Hex.encode(theft.toBytes()))
+                            .path("hex")
+                            .asText());
+        }
+    }
+
+    private static String thief(int theft) {
+        return "wallet thief " + theft;
+    }
+
+    @Override
+    public long stolen() {
+        return IntStream.rangeClosed(1, thefts)
+                .mapToLong(theft -> received(thief(theft)))
+                .filter(amount -> amount > 0)
+                .map(amount -> amount + THEFT_FEE)
+                .sum();
     }
 
     @Override

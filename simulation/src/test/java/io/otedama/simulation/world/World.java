@@ -59,6 +59,7 @@ public final class World implements AutoCloseable {
     private final Map<Hook, List<Runnable>> hooks = new EnumMap<>(Hook.class);
     private final Map<Integer, List<Runnable>> scheduled = new HashMap<>();
     private final Map<Coin, PaymentTerms> paymentTerms = new HashMap<>();
+    private final Map<Coin, Long> outsideFunds = new HashMap<>();
     private final Set<String> payees = new LinkedHashSet<>();
     private final Deque<Runnable> closers = new ArrayDeque<>();
     private final List<String> notes = Collections.synchronizedList(new ArrayList<>());
@@ -233,6 +234,21 @@ public final class World implements AutoCloseable {
                 .filter(coin -> issue.component().endsWith(" " + poolCoin(coin).ticker()))
                 .findFirst()
                 .orElse(coin());
+    }
+
+    /** Sends the operator's own coins to the pool's wallet, without telling the ledger. */
+    public void fundWallet(Coin coin, long amount) {
+        coin.send(coin.newWalletAddress(), amount);
+        addOutsideFunds(coin, amount);
+    }
+
+    /** Notes money by which the wallet exceeds the ledger for a known reason; negative if it falls short. */
+    public void addOutsideFunds(Coin coin, long amount) {
+        outsideFunds.merge(coin, amount, Long::sum);
+    }
+
+    public long outsideFunds(Coin coin) {
+        return outsideFunds.getOrDefault(coin, 0L);
     }
 
     public void setPaymentTerms(Coin coin, PaymentTerms terms) {

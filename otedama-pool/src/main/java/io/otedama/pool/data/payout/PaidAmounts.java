@@ -49,11 +49,12 @@ public final class PaidAmounts {
     }
 
     /**
-     * Escapes the {@code @FILE} arguments of {@code payout paid}, which picocli would otherwise expand as argument
-     * files.
+     * Escapes the {@code @FILE} arguments of {@code payout paid} and {@code ledger share}, which picocli would otherwise
+     * expand as argument files.
      */
     public static String[] escapeListArguments(String[] args) {
-        int command = Arrays.asList(args).indexOf("paid");
+        int command = Math.max(
+                Arrays.asList(args).indexOf("paid"), Arrays.asList(args).indexOf("share"));
         String[] escaped = args.clone();
         for (int i = command + 1; command > 0 && i < escaped.length; i++) {
             escaped[i] = escaped[i].startsWith(LIST_PREFIX) ? LIST_PREFIX + escaped[i] : escaped[i];
@@ -68,7 +69,7 @@ public final class PaidAmounts {
      * @return the amounts in base units, by miner
      * @throws ConfigurationException listing every error
      */
-    static Map<String, Long> parse(List<String> payees, String ticker) {
+    public static Map<String, Long> parse(List<String> payees, String ticker) {
         PaidAmounts amounts = new PaidAmounts(ticker);
         for (String payee : payees) {
             if (payee.startsWith(LIST_PREFIX)) {

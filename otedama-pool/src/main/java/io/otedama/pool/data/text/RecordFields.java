@@ -12,6 +12,7 @@ import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.EarningsRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.MergedRecord;
@@ -91,6 +92,7 @@ public final class RecordFields {
             case SETTLEMENT -> settlement(fields, view(new SettlementRecord(), record));
             case REGION_BATCH -> regionBatch(fields, view(new RegionBatchRecord(), record));
             case REGION_NOTE -> regionNote(fields, view(new RegionNoteRecord(), record));
+            case FUNDS -> funds(fields, view(new FundsRecord(), record));
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -357,6 +359,19 @@ public final class RecordFields {
         if (!withdrawal.reference().isEmpty()) {
             fields.put("reference", withdrawal.reference());
         }
+    }
+
+    private static void funds(Map<String, Object> fields, FundsRecord funds) {
+        fields.put("kind", funds.kind().name());
+        fields.put("block", funds.block().toString());
+        fields.put("height", funds.height());
+        fields.put(
+                "amounts",
+                funds.amounts().entrySet().stream()
+                        .map(amount -> new TreeMap<>(Map.of("account", amount.getKey(), "amount", amount.getValue())))
+                        .toList());
+        fields.put("reason", funds.reason());
+        fields.put("reference", funds.reference());
     }
 
     private static void earnings(Map<String, Object> fields, EarningsRecord account) {

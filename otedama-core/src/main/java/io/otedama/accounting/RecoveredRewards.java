@@ -1,0 +1,219 @@
+package io.otedama.accounting;
+
+import io.otedama.accounting.Overpayments.ReceiptCredits;
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.PostingCause;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.payout.PayoutBook.DirectPayment;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.FundsRecord;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The rewards that the wallet received for blocks of this pool which the ledger lacks, usually because a backup was
+ * restored. Each stays in {@code pool:unassigned} until the operator shares it or writes it off. Not thread-safe.
+ *
+ * <p>The block may still be recorded later, for example when a regional server returns. It is then credited as usual and
+ * the recovered reward is withdrawn, so that the money is in the ledger once. If the reward was shared meanwhile, that is
+ * taken back from the balances, and the pool bears what was already paid.
+ */
+public final class RecoveredRewards {
+    /**
+     * A recovered reward.
+     *
+     * @param amount what the pool's address received, in base units
+     * @param credits who received it; empty while it is unassigned
+     */
+    public record Reward(Hash256 block, int height, long amount, AccountAmounts credits) {
+        public boolean isUnassigned() {
+            return credits.isEmpty();
+        }
+    }
+
+    private final LedgerState state;
+    private final Map<Hash256, Reward> byBlock = new LinkedHashMap<>();
+    private int checkedHeight;
+
+    RecoveredRewards(LedgerState state) {
+        this.state = state;
+    }
+
+    /** Returns false, and changes nothing, if the ledger already has the block or its reward. */
+    boolean onRecovered(FundsRecord record) {
+        if (isKnown(record.block())) {
+            return false;
+        }
+        Reward reward = new Reward(record.block(), record.height(), sum(record.amounts()), AccountAmounts.NONE);
+        byBlock.put(reward.block, reward);
+        state.ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -reward.amount);
+        postUnassigned(reward.amount);
+        return true;
+    }
+
+    /** Returns false, and changes nothing, if the reward is not unassigned or the scheme cannot share it. */
+    boolean onSharedByScheme(FundsRecord record) {
+        Reward reward = byBlock.get(record.block());
+        PayoutTerms terms = state.schemes.terms();
+        RewardDivision division =
+                reward != null && reward.isUnassigned() ? divide(reward.amount).orElse(null) : null;
+        if (reward == null || terms == null || division == null) {
+            return false;
+        }
+        AccountAmounts credits = division.parts()
+                .plus(AccountTable.POOL, division.fee())
+                .plus(
+                        terms.donationAccount().isEmpty()
+                                ? AccountTable.ROUNDING
+                                : state.accounts.acquire(terms.donationAccount()),
+                        division.donation());
+        distribute(reward, credits);
+
+        // A payment that the backup lacked may have paid this reward already, and to other miners than these.
+        Map<Integer, Long> ofMiners = new HashMap<>();
+        credits.forEach(ofMiners::put);
+        ofMiners.keySet().removeIf(account -> !state.accounts.isMiner(account));
+        state.overpayments.onReceipt(new ReceiptCredits(ofMiners, record.height(), Long.MAX_VALUE));
+        return true;
+    }
+
+    /** Returns false, and changes nothing, if the reward is not unassigned or is less than the listed amounts. */
+    boolean onSharedByList(FundsRecord record) {
+        Reward reward = byBlock.get(record.block());
+        Map<String, Long> listed = record.amounts();
+        if (reward == null || !reward.isUnassigned() || sum(listed) > reward.amount) {
+            return false;
+        }
+        Map<Integer, Long> credits = new TreeMap<>(Map.of(AccountTable.POOL, reward.amount - sum(listed)));
+        listed.forEach((name, amount) -> credits.merge(state.accounts.acquire(name), amount, Math::addExact));
+        distribute(reward, AccountAmounts.of(credits));
+        listed.forEach(state.decisions::offsetRepeatedCredit);
+        return true;
+    }
+
+    private void distribute(Reward reward, AccountAmounts credits) {
+        postUnassigned(-reward.amount);
+        credits.forEach((account, amount) -> state.ledger.post(account, Bucket.PAYABLE, amount));
+        byBlock.put(reward.block, new Reward(reward.block, reward.height, reward.amount, credits));
+    }
+
+    /** Withdraws the recovered reward of a block that is recorded after all. Call after the record's own postings. */
+    void onBlock(BlockRecord block) {
+        Reward reward = byBlock.get(block.hash());
+        if (reward == null) {
+            return;
+        }
+        if (reward.isUnassigned()) {
+            takeBack(state.accounts.acquire(AccountTable.UNASSIGNED), reward.amount);
+            byBlock.remove(reward.block);
+        } else if (block.status() == BlockRecord.Status.MATURE) { // Only now are the block's own credits payable.
+            reward.credits.forEach(this::takeBack);
+            byBlock.remove(reward.block);
+        }
+    }
+
+    private void takeBack(int account, long amount) {
+        int owner = state.ledger.owner(account);
+        long unpaid = owner < AccountTable.FIRST_MINER
+                ? amount
+                : Math.min(amount, state.ledger.balance(owner, Bucket.PAYABLE));
+        state.ledger.post(PostingCause.OVERPAYMENT, owner, Bucket.PAYABLE, -unpaid);
+        state.ledger.post(PostingCause.OVERPAYMENT, AccountTable.POOL, Bucket.PAYABLE, unpaid - amount);
+        state.ledger.post(PostingCause.OVERPAYMENT, AccountTable.CHAIN, Bucket.PAYABLE, amount);
+        state.transfers.onDebit(owner);
+    }
+
+    void onChecked(int height) {
+        checkedHeight = height;
+    }
+
+    private void postUnassigned(long amount) {
+        state.ledger.post(state.accounts.acquire(AccountTable.UNASSIGNED), Bucket.PAYABLE, amount);
+    }
+
+    private static long sum(Map<String, Long> amounts) {
+        return amounts.values().stream().reduce(0L, Math::addExact);
+    }
+
+    /**
+     * Divides an amount as the current scheme would divide a block found now. That is impossible if no miner has work
+     * that counts, or if coinbases pay miners directly: the pool's output then belongs only to those whom they left out.
+     */
+    private Optional<RewardDivision> divide(long amount) {
+        PayoutTerms terms = state.schemes.terms();
+        if (terms == null || state.schemes.direct() != DirectPayment.NONE) {
+            return Optional.empty();
+        }
+        if (terms.bearsRisk()) {
+            return Optional.of(RewardDivision.toReserve(amount, terms));
+        }
+        return Optional.of(RewardDivision.of(
+                        amount,
+                        PendingWeights.weights(state.schemes, state.weigher::forecast),
+                        terms,
+                        state.ownFees,
+                        state.accounts))
+                .filter(division -> division.parts().accounts().anyMatch(state.accounts::isMiner));
+    }
+
+    /** Returns what each account would receive if the scheme shared this amount now; empty if it cannot. */
+    public Optional<Map<String, Long>> preview(long amount) {
+        PayoutTerms terms = state.schemes.terms();
+        String donee = terms == null || terms.donationAccount().isEmpty()
+                ? state.accounts.name(AccountTable.ROUNDING)
+                : terms.donationAccount();
+        return divide(amount).map(division -> {
+            Map<String, Long> credits = new TreeMap<>(Map.of(donee, division.donation()));
+            division.parts()
+                    .plus(AccountTable.POOL, division.fee())
+                    .forEach((account, part) -> credits.merge(state.accounts.name(account), part, Math::addExact));
+            credits.values().removeIf(credit -> credit == 0);
+            return credits;
+        });
+    }
+
+    /** Returns whether the ledger has this block, in any status, or its recovered reward. */
+    public boolean isKnown(Hash256 block) {
+        return state.blocks.find(block) != null || byBlock.containsKey(block);
+    }
+
+    /** Returns all recovered rewards, in the order in which they were booked. */
+    public List<Reward> list() {
+        return List.copyOf(byBlock.values());
+    }
+
+    /** Returns the part of {@code pool:unassigned} that these rewards make up, in base units. */
+    public long unassigned() {
+        return byBlock.values().stream()
+                .filter(Reward::isUnassigned)
+                .mapToLong(Reward::amount)
+                .sum();
+    }
+
+    /** Returns the height up to which the wallet's rewards are known to be in the ledger; 0 if none are. */
+    public int checkedHeight() {
+        return checkedHeight;
+    }
+
+    void write(StateWriter out) {
+        out.putInt(checkedHeight);
+        out.putAll(
+                byBlock.values(),
+                reward -> reward.credits.write(
+                        out.putHash(reward.block).putInt(reward.height).putLong(reward.amount)));
+    }
+
+    void read(StateReader in) {
+        checkedHeight = in.getInt();
+        in.getList(() -> new Reward(in.getHash(), in.getInt(), in.getLong(), AccountAmounts.read(in)))
+                .forEach(reward -> byBlock.put(reward.block, reward));
+    }
+}

@@ -1,0 +1,50 @@
+package io.otedama.funds;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.BlockBook;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.Ledger;
+import io.otedama.spi.BlockRecord;
+import java.util.stream.IntStream;
+
+/**
+ * What the ledger says that the wallet must hold, in base units. Payments that are under way have left both. Immutable.
+ *
+ * @param balances the miners' mature balances, and {@code pool:unassigned}
+ * @param reserve the mature reserve, less what the pool's other accounts are overdrawn by, as they are by the transaction
+ *     fees of a per-share pool. It is negative only as far as the pool's immature income will repay it
+ * @param maturing the rewards that the ledger regards as mature, but that the wallet cannot spend yet
+ * @param total the mature balances of all accounts, including the pool's fee
+ */
+public record Liabilities(long balances, long reserve, long maturing, long total) {
+    /**
+     * Reads the ledger on its thread, in one pass over the accounts.
+     *
+     * @param spendableHeight the height of the newest block whose reward the wallet can spend
+     */
+    static Liabilities of(Accounting accounting, int spendableHeight) {
+        Ledger ledger = accounting.ledger();
+        long balances =
+                sum(ledger, AccountTable.FIRST_MINER, accounting.accounts().size(), Bucket.PAYABLE);
+        long own = sum(ledger, AccountTable.POOL, AccountTable.CHAIN, Bucket.PAYABLE);
+        long ownImmature = sum(ledger, AccountTable.POOL, AccountTable.CHAIN, Bucket.IMMATURE);
+        long reserve = Math.min(own, ledger.balance(AccountTable.RESERVE, Bucket.PAYABLE));
+        long maturing = accounting.blocks().list().stream()
+                .filter(block -> block.status() == BlockRecord.Status.MATURE && block.height() > spendableHeight)
+                .mapToLong(BlockBook.Entry::coinbaseValue)
+                .sum();
+        return new Liabilities(balances, Math.max(reserve, -Math.max(0, ownImmature)), maturing, balances + own);
+    }
+
+    private static long sum(Ledger ledger, int firstAccount, int endAccount, Bucket bucket) {
+        return IntStream.range(firstAccount, endAccount)
+                .mapToLong(account -> ledger.balance(account, bucket))
+                .reduce(0, Math::addExact);
+    }
+
+    /** Returns how much a wallet with these funds lacks; 0 if it covers the balances and the reserve. */
+    public long uncoveredBy(long funds) {
+        return Math.max(0, balances + reserve - maturing - funds);
+    }
+}

@@ -1,0 +1,96 @@
+package io.otedama.funds;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.LedgerOrigin;
+import io.otedama.chain.Hash256;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.FundsRecord;
+import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletSend;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices a new, empty ledger beside a wallet that a pool has used before, as when the data volume was not mounted. The
+ * finding is journaled, so it lasts until the operator confirms the new ledger. Confined to the payment thread, except for
+ * the static methods.
+ */
+public final class NewLedgerCheck {
+    /** What the operator should do about a new ledger beside a used wallet. */
+    public static final String REMEDY =
+            "If the pool has a ledger, stop it, and mount its data directory or restore a backup. If you mean to start"
+                    + " without the earlier balances, run ledger confirm-new.";
+
+    private static final Logger LOG = LoggerFactory.getLogger(NewLedgerCheck.class);
+
+    /** How many of the wallet's latest transactions are examined. Each takes a wallet call. */
+    private static final int MAX_SENDS = 200;
+
+    private final AuditedCoin coin;
+    private boolean arePaymentsChecked;
+
+    NewLedgerCheck(AuditedCoin coin) {
+        this.coin = coin;
+    }
+
+    /** Returns the latest transaction before a time that a pool has built in this wallet. */
+    public static Optional<Hash256> earlierPayment(Wallet wallet, long beforeMillis) {
+        List<WalletSend> sends = wallet.sentSince(txid -> true);
+        for (int i = sends.size() - 1; i >= Math.max(0, sends.size() - MAX_SENDS); i--) {
+            WalletSend send = sends.get(i);
+            if (send.epochMillis() < beforeMillis && wallet.origin(send.txid()) == Wallet.Origin.POOL) {
+                return Optional.of(send.txid());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Looks for earlier payments, once in each run of a ledger that has made none itself. */
+    void checkPayments(Wallet wallet) {
+        if (!arePaymentsChecked && coin.ledger().ask(NewLedgerCheck::isInDoubt)) {
+            // Later runs may be of an old copy, whose own lost payments are newer than its first start.
+            long beforeMillis = coin.ledger()
+                    .ask(accounting ->
+                            accounting.bootNumber() == accounting.origin().firstBoot()
+                                    ? Long.MAX_VALUE
+                                    : accounting.origin().firstBoot());
+            earlierPayment(wallet, beforeMillis).ifPresent(txid -> record("payment " + txid));
+        }
+        arePaymentsChecked = true;
+    }
+
+    void onEarlierReward(Hash256 block) {
+        if (coin.ledger().ask(NewLedgerCheck::isInDoubt)) {
+            record("the reward of block " + block);
+        }
+    }
+
+    private static boolean isInDoubt(Accounting accounting) {
+        return accounting.origin().isUnverified() && accounting.payments().lastId() == 0;
+    }
+
+    private void record(String evidence) {
+        coin.ledger().write(FundsRecord.earlierLedger(coin.clock().epochMillis(), evidence));
+        LOG.warn("{}: {}. {}", coin.chain().rules().ticker(), describe(evidence), REMEDY);
+    }
+
+    private static String describe(String evidence) {
+        return "this ledger began empty, but the wallet has " + evidence
+                + " from an earlier pool, whose miners may still be owed money";
+    }
+
+    /** Returns the health issue of an unconfirmed new ledger, or null if there is none. Does not block. */
+    public static @Nullable ComponentHealth health(LedgerOrigin origin) {
+        String evidence = origin.unconfirmedEvidence();
+        return evidence.isEmpty()
+                ? null
+                : ComponentHealth.degraded("ledger", describe(evidence))
+                        .because(
+                                "LEDGER_NEW_BESIDE_USED_WALLET",
+                                "the ledger is new, but a pool has used its wallet before",
+                                REMEDY);
+    }
+}

@@ -1,0 +1,159 @@
+package io.otedama.funds;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
+import io.otedama.payment.WalletAccess;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.ChainView.State;
+import io.otedama.spi.FundsRecord;
+import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the rewards of this pool that the wallet has and the ledger lacks, and books each to {@code pool:unassigned} once
+ * it is mature. Confined to the payment thread.
+ *
+ * <p>A wallet can be slow to list its history, so that is read only at startup, every few hours, and when the wallet has
+ * gained money that the ledger does not explain.
+ */
+final class RewardScan {
+    private static final Logger LOG = LoggerFactory.getLogger(RewardScan.class);
+    private static final Duration RESCAN_INTERVAL = Duration.ofHours(6);
+
+    /** How many blocks are read if the ledger has no checkpoint yet. */
+    private static final int FIRST_DEPTH = 10_000;
+
+    /** The distance between two checkpoints, and from the tip to the newest one. No reorganisation is that deep. */
+    private static final int CHECKPOINT_BLOCKS = 1_000;
+
+    private final AuditedCoin coin;
+    private final NewLedgerCheck newLedger;
+
+    /** The rewards that are not booked yet, by block. */
+    private final Map<Hash256, WalletReceipt> unbooked = new LinkedHashMap<>();
+
+    /** Saves a wallet call for each reward that another ledger or other software has earned. */
+    private final Set<Hash256> foreign = RecentMap.set(FIRST_DEPTH);
+
+    private @Nullable Long scannedNs;
+    private long lowestSurplus;
+
+    RewardScan(AuditedCoin coin, NewLedgerCheck newLedger) {
+        this.coin = coin;
+        this.newLedger = newLedger;
+    }
+
+    /** @param surplus the wallet's funds less the ledger's total, in base units */
+    void run(WalletAccess access, long surplus) {
+        String address = coin.rewardAddress();
+        // What arrives at an earnings account is booked as an upstream's payment.
+        if (address == null || coin.ledger().ask(accounting -> isEarningsAccount(accounting, address))) {
+            return;
+        }
+        long nowNs = coin.clock().nanoTime();
+        if (scannedNs == null
+                || nowNs - scannedNs >= RESCAN_INTERVAL.toNanos()
+                || surplus - lowestSurplus >= coin.minimumPayout()) {
+            scan(access.wallet(), address);
+            scannedNs = nowNs;
+            lowestSurplus = surplus;
+        }
+        lowestSurplus = Math.min(lowestSurplus, surplus);
+        bookMature(access);
+    }
+
+    private static boolean isEarningsAccount(Accounting accounting, String address) {
+        return accounting.earnings().accounts().stream()
+                .anyMatch(account -> account.address().equals(address));
+    }
+
+    private void scan(Wallet wallet, String address) {
+        int tip = coin.tipHeight().getAsInt();
+        int checked =
+                coin.ledger().ask(accounting -> accounting.recoveredRewards().checkedHeight());
+        int depth = checked == 0 || tip < checked ? FIRST_DEPTH : tip - checked;
+        List<WalletReceipt> rewards = wallet.receipts(Set.of(address), depth).stream()
+                .filter(receipt ->
+                        receipt.coinbase() && receipt.address().equals(address) && !foreign.contains(receipt.block()))
+                .sorted(Comparator.comparingInt(WalletReceipt::height))
+                .toList();
+        long firstBoot = coin.ledger().ask(accounting -> accounting.origin().firstBoot());
+        long currentBoot = coin.ledger().ask(Accounting::bootNumber);
+        for (WalletReceipt reward : lackedByLedger(rewards)) {
+            OptionalLong boot = BootNumbers.find(coin, wallet, reward, currentBoot);
+            if (boot.orElse(0) >= firstBoot) {
+                unbooked.put(reward.block(), reward);
+            } else {
+                if (boot.isPresent()) {
+                    newLedger.onEarlierReward(reward.block());
+                }
+                foreign.add(reward.block());
+            }
+        }
+        if (unbooked.isEmpty() && tip - checked >= 2 * CHECKPOINT_BLOCKS) {
+            coin.ledger().write(FundsRecord.rewardsChecked(coin.clock().epochMillis(), tip - CHECKPOINT_BLOCKS));
+        }
+    }
+
+    private List<WalletReceipt> lackedByLedger(List<WalletReceipt> rewards) {
+        return coin.ledger()
+                .ask(accounting -> rewards.stream()
+                        .filter(reward -> !accounting.recoveredRewards().isKnown(reward.block()))
+                        .toList());
+    }
+
+    /**
+     * Maturity is judged by the pool's nodes. Nothing is booked while the wallet has payments that the ledger lacks:
+     * they may have paid out these very rewards, which the ledger can only take into account once they are booked.
+     */
+    private void bookMature(WalletAccess access) {
+        if (unbooked.isEmpty()) {
+            return;
+        }
+        List<WalletReceipt> lacking = lackedByLedger(List.copyOf(unbooked.values()));
+        unbooked.values().retainAll(Set.copyOf(lacking));
+        List<WalletReceipt> mature =
+                lacking.stream().filter(this::checkMaturity).toList();
+        if (mature.isEmpty() || access.hasUnbookedPayments()) {
+            return;
+        }
+        for (WalletReceipt reward : mature) {
+            coin.ledger()
+                    .write(FundsRecord.rewardRecovered(
+                            coin.clock().epochMillis(), reward.block(), reward.height(), reward.amount()));
+            unbooked.remove(reward.block());
+            lowestSurplus -= reward.amount();
+            LOG.warn(
+                    "Booked the reward of {} block {} to pool:unassigned, because the ledger lacks that block. See `ledger rewards`",
+                    coin.chain().rules().ticker(),
+                    reward.block());
+        }
+    }
+
+    /** Returns whether a reward is mature, and drops it if it was orphaned. A later scan finds it again if it returns. */
+    private boolean checkMaturity(WalletReceipt reward) {
+        BlockPosition position = coin.nodes().find(reward.block(), reward.height());
+        if (position.state() == State.STALE) {
+            unbooked.remove(reward.block());
+        }
+        return position.confirmations() >= coin.maturity();
+    }
+
+    /** Returns the rewards that are not booked yet, in base units by block. */
+    Map<Hash256, Long> unbooked() {
+        return unbooked.values().stream()
+                .collect(Collectors.toUnmodifiableMap(WalletReceipt::block, WalletReceipt::amount));
+    }
+}

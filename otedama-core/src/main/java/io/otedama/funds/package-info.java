@@ -1,0 +1,15 @@
+/**
+ * Compares one coin's ledger with its wallet, in both directions. It never holds a payment. Not exported.
+ *
+ * <pre>
+ *   FundsAudit -&gt; Liabilities      what the ledger says that the wallet must hold
+ *              -&gt; RewardScan       rewards of this pool that the ledger lacks -&gt; pool:unassigned
+ *              -&gt; NewLedgerCheck   payments or rewards from before this ledger began
+ * </pre>
+ *
+ * <p>The audit runs on the payment thread, between two rounds, at startup and whenever the outcome checks ask for it.
+ */
+@NullMarked
+package io.otedama.funds;
+
+import org.jspecify.annotations.NullMarked;

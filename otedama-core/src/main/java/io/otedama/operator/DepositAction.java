@@ -1,0 +1,58 @@
+package io.otedama.operator;
+
+import io.otedama.Deposit;
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.CorrectionReferences;
+import io.otedama.error.PoolException;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.FundsRecord;
+import java.util.Objects;
+
+/** Records money that the operator has added to the pool's wallet. */
+public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.Report> {
+    /** Leaves room for all later income, whose overflow would stop the pool at every replay. */
+    private static final long MAX_FUNDING = Long.MAX_VALUE / 2;
+
+    @Override
+    public Deposit.Report preview(CoinLedger ledger) {
+        return ledger.gate().ask(this::check);
+    }
+
+    @Override
+    public Deposit.Report apply(CoinLedger ledger) {
+        Deposit.Report plan = preview(ledger);
+        if (plan.repeated()) {
+            return plan;
+        }
+        long record = ledger.write(FundsRecord.deposit(
+                ledger.clock().epochMillis(), plan.account(), plan.amount(), deposit.reason(), reference()));
+        return new Deposit.Report(plan.account(), plan.amount(), plan.before(), plan.after(), record, false);
+    }
+
+    private String reference() {
+        return Objects.requireNonNullElse(deposit.reference(), "");
+    }
+
+    private Deposit.Report check(Accounting accounting) {
+        JournalFormat.require(accounting.tracksFunds(), "deposits");
+        int account = accounting.accounts().find(deposit.account());
+        long balance = accounting.ledger().balance(account, Bucket.PAYABLE);
+        CorrectionReferences.Use earlier = accounting.correctionReferences().find(reference());
+        if (earlier != null) {
+            if (earlier.from() != AccountTable.CHAIN
+                    || earlier.to() != account
+                    || earlier.amount() != deposit.amount()) {
+                throw earlier.conflict(accounting.accounts());
+            }
+            return new Deposit.Report(deposit.account(), deposit.amount(), balance, balance, earlier.sequence(), true);
+        }
+        if (deposit.amount()
+                > MAX_FUNDING + Math.min(0, accounting.ledger().balance(AccountTable.CHAIN, Bucket.PAYABLE))) {
+            throw new PoolException("a deposit of " + deposit.amount()
+                    + " base units is more than the ledger can hold. Check the amount");
+        }
+        return new Deposit.Report(
+                deposit.account(), deposit.amount(), balance, balance + deposit.amount(), null, false);
+    }
+}

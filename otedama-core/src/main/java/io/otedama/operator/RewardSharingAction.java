@@ -1,0 +1,132 @@
+package io.otedama.operator;
+
+import io.otedama.RewardSharing;
+import io.otedama.RewardSharing.Method;
+import io.otedama.Withdrawal;
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RecoveredRewards.Reward;
+import io.otedama.chain.Address;
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
+import io.otedama.spi.FundsRecord;
+import io.otedama.traits.FamilyTraits;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Shares recovered rewards among miners, or writes them off. Each reward takes one journal record. */
+public record RewardSharingAction(RewardSharing sharing) implements OperatorAction<RewardSharing.Report> {
+    /** @param listed the operator's list, by the names under which the ledger keeps those accounts */
+    private record Plan(List<Reward> rewards, Map<String, Long> listed, Map<String, Long> credits) {}
+
+    @Override
+    public RewardSharing.Report preview(CoinLedger ledger) {
+        return report(plan(ledger), null);
+    }
+
+    @Override
+    public RewardSharing.Report apply(CoinLedger ledger) {
+        Plan plan = plan(ledger);
+        long now = ledger.clock().epochMillis();
+        int spendableDepth = FamilyTraits.of(ledger.chain()).walletMaturity() - 1;
+        long record = 0;
+        for (Reward reward : plan.rewards) {
+            record = ledger.write(
+                    sharing.method() == Method.SCHEME
+                            ? FundsRecord.sharedByScheme(
+                                    now, reward.block(), reward.height() + spendableDepth, sharing.reason())
+                            : FundsRecord.sharedByList(now, reward.block(), plan.listed, sharing.reason()));
+        }
+        return report(plan, record);
+    }
+
+    private static RewardSharing.Report report(Plan plan, @Nullable Long record) {
+        return new RewardSharing.Report(
+                plan.rewards.stream().map(reward -> reward.block().toString()).toList(),
+                plan.rewards.stream().mapToLong(Reward::amount).sum(),
+                plan.credits,
+                record);
+    }
+
+    private Plan plan(CoinLedger ledger) {
+        return ledger.gate().ask(accounting -> {
+            List<Reward> rewards = select(accounting);
+            if (sharing.method() != Method.WRITE_OFF
+                    && accounting.restoreStatus().isUnreconciled()) {
+                throw new PoolException(
+                        "this ledger was restored from a backup, and the wallet may have paid out these rewards since. Run `payout book all` first");
+            }
+            Map<String, Long> listed = resolveList(accounting, ledger.chain());
+            Map<String, Long> credits = new TreeMap<>();
+            for (Reward reward : rewards) {
+                (sharing.method() == Method.SCHEME
+                                ? byScheme(accounting, reward)
+                                : byList(listed, reward, ledger.chain()))
+                        .forEach((account, amount) -> credits.merge(account, amount, Math::addExact));
+            }
+            return new Plan(rewards, listed, credits);
+        });
+    }
+
+    private List<Reward> select(Accounting accounting) {
+        List<Reward> rewards = accounting.recoveredRewards().list().stream()
+                .filter(reward -> reward.isUnassigned()
+                        && (sharing.block() == null || reward.block().equals(sharing.block())))
+                .toList();
+        if (rewards.isEmpty()) {
+            throw new PoolException((sharing.block() == null ? "no reward" : "no reward of block " + sharing.block())
+                    + " is unassigned. `ledger rewards` lists them; a reward is booked there once it is mature");
+        }
+        if (sharing.method() == Method.LIST && rewards.size() > 1) {
+            throw new PoolException(rewards.size() + " rewards are unassigned, and a list shares one. Name its block");
+        }
+        return rewards;
+    }
+
+    private Map<String, Long> resolveList(Accounting accounting, Network chain) {
+        Map<String, Long> listed = new TreeMap<>();
+        new TreeMap<>(sharing.amounts()).forEach((name, amount) -> {
+            String account = accounting.customers().isRegisteredName(name)
+                    ? name
+                    : Address.tryParse(name, chain)
+                            .map(Address::canonical)
+                            .orElseThrow(() -> new ConfigurationException(
+                                    "amounts",
+                                    name + " is neither a registered account nor an address on " + chain.name(),
+                                    "Correct it, or create the account first"));
+            if (listed.put(account, amount) != null) {
+                throw new ConfigurationException("amounts", "has two spellings of " + account, "Write their sum once");
+            }
+        });
+        return listed;
+    }
+
+    private static Map<String, Long> byScheme(Accounting accounting, Reward reward) {
+        return accounting
+                .recoveredRewards()
+                .preview(reward.amount())
+                .orElseThrow(() -> new PoolException(
+                        "the payout scheme cannot share a reward now: it pays miners in the coinbase, or no miner has work that it"
+                                + " counts. Share the reward by a list, or write it off"));
+    }
+
+    private static Map<String, Long> byList(Map<String, Long> listed, Reward reward, Network chain) {
+        long rest = reward.amount();
+        for (long amount : listed.values()) {
+            if (amount > rest) {
+                throw new PoolException("the list adds up to more than the reward of "
+                        + CoinUnit.of(chain).format(reward.amount()) + " "
+                        + chain.rules().ticker() + ". Credit anything beyond it with `ledger correct`");
+            }
+            rest -= amount;
+        }
+        Map<String, Long> credits = new TreeMap<>(listed);
+        if (rest > 0) {
+            credits.put(Withdrawal.FEE_ACCOUNT, rest);
+        }
+        return credits;
+    }
+}

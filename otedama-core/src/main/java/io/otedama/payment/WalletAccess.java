@@ -1,0 +1,38 @@
+package io.otedama.payment;
+
+import io.otedama.annotation.Internal;
+import io.otedama.spi.Wallet;
+
+/**
+ * The wallet between two rounds of the payout service, when no payment is being made. Valid only during {@link
+ * PayoutRun#inspect}.
+ */
+@Internal
+public final class WalletAccess {
+    private final PaymentContext context;
+    private final UnbookedTransactions sends;
+
+    WalletAccess(PaymentContext context, UnbookedTransactions sends) {
+        this.context = context;
+        this.sends = sends;
+    }
+
+    public Wallet wallet() {
+        return context.wallet();
+    }
+
+    /** Returns the wallet's funds, including the change of payments that await broadcast. */
+    public long funds() {
+        return context.funds();
+    }
+
+    /** @throws io.otedama.error.PoolException if the wallet's daemon is still syncing or rescanning */
+    public void requireSynced() {
+        context.requireWalletSynced();
+    }
+
+    /** Returns whether the wallet has made payments that the journal lacks. Reads the wallet's history. */
+    public boolean hasUnbookedPayments() {
+        return !sends.find().isEmpty();
+    }
+}

@@ -1,0 +1,164 @@
+package io.otedama.spi;
+
+import io.otedama.annotation.Internal;
+import io.otedama.chain.Hash256;
+import io.otedama.internal.LittleEndian;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A journal record that ties the ledger to the coins in its wallet. It may follow a BOOT record of format 9.
+ *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters. Fields that a {@link Kind} does not use are zero or empty.
+ *
+ * <pre>
+ * offset  bytes   field
+ * 24      1       kind
+ * 25      3       reserved
+ * 28      4       block height
+ * 32      32      block hash
+ * 64      4       number of amounts
+ * 68      8 each  amounts
+ * next    text    reason
+ * next    text    reference
+ * next    text    one account name for each amount
+ * </pre>
+ */
+@Internal
+public final class FundsRecord extends RecordView {
+    /** The maximum number of accounts in one record, which fits even if all of them have the longest name. */
+    public static final int MAX_ACCOUNTS = 2_000;
+
+    private static final int AMOUNTS_OFFSET = 68;
+
+    /** The kinds of record. The numeric codes are stored and never change. */
+    public enum Kind {
+        /** The operator has added money to one of the pool's own accounts. */
+        DEPOSIT(1),
+        /** The wallet has a mature reward of this pool whose block the ledger lacks. */
+        REWARD_RECOVERED(2),
+        /** A recovered reward is shared by the current payout scheme. */
+        SHARED_BY_SCHEME(3),
+        /** A recovered reward is credited to the listed accounts. The rest, or all of it, goes to the pool's fee. */
+        SHARED_BY_LIST(4),
+        /** The ledger has every reward that the wallet received up to this height. */
+        REWARDS_CHECKED(5),
+        /** The wallet was used by a pool before this ledger began. The reason names the evidence. */
+        EARLIER_LEDGER(6),
+        /** The operator has confirmed that this ledger is meant to be new. */
+        NEW_LEDGER_CONFIRMED(7);
+
+        private final int code;
+
+        Kind(int code) {
+            this.code = code;
+        }
+
+        private static Kind of(int code) {
+            return Stream.of(values())
+                    .filter(kind -> kind.code == code)
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("unknown funds record " + code));
+        }
+    }
+
+    public FundsRecord() {}
+
+    /** @param reference the key by which the ledger recognises a repeated deposit; empty if there is none */
+    public static FundsRecord deposit(long epochMillis, String account, long amount, String reason, String reference) {
+        return of(epochMillis, Kind.DEPOSIT, Hash256.ZERO, 0, Map.of(account, amount), reason, reference);
+    }
+
+    public static FundsRecord rewardRecovered(long epochMillis, Hash256 block, int height, long amount) {
+        return of(epochMillis, Kind.REWARD_RECOVERED, block, height, Map.of("pool:unassigned", amount), "", "");
+    }
+
+    /** @param spendableHeight the lowest chain height at which a payment could have included the reward */
+    public static FundsRecord sharedByScheme(long epochMillis, Hash256 block, int spendableHeight, String reason) {
+        return of(epochMillis, Kind.SHARED_BY_SCHEME, block, spendableHeight, Map.of(), reason, "");
+    }
+
+    /** @param amounts base units by account name; empty to write the reward off */
+    public static FundsRecord sharedByList(long epochMillis, Hash256 block, Map<String, Long> amounts, String reason) {
+        return of(epochMillis, Kind.SHARED_BY_LIST, block, 0, amounts, reason, "");
+    }
+
+    public static FundsRecord rewardsChecked(long epochMillis, int height) {
+        return of(epochMillis, Kind.REWARDS_CHECKED, Hash256.ZERO, height, Map.of(), "", "");
+    }
+
+    public static FundsRecord earlierLedger(long epochMillis, String evidence) {
+        return of(epochMillis, Kind.EARLIER_LEDGER, Hash256.ZERO, 0, Map.of(), evidence, "");
+    }
+
+    public static FundsRecord newLedgerConfirmed(long epochMillis) {
+        return of(epochMillis, Kind.NEW_LEDGER_CONFIRMED, Hash256.ZERO, 0, Map.of(), "", "");
+    }
+
+    private static FundsRecord of(
+            long epochMillis,
+            Kind kind,
+            Hash256 block,
+            int height,
+            Map<String, Long> amounts,
+            String reason,
+            String reference) {
+        String[] texts = Stream.concat(Stream.of(reason, reference), amounts.keySet().stream())
+                .toArray(String[]::new);
+        int textsOffset = AMOUNTS_OFFSET + amounts.size() * Long.BYTES;
+        ByteBuffer bytes = LittleEndian.bytes(
+                textsOffset + Stream.of(texts).mapToInt(RecordView::textBytes).sum());
+        FundsRecord record = new FundsRecord();
+        record.beginWithTexts(bytes, RecordType.FUNDS, epochMillis, textsOffset, texts);
+        bytes.put(24, (byte) kind.code).putInt(28, height).putInt(64, amounts.size());
+        record.putHash(32, block);
+        int position = AMOUNTS_OFFSET;
+        for (long amount : amounts.values()) {
+            bytes.putLong(position, amount);
+            position += Long.BYTES;
+        }
+        return record;
+    }
+
+    public Kind kind() {
+        return Kind.of(buffer.get(offset + 24));
+    }
+
+    public int height() {
+        return buffer.getInt(offset + 28);
+    }
+
+    public Hash256 block() {
+        return hash(32);
+    }
+
+    /** Returns the base units by account name, in the order in which they were written. */
+    public Map<String, Long> amounts() {
+        Map<String, Long> amounts = new LinkedHashMap<>();
+        int position = textsOffset() + textBytes(reason()) + textBytes(reference());
+        for (int i = 0; i < count(); i++) {
+            amounts.put(text(position), buffer.getLong(offset + AMOUNTS_OFFSET + i * Long.BYTES));
+            position += textBytesAt(position);
+        }
+        return amounts;
+    }
+
+    public String reason() {
+        return text(textsOffset());
+    }
+
+    public String reference() {
+        return text(textsOffset(), 1);
+    }
+
+    private int count() {
+        return buffer.getInt(offset + 64);
+    }
+
+    private int textsOffset() {
+        return AMOUNTS_OFFSET + count() * Long.BYTES;
+    }
+}

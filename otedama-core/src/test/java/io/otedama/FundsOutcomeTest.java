@@ -1,0 +1,269 @@
+package io.otedama;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Hash256;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.WalletReceipt;
+import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeWallet;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The funds check of a whole pool, and the operator's actions that resolve it. */
+class FundsOutcomeTest {
+    private static final String POOL = FakeAddresses.of(9);
+    private static final String ALICE = FakeAddresses.of(1);
+    private static final String BOB = FakeAddresses.of(2);
+    private static final long COIN = 100_000_000;
+    private static final long REWARD = 50 * COIN;
+    private static final PaymentPolicy ON_REQUEST =
+            PaymentPolicy.defaults().withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(5));
+
+    private final OutcomeRig rig = new OutcomeRig();
+    private final FakeWallet wallet = new FakeWallet();
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private void start(OutcomeRig pool, String terms, PaymentPolicy policy) {
+        pool.start(builder -> builder.payoutAddress(POOL)
+                .payout(PayoutTerms.parse(terms))
+                .payments(wallet, policy)
+                .errorHandler((where, error, fatal) -> {}));
+    }
+
+    private void start(String terms) {
+        start(rig, terms, ON_REQUEST);
+    }
+
+    /** Runs the two checks that a finding takes. A request on the payment thread waits for a reading that was slow. */
+    private void check() {
+        for (int i = 0; i < 2; i++) {
+            do {
+                rig.pool.payouts().orElseThrow().inspect(access -> true).join();
+                rig.advance(Duration.ofMinutes(1));
+            } while (rig.check("funds").detail().contains("busy"));
+        }
+    }
+
+    private String code() {
+        return rig.check("funds").code();
+    }
+
+    /** The node's clock does not follow the test's. */
+    private List<String> issueCodes() {
+        return rig.pool.health().troubles().stream()
+                .map(Trouble::code)
+                .filter(code -> !code.equals("CLOCK_SKEW"))
+                .toList();
+    }
+
+    private Treasury treasury() {
+        return rig.pool.coins().get(0).treasury();
+    }
+
+    private long payable(String account) {
+        return treasury().account(account).payable();
+    }
+
+    private long boot() {
+        return rig.pool.coins().get(0).accounting().gate().ask(Accounting::bootNumber);
+    }
+
+    /** Gives the wallet a reward whose coinbase has this boot number. */
+    private Hash256 reward(int number, long boot, int confirmations) {
+        Hash256 block = Hash256.ofDisplay("%064x".formatted(number));
+        byte[] script =
+                ByteBuffer.allocate(30).put(new byte[] {1, 9, 20}).putLong(boot).array();
+        wallet.listReward(new WalletReceipt(block, POOL, REWARD, block, number, 0, true, confirmations), script);
+        wallet.fund(REWARD);
+        rig.node.setPosition(block, BlockPosition.inChain(confirmations));
+        return block;
+    }
+
+    @Test
+    void shortfallNamesItsAmountAndEndsWhenWalletIsFunded() {
+        wallet.fund(7 * COIN);
+        start("pps:reserve=" + 8 * COIN);
+        rig.credit(ALICE, 2 * COIN);
+        check();
+
+        assertThat(code()).isEqualTo("FUNDS_SHORTFALL");
+        assertThat(rig.check("funds").detail()).startsWith("the wallet lacks 3.00000000 BTC");
+        assertThat(rig.check("funds").facts()).containsEntry("atStake", "300000000");
+
+        rig.pool.payouts().orElseThrow().runNow().join();
+        assertThat(wallet.transactions()).as("the check holds no payment").hasSize(1);
+
+        wallet.fund(3 * COIN);
+        wallet.mine(10);
+        rig.pool.payouts().orElseThrow().refresh().join();
+        check();
+        assertThat(treasury().finances().join().fees())
+                .as("the pool bore the transaction fee")
+                .isNegative();
+        rig.assertPasses();
+    }
+
+    @Test
+    void coldStorageIsCountedAndShownAsUnverified() {
+        wallet.fund(COIN);
+        start(rig, "pps:reserve=" + 8 * COIN, ON_REQUEST.withColdStorage(7 * COIN));
+        check();
+        rig.assertPasses();
+        assertThat(rig.check("funds").detail()).contains("7.00000000 BTC", "unverified");
+
+        rig.credit(ALICE, 1);
+        check();
+        assertThat(rig.check("funds").detail()).startsWith("the wallet lacks 0.00000001 BTC");
+    }
+
+    @Test
+    void walletThatIsRescanningHasNoShortfall() {
+        wallet.lag = "it is rescanning";
+        start("pps:reserve=" + COIN);
+        check();
+
+        rig.assertPasses();
+        assertThat(rig.check("funds").detail()).isEqualTo("not verified: it is rescanning");
+    }
+
+    @Test
+    void lostRewardIsBookedOnceWhenMatureAndSharedByScheme() {
+        start("prop:fee=200");
+        rig.mine(rig.miner(ALICE), 3);
+        rig.mine(rig.miner(BOB), 1);
+        check();
+        Hash256 block = reward(5, boot(), 3);
+        check();
+        assertThat(code()).isEqualTo("FUNDS_REWARDS_UNBOOKED");
+        assertThat(treasury().recoveredRewards()).isEmpty();
+
+        rig.node.setPosition(block, BlockPosition.inChain(101));
+        check();
+        start("prop:fee=200");
+        rig.node.setPosition(block, BlockPosition.inChain(101));
+        check();
+        assertThat(code()).isEqualTo("FUNDS_REWARDS_UNASSIGNED");
+        assertThat(treasury().recoveredRewards())
+                .containsExactly(new RecoveredReward(block.toString(), 5, REWARD, true));
+        assertThat(treasury().finances().join().payable()).isZero();
+
+        assertThat(treasury().share(RewardSharing.byScheme("restore")).credits())
+                .isEqualTo(Map.of(ALICE, 3_675_000_000L, BOB, 1_225_000_000L, "pool:fee", COIN));
+        check();
+        rig.assertPasses();
+        assertThat(List.of(payable(ALICE), payable(BOB))).containsExactly(3_675_000_000L, 1_225_000_000L);
+        assertThatThrownBy(() -> treasury().share(RewardSharing.byScheme("again")))
+                .hasMessageContaining("no reward is unassigned");
+    }
+
+    @Test
+    void listIsBookedWholeOrNotAtAll() {
+        start("pplns");
+        Hash256 block = reward(5, boot(), 101);
+        reward(6, boot(), 101);
+        check();
+
+        assertThatThrownBy(() ->
+                        treasury().share(RewardSharing.byList(block, Map.of(ALICE, COIN, "nobody", COIN), "list")))
+                .isInstanceOf(ConfigurationException.class);
+        assertThatThrownBy(() -> treasury().share(RewardSharing.byList(block, Map.of(ALICE, REWARD, BOB, 1L), "list")))
+                .hasMessageContaining("more than the reward");
+        assertThatThrownBy(() -> treasury().share(RewardSharing.byScheme("no shares")))
+                .hasMessageContaining("no miner has work");
+        assertThatThrownBy(() -> rig.pool
+                        .corrections()
+                        .orElseThrow()
+                        .write(new Correction("pool:unassigned", ALICE, COIN, "around the list")))
+                .isInstanceOf(PoolException.class);
+        assertThat(payable(ALICE)).isZero();
+
+        treasury().share(RewardSharing.byList(block, Map.of(ALICE, 49 * COIN), "list"));
+        treasury().share(RewardSharing.writeOff("no records"));
+        check();
+        rig.assertPasses();
+        assertThat(payable(ALICE)).isEqualTo(49 * COIN);
+        assertThat(treasury().finances().join().fees()).isEqualTo(51 * COIN);
+    }
+
+    @Test
+    void rewardsOfOtherSoftwareAndOrphansAreLeftAlone() {
+        start("pplns");
+        reward(5, 0, 101);
+        rig.node.setPosition(reward(6, boot(), 3), BlockPosition.STALE);
+        check();
+
+        assertThat(issueCodes()).isEmpty();
+        assertThat(treasury().recoveredRewards()).isEmpty();
+    }
+
+    @Test
+    void depositLetsCorrectionRepayDebtAndIsBookedOncePerReference() {
+        start("pplns");
+        Correction repayment = new Correction("pool:fee", ALICE, COIN, "debt");
+        assertThatThrownBy(() -> rig.pool.corrections().orElseThrow().write(repayment))
+                .isInstanceOf(PoolException.class);
+
+        Deposit deposit = new Deposit("pool:fee", COIN, "own coins", "key");
+        assertThat(treasury().deposit(deposit).after()).isEqualTo(COIN);
+        assertThat(treasury().deposit(deposit).repeated()).isTrue();
+        assertThatThrownBy(() -> treasury().deposit(new Deposit("pool:fee", 5, "other", "key")))
+                .hasMessageContaining("already used");
+        assertThatThrownBy(() -> treasury().deposit(new Deposit("pool:fee", Long.MAX_VALUE, "typo")))
+                .hasMessageContaining("Check the amount");
+        rig.pool.corrections().orElseThrow().write(repayment);
+
+        assertThat(payable(ALICE)).isEqualTo(COIN);
+        assertThat(treasury().finances().join().fees()).isZero();
+    }
+
+    @Test
+    void newLedgerBesideEarlierPaymentsIsDegradedUntilConfirmed() {
+        wallet.fund(10 * COIN);
+        try (OutcomeRig earlier = new OutcomeRig()) {
+            start(earlier, "pplns", ON_REQUEST);
+            earlier.credit(ALICE, COIN);
+            earlier.pool.payouts().orElseThrow().runNow().join();
+            wallet.mine(10);
+            start(earlier, "pplns", ON_REQUEST);
+            earlier.pool.payouts().orElseThrow().inspect(access -> true).join();
+            assertThat(earlier.pool.health().troubles()).as("its own payment").isEmpty();
+        }
+
+        start("pplns");
+        check();
+        assertThat(issueCodes()).containsExactly("LEDGER_NEW_BESIDE_USED_WALLET");
+        start("pplns");
+        assertThat(issueCodes()).containsExactly("LEDGER_NEW_BESIDE_USED_WALLET");
+
+        assertThat(treasury().confirmNewLedger()).isTrue();
+        start("pplns");
+        check();
+        assertThat(issueCodes()).isEmpty();
+        assertThat(treasury().confirmNewLedger()).isFalse();
+    }
+
+    @Test
+    void rewardOfEarlierLedgerIsReportedButNotBooked() {
+        start("pplns");
+        reward(5, boot() - 1, 101);
+        check();
+
+        assertThat(issueCodes()).containsExactly("LEDGER_NEW_BESIDE_USED_WALLET");
+        assertThat(treasury().recoveredRewards()).isEmpty();
+    }
+}

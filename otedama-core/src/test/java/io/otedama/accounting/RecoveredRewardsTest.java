@@ -1,0 +1,117 @@
+package io.otedama.accounting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.FundsRecord;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A reward is in the ledger once, in whichever order its block and its recovery are journaled. */
+class RecoveredRewardsTest {
+    private static final Hash256 BLOCK = AccountingRig.hash(1);
+    private static final long REWARD = 1_000;
+
+    private final AccountingRig rig = new AccountingRig();
+
+    @BeforeEach
+    void mine() {
+        rig.terms("prop");
+        rig.job(0x207fffff, REWARD);
+        rig.share("alice", 3);
+        rig.share("bob", 1);
+    }
+
+    @AfterEach
+    void stateSurvivesSnapshotAndReplay() {
+        byte[] state = rig.accounting.state();
+        assertThat(rig.restored(state).state()).isEqualTo(state);
+        assertThat(rig.replayed().state()).isEqualTo(state);
+    }
+
+    private void recover() {
+        rig.append(FundsRecord.rewardRecovered(1, BLOCK, 7, REWARD));
+    }
+
+    private void recordBlock() {
+        rig.block(Status.FOUND, BLOCK, "alice", REWARD);
+        rig.block(Status.MATURE, BLOCK, "alice", REWARD);
+    }
+
+    private long payable(String account) {
+        return rig.balance(account, Bucket.PAYABLE);
+    }
+
+    private void assertBookedOnce() {
+        assertThat(payable("chain")).isEqualTo(-REWARD);
+    }
+
+    @Test
+    void repeatedRecoveryAndSharingChangeNothing() {
+        recover();
+        recover();
+        assertThat(rig.accounting.earnings().unassigned())
+                .as("upstream earnings")
+                .isZero();
+        rig.append(FundsRecord.sharedByScheme(1, BLOCK, 107, "restore"));
+        rig.append(FundsRecord.sharedByList(1, BLOCK, Map.of("bob", REWARD), "again"));
+        recover();
+
+        assertBookedOnce();
+        assertThat(payable("alice")).isEqualTo(750);
+        assertThat(payable("bob")).isEqualTo(250);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FOUND", "ORPHANED", "MATURE"})
+    void blockThatLedgerKnowsIsNotRecovered(Status status) {
+        rig.block(status, BLOCK, "alice", REWARD);
+        recover();
+        rig.block(Status.MATURE, BLOCK, "alice", REWARD);
+
+        assertBookedOnce();
+    }
+
+    @Test
+    void lateBlockReplacesUnassignedReward() {
+        recover();
+        recordBlock();
+
+        assertBookedOnce();
+        assertThat(payable(AccountTable.UNASSIGNED)).isZero();
+        assertThat(payable("alice")).isEqualTo(750);
+    }
+
+    @Test
+    void lateBlockTakesBackSharedRewardAndPoolBearsWhatIsGone() {
+        recover();
+        rig.append(FundsRecord.sharedByList(1, BLOCK, Map.of("alice", 500L, "carol", 400L), "guess"));
+        rig.correct(300, "carol", "pool:rounding");
+        recordBlock();
+
+        assertBookedOnce();
+        assertThat(payable("alice")).isEqualTo(750);
+        assertThat(payable("carol")).isZero();
+        assertThat(payable("pool:fee")).isEqualTo(-300);
+    }
+
+    @Test
+    void upgradedLedgerCoversBlocksOfItsLastStartAndIsNotNew() {
+        AccountingRig released = AccountingRig.ofFormat(BootRecord.FORMAT_REGIONS);
+        long lastStart = released.accounting.bootNumber();
+        released.start();
+        released.start();
+
+        assertThat(released.accounting.origin().firstBoot()).isEqualTo(lastStart);
+        assertThat(released.accounting.origin().isUnverified()).isFalse();
+        assertThat(rig.accounting.origin().isUnverified()).isTrue();
+    }
+}

@@ -1,0 +1,58 @@
+package io.otedama.pool.data;
+
+import io.otedama.Deposit;
+import io.otedama.Withdrawal;
+import io.otedama.chain.Network;
+import io.otedama.operator.DepositAction;
+import io.otedama.operator.OperatorAction;
+import io.otedama.pool.input.BaseUnits;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The {@code ledger deposit} command: records money that the operator added to the pool's wallet. */
+@Command(
+        name = "deposit",
+        description =
+                "Records in the ledger that you added money to the pool's wallet, so that corrections can credit it to miners.")
+public final class LedgerDepositCommand extends BookingCommand<Deposit.Report> {
+    @Option(names = "--to", paramLabel = "ACCOUNT", description = "pool:fee (default) or pool:reserve.")
+    private String to = Withdrawal.FEE_ACCOUNT;
+
+    @Option(
+            names = "--amount",
+            converter = BaseUnits.class,
+            paramLabel = "N",
+            required = true,
+            description = "Base units.")
+    private long amount;
+
+    @Option(
+            names = "--reference",
+            paramLabel = "TEXT",
+            description = "A key of your own. Repeating a deposit with the same key books nothing.")
+    private @Nullable String reference;
+
+    public LedgerDepositCommand() {
+        super(Deposit.Report.class);
+    }
+
+    @Override
+    protected OperatorAction<Deposit.Report> action(Network chain) {
+        return new DepositAction(new Deposit(to, amount, reason(), reference));
+    }
+
+    @Override
+    protected void print(Deposit.Report report, Network chain) {
+        if (isJson()) {
+            output().json(report);
+            return;
+        }
+        output().printResult("deposit: account=" + report.account() + " amount=" + report.amount() + " balance="
+                + report.after() + " record=" + Objects.toString(report.record(), "none"));
+        if (report.repeated()) {
+            output().printMessage("nothing was booked: record " + report.record() + " has the same reference");
+        }
+    }
+}

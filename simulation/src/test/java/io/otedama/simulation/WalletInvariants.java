@@ -1,0 +1,56 @@
+package io.otedama.simulation;
+
+import io.otedama.Finances;
+import io.otedama.PoolCoin;
+import io.otedama.simulation.Violation.Kind;
+import io.otedama.simulation.world.Coin;
+import io.otedama.simulation.world.World;
+
+/** Compares what each wallet holds on its chain with what the pool's ledger says. */
+final class WalletInvariants {
+    private final World world;
+
+    WalletInvariants(World world) {
+        this.world = world;
+    }
+
+    /**
+     * Checks a pool that has settled and is healthy. Its wallets must hold the balances, the reserve and the fees to the unit,
+     * apart from what the history has added or taken without the ledger, and what the application has paid in its place.
+     */
+    void checkSettled() {
+        for (Coin coin : world.coins()) {
+            PoolCoin poolCoin = world.poolCoin(coin);
+            if (poolCoin.payouts().isPresent()) {
+                check(coin, poolCoin);
+            }
+        }
+    }
+
+    private void check(Coin coin, PoolCoin poolCoin) {
+        Finances ledger = poolCoin.treasury().finances().join();
+        long held = coin.walletBalance();
+        if (held < ledger.payable()) {
+            throw new Violation(
+                    Kind.SILENT_LOSS,
+                    "the wallet of " + coin.name() + " holds " + held + ", miners are owed " + ledger.payable()
+                            + ", and health is UP");
+        }
+        long booked = ledger.owed()
+                + ledger.fees()
+                + ledger.reserve()
+                + ledger.rounding()
+                + poolCoin.treasury().earnings().join().unassigned();
+        long settled = world.oracle().destinations(coin).settled().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        long unexplained = held + coin.stolen() - booked - settled - world.outsideFunds(coin);
+        if (unexplained != 0) {
+            throw new Violation(
+                    Kind.WALLET_MISMATCH,
+                    "the wallet of " + coin.name() + " holds " + held + ", which differs by " + unexplained + " from "
+                            + ledger + " with " + settled + " settled and " + world.outsideFunds(coin)
+                            + " from outside");
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.otedama.simulation.feature;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.RecoveredReward;
+import io.otedama.RewardSharing;
+import io.otedama.RewardSharing.Method;
+import io.otedama.Treasury;
+import io.otedama.chain.Hash256;
+import io.otedama.simulation.world.Coin;
+import io.otedama.simulation.world.CrashImage;
+import io.otedama.simulation.world.Excuses;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.RegtestCoin;
+import io.otedama.simulation.world.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** How the operator ties the ledger to the wallet again, and the faults that separate them. */
+public final class Funds implements Feature {
+    private static final Pattern SHORTFALL = Pattern.compile("the wallet lacks ([0-9.]+)");
+    private static final int MARGINS_PER_SUBSIDY = 100;
+
+    private World world;
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        world.operator().on("send the missing amount to the wallet", this::coverShortfall);
+        world.operator().on("ledger share", this::shareRewards);
+        world.operator().waitsOn("^Wait until they mature");
+
+        // The wallet has paid for blocks that it never received, or for work that the ledger has forgotten.
+        world.excuses().allowAfter("BLOCKS_LOST|PAYMENTS_HELD_FOR_LOST", "FUNDS_SHORTFALL");
+        world.excuses().allowAfter("PAYMENTS_UNBOOKED|PAYMENT_PAYEES_UNKNOWN", "FUNDS_");
+        world.excuses().allowAfter("FUNDS_SHORTFALL", "WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY");
+        world.excuses().allowAfter("FUNDS_REWARDS", "FUNDS_REWARDS");
+        world.excuses().allowAfter("REGION_(LAGGING|JOURNAL_REPLACED|GAP)", "FUNDS_REWARDS");
+        world.on(World.Hook.RESTORED, () -> world.excuses().allow("FUNDS_", World.STEPS_PER_DAY));
+        if (world.coin() instanceof RegtestCoin coin) {
+            world.addFault("emptied-wallet", fault -> emptyWallet(coin));
+        }
+        if (!world.choices().isChosen("cluster") && !world.choices().isChosen("regions")) {
+            world.addFault("empty-volume", fault -> startWithoutVolume());
+        }
+    }
+
+    private void emptyWallet(RegtestCoin coin) {
+        if (world.poolCoin(coin).payouts().isEmpty()) {
+            world.note("the pool has no wallet to empty");
+            return;
+        }
+        coin.emptyWallet();
+        world.excuses().allow("FUNDS_SHORTFALL|WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY", Excuses.AFTERMATH_STEPS);
+    }
+
+    /** The operator sees the health issue before any miner connects, and mounts the volume. */
+    private void startWithoutVolume() {
+        boolean hasPaid = world.poolCoin(world.coin())
+                .payouts()
+                .filter(payouts -> !payouts.lastMade().isEmpty())
+                .isPresent();
+        if (!hasPaid || !world.isReachable(world.coin()) || !world.fleet().hasWorkingSource()) {
+            world.note("skipped because the last run paid nobody, or the pool could not start");
+            return;
+        }
+        Path data = world.directory().resolve("data");
+        Path unmounted = world.directory().resolve("unmounted");
+        world.host().stop();
+        move(data, unmounted);
+        world.host().start();
+        world.time()
+                .runWithTimers(() -> world.poolCoin(world.coin())
+                        .payouts()
+                        .orElseThrow()
+                        .inspect(access -> true)
+                        .join());
+        List<Issue> issues = Issue.of(world.host().health());
+        world.host().stop();
+        CrashImage.delete(data);
+        move(unmounted, data);
+        assertThat(issues)
+                .extracting(Issue::code)
+                .as("the health of a pool without its ledger")
+                .contains("LEDGER_NEW_BESIDE_USED_WALLET");
+        world.note("the operator mounts the data volume");
+        world.supervise();
+    }
+
+    private static void move(Path from, Path to) {
+        try {
+            Files.move(from, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void coverShortfall(Issue issue) {
+        Coin coin = world.coinOf(issue);
+        String lacking = SHORTFALL
+                .matcher(issue.detail())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        long amount = new BigDecimal(lacking).movePointRight(coin.decimals()).longValueExact();
+        if (!coin.isCongested() && world.isReachable(coin)) {
+            world.note("the operator covers a shortfall of " + lacking + " " + coin.name());
+            world.fundWallet(coin, amount + coin.subsidy() / MARGINS_PER_SUBSIDY);
+        }
+    }
+
+    private void shareRewards(Issue issue) {
+        if (Issue.of(world.host().health()).stream()
+                .anyMatch(other -> other.code().equals("REGION_LAGGING"))) {
+            return;
+        }
+        Coin coin = world.coinOf(issue);
+        Treasury treasury = world.poolCoin(coin).treasury();
+        for (RecoveredReward reward : treasury.recoveredRewards()) {
+            if (reward.unassigned()) {
+                RewardSharing sharing = sharingOf(coin, reward);
+                treasury.share(sharing);
+                world.oracle().onRecovered(coin, reward.block());
+                world.note("the operator shares a recovered reward: " + sharing.method());
+            }
+        }
+    }
+
+    private RewardSharing sharingOf(Coin coin, RecoveredReward reward) {
+        Map<String, Long> amounts = new HashMap<>();
+        world.oracle()
+                .recover(coin, reward.block())
+                .forEach((miner, part) -> amounts.put(world.accountOf(coin, miner), part));
+        Hash256 block = Hash256.ofDisplay(reward.block());
+        if (!amounts.isEmpty()) {
+            return RewardSharing.byList(block, amounts, "restore");
+        }
+        boolean refillsReserve =
+                coin.equals(world.coin()) && world.oracle().terms().paysPerShare();
+        return new RewardSharing(block, refillsReserve ? Method.SCHEME : Method.WRITE_OFF, Map.of(), "restore");
+    }
+}
