@@ -216,7 +216,7 @@ public final class Accounting implements AutoCloseable {
     private void applyNote(PaymentNoteRecord note) {
         switch (note.kind()) {
             case RESTORED, RECONCILED, COINBASES_CHECKED -> state.restoreStatus.onNote(note);
-            case PAYEE_REFUSED, SEND_IGNORED -> state.payments.onNote(note);
+            case PAYEE_REFUSED, SEND_IGNORED, PAYOUTS_HELD, PAYOUTS_RELEASED -> state.payments.onNote(note);
             case TRANSFERS_RESUMED -> {}
         }
         if (state.rules.supportsAccounts()) {

@@ -53,7 +53,7 @@ final class LedgerState {
 
     LedgerState(JournalSource journal, PostingListener postings) {
         ledger = new Ledger(accounts, postings);
-        payments = new PaymentBook(ledger, rules::keepsHistory);
+        payments = new PaymentBook(ledger, rules::keepsHistory, rules::tracksFunds);
         ownFees = new OwnFees(accounts, ledger, customers);
         schemes = new ActiveSchemes(rules, accounts, ledger, journal, workers, ownFees, this::hasOpenRounds);
         carriedDebts = new CarriedDebts(ledger);

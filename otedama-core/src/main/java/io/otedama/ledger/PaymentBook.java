@@ -1,5 +1,6 @@
 package io.otedama.ledger;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Input;
@@ -7,10 +8,12 @@ import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.PaymentStatusRecord.Status;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -37,6 +40,8 @@ public final class PaymentBook {
     private final RefusedPayees refused = new RefusedPayees();
     private final FinishedPayments finished = new FinishedPayments();
     private final BooleanSupplier recalls;
+    private final BooleanSupplier keepsHold;
+    private Optional<String> hold = Optional.empty();
     private long lastId;
     private long lastMillis;
     private long confirmed;
@@ -52,8 +57,18 @@ public final class PaymentBook {
      * @param keepsFinishedPayments whether the accounting rules in force keep finished payments in the ledger state
      */
     public PaymentBook(Ledger ledger, BooleanSupplier keepsFinishedPayments) {
+        this(ledger, keepsFinishedPayments, () -> false);
+    }
+
+    /**
+     * Creates an instance without payments.
+     *
+     * @param keepsHold whether the accounting rules in force also keep the operator's {@link #hold}
+     */
+    public PaymentBook(Ledger ledger, BooleanSupplier keepsFinishedPayments, BooleanSupplier keepsHold) {
         this.ledger = ledger;
         this.recalls = keepsFinishedPayments;
+        this.keepsHold = keepsHold;
     }
 
     /**
@@ -80,10 +95,14 @@ public final class PaymentBook {
         payment.outputs.forEach(o -> ledger.move(o.account(), Bucket.PAYABLE, Bucket.PAYING, o.debited()));
     }
 
-    /** Applies a note about a rejected payee or an ignored id. No balance changes. */
+    /** Applies a note about a rejected payee, an ignored id or the operator's hold. No balance changes. */
     public void onNote(PaymentNoteRecord note) {
         if (note.kind() == PaymentNoteRecord.Kind.PAYEE_REFUSED) {
             refused.add(note.account(), new RefusedPayees.Refusal(note.epochMillis(), note.text()));
+        } else if (note.kind() == PaymentNoteRecord.Kind.PAYOUTS_HELD) {
+            hold = Optional.of(note.text());
+        } else if (note.kind() == PaymentNoteRecord.Kind.PAYOUTS_RELEASED) {
+            hold = Optional.empty();
         } else if (recalls()) {
             finished.onIgnored(note.txid());
         }
@@ -188,6 +207,12 @@ public final class PaymentBook {
         return refused;
     }
 
+    /** Returns the operator's reason, which may be empty, while the operator has paused payouts. */
+    @Internal
+    public Optional<String> hold() {
+        return hold;
+    }
+
     /** Returns the highest payment id so far. */
     public long lastId() {
         return lastId;
@@ -217,6 +242,10 @@ public final class PaymentBook {
         if (recalls()) {
             finished.write(out);
         }
+        if (keepsHold.getAsBoolean()) {
+            out.putBoolean(hold.isPresent());
+            hold.ifPresent(reason -> out.putBytes(reason.getBytes(StandardCharsets.UTF_8)));
+        }
     }
 
     public void read(StateReader in) {
@@ -226,6 +255,9 @@ public final class PaymentBook {
         in.getList(() -> Payment.read(in)).forEach(payment -> open.put(payment.id, payment));
         if (recalls()) {
             finished.read(in);
+        }
+        if (keepsHold.getAsBoolean() && in.getBoolean()) {
+            hold = Optional.of(new String(in.getBytes(), StandardCharsets.UTF_8));
         }
     }
 

@@ -12,7 +12,9 @@ import java.nio.file.FileSystemException;
  */
 enum Obstacle {
     OPERATOR(
-            "PAYMENTS_PAUSED", "payments are held by the operator", "Release the hold with POST admin/payout/release."),
+            "PAYMENTS_PAUSED",
+            "payments are held by the operator",
+            "Release the hold with payout release, or POST admin/payout/release."),
     UNKNOWN_SENDS(
             "PAYMENTS_UNBOOKED",
             "the wallet has made payments to miners that are not in the journal",

@@ -51,6 +51,7 @@ final class PaymentMaker {
     private final BroadcastCheck broadcastCheck;
     private final OtherPayers otherPayers;
     private final TransferWriter transfers;
+    private final OperatorHold operatorHold;
 
     private boolean isSearchPaused;
     private long nextSearchNs;
@@ -61,7 +62,8 @@ final class PaymentMaker {
     /** The accounts of the last run in which every payee was rejected. */
     private Set<Integer> allRejected = Set.of();
 
-    PaymentMaker(PaymentContext context, BroadcastCheck broadcastCheck) {
+    PaymentMaker(PaymentContext context, BroadcastCheck broadcastCheck, OperatorHold operatorHold) {
+        this.operatorHold = operatorHold;
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
@@ -224,6 +226,7 @@ final class PaymentMaker {
         long id = ledger.lastPaymentId() + 1;
         // Check after locking the UTXOs, by which time any earlier payer has broadcast its transaction.
         BroadcastCheck.Permit permit = broadcastCheck.acquirePermit();
+        operatorHold.requireNone();
         if (!ledger.stillOwes(batch) || transfers.isAnyStopped(batch)) {
             throw new PoolException("balances changed while a payment was being prepared; it will be planned again");
         }

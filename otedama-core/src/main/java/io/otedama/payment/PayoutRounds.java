@@ -1,5 +1,7 @@
 package io.otedama.payment;
 
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
@@ -40,10 +42,10 @@ final class PayoutRounds {
     private final TransferWriter transfers;
     private final PaymentMaker maker;
     private final UpstreamReceipts receipts;
+    private final OperatorHold operatorHold;
 
     private volatile PayoutStatus status = new PayoutStatus(State.IDLE, "", 0, 0, 0);
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
-    private volatile String operatorHold = "";
     private volatile String stuckDetail = "";
     private volatile boolean closed;
 
@@ -68,6 +70,7 @@ final class PayoutRounds {
     private boolean areSkippedCounted;
     private String receiptFailure = "";
     private String pendingApproval = "";
+    private Optional<String> loggedHold = Optional.empty();
     private boolean areUnpayableReported;
     private @Nullable String lastReported;
     private long reportedNs;
@@ -84,7 +87,8 @@ final class PayoutRounds {
         this.errors = errors;
         this.planner = new PaymentPlanner(context.policy(), ledger.network());
         this.transfers = new TransferWriter(ledger);
-        this.maker = new PaymentMaker(context, broadcastCheck);
+        this.operatorHold = new OperatorHold(ledger);
+        this.maker = new PaymentMaker(context, broadcastCheck, operatorHold);
         this.receipts = new UpstreamReceipts(context, broadcastCheck.sends());
         this.lastSlot = slot(context.clock().epochMillis());
     }
@@ -94,14 +98,13 @@ final class PayoutRounds {
         List<Occurrence> paymentProblems = List.of();
         try {
             checkSchedule();
+            logHold();
             recordReceipts();
             broadcastCheck.reservedUtxos().unlockLeftovers();
             Optional<Occurrence> conflict = settlement.settle();
             paymentProblems = settlement.problems();
-            Optional<Occurrence> hold = Optional.of(operatorHold)
-                    .filter(reason -> !reason.isEmpty())
-                    .map(Obstacle.OPERATOR::withDetail)
-                    .or(() -> conflict);
+            Optional<Occurrence> hold =
+                    operatorHold.describe().map(Obstacle.OPERATOR::withDetail).or(() -> conflict);
             stuckObstacle = paymentProblems.isEmpty()
                     ? stuckObstacle
                     : paymentProblems.get(0).obstacle();
@@ -134,6 +137,15 @@ final class PayoutRounds {
                 retry(e, paymentProblems);
                 report(paymentProblems.isEmpty() ? e : new PoolException(status.reason(), e));
             }
+        }
+    }
+
+    /** Logs the operator's hold at startup, and each change of it. */
+    private void logHold() {
+        Optional<String> hold = operatorHold.describe();
+        if (!hold.equals(loggedHold)) {
+            loggedHold = hold;
+            LOG.info("{} payouts are {}", ledger.network().rules().ticker(), hold.orElse("released by the operator"));
         }
     }
 
@@ -311,11 +323,12 @@ final class PayoutRounds {
         return payments();
     }
 
-    private static String describeUnapproved(PayoutPlan notInRun) {
+    private String describeUnapproved(PayoutPlan notInRun) {
+        Network chain = ledger.network();
         return notInRun.isEmpty()
                 ? ""
-                : "a payout of " + notInRun.total() + " base units to " + notInRun.payees()
-                        + " account(s) is waiting for approval";
+                : "a payout of " + CoinUnit.of(chain).format(notInRun.total()) + " "
+                        + chain.rules().ticker() + " to " + notInRun.payees() + " account(s) is waiting for approval";
     }
 
     private void pay(PayoutPlan plan) {
@@ -415,13 +428,8 @@ final class PayoutRounds {
         approved = true;
     }
 
-    /**
-     * Places or releases the operator's hold.
-     *
-     * @param reason empty to release the hold
-     */
-    void hold(String reason) {
-        operatorHold = reason;
+    OperatorHold operatorHold() {
+        return operatorHold;
     }
 
     /** Suppresses reports of the failures that shutdown causes. */

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #runNow}. {@link #status} reports the outcome. A round is due one {@link PaymentPolicy#checkInterval} after
  * the previous one, and then takes priority over any queued request.
  *
- * <p>A hold placed with {@link #hold} lasts until {@link #release} or the end of the process. A hold caused by a
+ * <p>A hold placed with {@link #hold} lasts until {@link #release}, also across restarts. A hold caused by a
  * transaction that conflicts with a payment lasts until the payment confirms or is cancelled.
  *
  * <p>Thread-safe. Methods that return a future queue a request for the payment thread. The future fails if
@@ -290,7 +290,8 @@ public final class PayoutRun implements PoolComponent {
     }
 
     /**
-     * Approves the next run and makes it due immediately. It pays what is owed when it runs.
+     * Approves the next run and makes it due immediately. It pays what is owed when it runs. An approval that has not
+     * been used ends with this service, so that it cannot release a later payout that nobody has seen.
      *
      * @return the status after the round
      */
@@ -299,17 +300,30 @@ public final class PayoutRun implements PoolComponent {
     }
 
     /**
-     * Pauses new payments until {@link #release}. Open payments are still tracked.
+     * Pauses new payments until {@link #release}, also those of a run in progress. Open payments are still tracked.
+     * Blocks until the hold is durable, so that it survives a crash and a failover. While a cluster node runs an older
+     * version, the hold lasts only as long as this service, and the status says so.
      *
-     * @param reason shown in the status and in health
+     * @param reason shown in the status and in health; truncated to 500 characters
+     * @throws PoolException if the journal did not store the hold. It then lasts only as long as this service
      */
     public void hold(String reason) {
-        rounds.hold(reason.isBlank() ? "held by the operator" : "held by the operator: " + reason);
+        rounds.operatorHold().place(reason);
     }
 
-    /** Ends a pause started with {@link #hold}. */
+    /**
+     * Ends a pause started with {@link #hold}, and blocks until that is durable.
+     *
+     * @throws PoolException if the journal did not store the release
+     */
     public void release() {
-        rounds.hold("");
+        rounds.operatorHold().release();
+    }
+
+    /** Returns whether a pause started with {@link #hold} is in force. Blocks on the ledger. */
+    @Internal
+    public boolean isHeldByOperator() {
+        return rounds.operatorHold().describe().isPresent();
     }
 
     /**

@@ -4,12 +4,13 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A journal record of a payment-related fact that changes no balance, such as a rejected payee.
  *
- * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
- * followed by that many ASCII characters.
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. The text is stored as a 2-byte length
+ * followed by that many bytes of UTF-8.
  *
  * <pre>
  * offset  bytes   field
@@ -26,6 +27,9 @@ public final class PaymentNoteRecord extends RecordView {
 
     private static final int TEXT_OFFSET = 64;
 
+    /** The most bytes that UTF-8 needs for one {@code char}. */
+    private static final int MAX_CHAR_BYTES = 3;
+
     /** The kinds of note. The numeric codes are stored and never change. */
     public enum Kind {
         /** A node rejected every payment to the account; the text is its error message. */
@@ -39,7 +43,11 @@ public final class PaymentNoteRecord extends RecordView {
         /** The restored journal accounts for every coinbase that has paid its balances again. */
         COINBASES_CHECKED(5),
         /** The operator has confirmed the payout addresses of named accounts after a restore. */
-        TRANSFERS_RESUMED(6);
+        TRANSFERS_RESUMED(6),
+        /** The operator has paused payouts; the text is the reason, if any. */
+        PAYOUTS_HELD(7),
+        /** The operator has ended that pause. */
+        PAYOUTS_RELEASED(8);
 
         private final int code;
 
@@ -55,6 +63,8 @@ public final class PaymentNoteRecord extends RecordView {
                 case 4 -> RECONCILED;
                 case 5 -> COINBASES_CHECKED;
                 case 6 -> TRANSFERS_RESUMED;
+                case 7 -> PAYOUTS_HELD;
+                case 8 -> PAYOUTS_RELEASED;
                 default -> throw new IllegalArgumentException("unknown payment note " + code);
             };
         }
@@ -64,7 +74,7 @@ public final class PaymentNoteRecord extends RecordView {
 
     /** Returns the maximum size of a note record, in bytes. */
     public static int maxBytes() {
-        return TEXT_OFFSET + Short.BYTES + MAX_TEXT_CHARS;
+        return TEXT_OFFSET + Short.BYTES + MAX_TEXT_CHARS * MAX_CHAR_BYTES;
     }
 
     /** Encodes a note that a node rejects payments to this account. */
@@ -101,6 +111,19 @@ public final class PaymentNoteRecord extends RecordView {
         return of(epochMillis, Kind.TRANSFERS_RESUMED);
     }
 
+    /** Creates a {@link Kind#PAYOUTS_HELD} note in a buffer of its own. */
+    @Internal
+    public static PaymentNoteRecord payoutsHeld(long epochMillis, String reason) {
+        return new PaymentNoteRecord()
+                .encode(LittleEndian.bytes(maxBytes()), epochMillis, Kind.PAYOUTS_HELD, 0, Hash256.ZERO, reason);
+    }
+
+    /** Creates a {@link Kind#PAYOUTS_RELEASED} note in a buffer of its own. */
+    @Internal
+    public static PaymentNoteRecord payoutsReleased(long epochMillis) {
+        return of(epochMillis, Kind.PAYOUTS_RELEASED);
+    }
+
     private static PaymentNoteRecord of(long epochMillis, Kind kind) {
         return new PaymentNoteRecord().encode(LittleEndian.bytes(maxBytes()), epochMillis, kind, 0, Hash256.ZERO, "");
     }
@@ -108,10 +131,11 @@ public final class PaymentNoteRecord extends RecordView {
     private PaymentNoteRecord encode(
             ByteBuffer bytes, long epochMillis, Kind kind, int account, Hash256 txid, String text) {
         String truncated = text.length() > MAX_TEXT_CHARS ? text.substring(0, MAX_TEXT_CHARS) : text;
-        begin(bytes, RecordType.PAYMENT_NOTE, TEXT_OFFSET + textBytes(truncated), epochMillis);
+        byte[] utf8 = truncated.getBytes(StandardCharsets.UTF_8);
+        begin(bytes, RecordType.PAYMENT_NOTE, TEXT_OFFSET + Short.BYTES + utf8.length, epochMillis);
         bytes.put(24, (byte) kind.code).putInt(28, account);
         putHash(32, txid);
-        putText(TEXT_OFFSET, truncated);
+        bytes.putShort(TEXT_OFFSET, (short) utf8.length).put(TEXT_OFFSET + Short.BYTES, utf8);
         return this;
     }
 
@@ -130,6 +154,8 @@ public final class PaymentNoteRecord extends RecordView {
     }
 
     public String text() {
-        return text(TEXT_OFFSET);
+        byte[] utf8 = new byte[buffer.getShort(offset + TEXT_OFFSET)];
+        buffer.get(offset + TEXT_OFFSET + Short.BYTES, utf8);
+        return new String(utf8, StandardCharsets.UTF_8);
     }
 }

@@ -260,7 +260,7 @@ class PartialPayoutTest {
         rig.wallet.mine(3);
         PayoutStatus due = rig.run.runNow().get(60, TimeUnit.SECONDS);
         assertThat(due.state()).as("the first one still waits for coins").isEqualTo(State.RETRYING);
-        assertThat(due.reason()).contains("1000000 base units to 1 account", "approval");
+        assertThat(due.reason()).contains("0.01000000 BTC to 1 account", "approval");
 
         rig.wallet.fund(51_000_000);
         assertThat(rig.run.refresh().get(60, TimeUnit.SECONDS).completedRuns()).isEqualTo(1);

@@ -183,12 +183,13 @@ class PayoutRunTest {
     @Test
     void aRunWaitsForApproval() throws Exception {
         open(PayoutRig.POLICY.withApproval(Approval.HELD).withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofHours(1)));
+        rig.bootWithNewestRules();
         rig.credit(1, 50_000);
         rig.run.start();
         assertThat(rig.run.plan().total()).isEqualTo(50_000);
         PayoutStatus waits = rig.run.runNow().get(60, TimeUnit.SECONDS);
         assertThat(waits.state()).isEqualTo(State.AWAITING_APPROVAL);
-        assertThat(waits.reason()).contains("50000 base units to 1 account");
+        assertThat(waits.reason()).contains("0.00050000 BTC to 1 account");
         assertThat(rig.received(1)).isZero();
 
         rig.run.hold("audit");

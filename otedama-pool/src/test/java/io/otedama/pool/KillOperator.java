@@ -127,6 +127,9 @@ final class KillOperator {
      */
     static boolean followInstructions(PayoutRun payouts) {
         String reason = payouts.status().reason();
+        if (reason.startsWith("held by the operator")) {
+            payouts.release(); // The pool was killed during a manual payment.
+        }
         Matcher cancelHint = CANCEL_HINT.matcher(reason);
         if (cancelHint.find()) {
             String id = cancelHint.group(1) == null ? cancelHint.group(2) : cancelHint.group(1);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
@@ -172,12 +173,20 @@ public final class PayoutRoutes {
     }
 
     private static CompletableFuture<PayoutStatus> hold(PayoutRun run, ApiRequest request) {
-        run.hold(request.optionalBodyText("reason", MAX_REASON_CHARS).orElse(""));
-        return run.refresh();
+        String reason = request.optionalBodyText("reason", MAX_REASON_CHARS).orElse("");
+        return changeHold(run, () -> run.hold(reason));
     }
 
     private static CompletableFuture<PayoutStatus> release(PayoutRun run, ApiRequest request) {
-        run.release();
+        return changeHold(run, run::release);
+    }
+
+    private static CompletableFuture<PayoutStatus> changeHold(PayoutRun run, Runnable change) {
+        try {
+            change.run();
+        } catch (PoolException e) {
+            return CompletableFuture.failedFuture(e);
+        }
         return run.refresh();
     }
 

@@ -128,6 +128,24 @@ class RunningPoolCommandsIT {
     }
 
     @Test
+    void aHoldIsPlacedAndReleasedOnARunningAndAStoppedPool() throws Exception {
+        assertThat(commands.run("payout", "hold").err()).contains("format of an older version");
+
+        try (CommandThread pool = startPool("")) {
+            assertThat(commands.run("payout", "hold", "--reason", "Prüfung").out())
+                    .as(pool.err())
+                    .containsExactly("payout: wasHeld=false");
+        }
+        assertThat(commands.run("payout", "release").out()).containsExactly("payout: wasHeld=true");
+        assertThat(commands.run("payout", "hold").out()).containsExactly("payout: wasHeld=false");
+
+        try (CommandThread pool = startPool("")) {
+            assertThat(commands.run("payout", "release").out()).as(pool.err()).containsExactly("payout: wasHeld=true");
+        }
+        assertThat(commands.run("ledger", "verify").exitCode()).isZero();
+    }
+
+    @Test
     void aWithdrawalWithAReferenceIsBookedOnceAcrossAStop() throws Exception {
         String[] withdraw = {"ledger", "withdraw", "--amount", "100", "--reason", "rent", "--reference", "may"};
         CommandRun first;

@@ -29,11 +29,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "payout",
         description =
-                "Shows and manages payments. 'plan', 'status' and 'paid' work at any time; the others need the pool"
+                "Shows and manages payments. 'plan', 'status', 'hold', 'release' and 'paid' work at any time; the others need the pool"
                         + " stopped.",
         subcommands = {
             PayoutPlanCommand.class,
             PayoutCommands.Run.class,
+            PayoutHoldCommand.Hold.class,
+            PayoutHoldCommand.Release.class,
             PayoutCommands.Raise.class,
             PayoutCommands.Cancel.class,
             PayoutCommands.Book.class,
@@ -77,7 +79,8 @@ public final class PayoutCommands extends CommandGroup {
                         .forEach(p -> output().note(p.address() + " "
                                 + coinUnit().format(p.output().amount())));
             } else {
-                output().printMessage("not everything is paid: " + status.reason());
+                output().printMessage("not everything is paid: " + status.reason()
+                        + (run.isHeldByOperator() ? ". End the hold with payout release" : ""));
             }
             return paid ? ExitCode.OK : ExitCode.FAILURE;
         }
@@ -211,7 +214,7 @@ public final class PayoutCommands extends CommandGroup {
                 "List each miner that the transaction pays, in one call or several. Exit code 1 if a miner is"
                         + " owed less, or this transaction is already recorded for that miner. For transactions of the"
                         + " pool's own wallet, use 'payout book'.",
-                "If a running pool pays from a wallet, hold its payouts before you send the transaction."
+                "If a running pool pays from a wallet, run 'payout hold' before you send the transaction."
             })
     static final class Paid extends ActionCommand<Long> {
         @Parameters(index = "0", paramLabel = "TXID", description = "The transaction.")

@@ -1,0 +1,46 @@
+package io.otedama.operator;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.payment.PayoutRun;
+import io.otedama.spi.PaymentNoteRecord;
+
+/**
+ * Pauses or resumes one coin's payouts, whether or not a wallet is paying them now. Its report is whether they were paused
+ * before.
+ *
+ * @param reason why they are paused; may be empty
+ */
+public record PayoutHoldAction(boolean held, String reason) implements OperatorAction<Boolean> {
+    @Override
+    public Boolean preview(CoinLedger ledger) {
+        JournalFormat.require(!held || ledger.gate().ask(Accounting::tracksFunds), "lasting holds");
+
+        PayoutRun payouts = ledger.payouts();
+        return payouts == null
+                ? ledger.gate().ask(accounting -> accounting.payments().hold().isPresent())
+                : payouts.isHeldByOperator();
+    }
+
+    @Override
+    public Boolean apply(CoinLedger ledger) {
+        boolean wasHeld = preview(ledger);
+        PayoutRun payouts = ledger.payouts();
+        if (payouts != null) {
+            applyTo(payouts);
+        } else if (held) {
+            ledger.write(PaymentNoteRecord.payoutsHeld(ledger.clock().epochMillis(), reason));
+        } else if (wasHeld) {
+            ledger.write(PaymentNoteRecord.payoutsReleased(ledger.clock().epochMillis()));
+        }
+        return wasHeld;
+    }
+
+    private void applyTo(PayoutRun payouts) {
+        if (held) {
+            payouts.hold(reason);
+        } else {
+            payouts.release();
+        }
+        var unused = payouts.refresh();
+    }
+}
