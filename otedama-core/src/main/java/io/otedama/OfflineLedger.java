@@ -21,6 +21,7 @@ import io.otedama.region.JournalRole;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
+import io.otedama.spi.PoolClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -245,7 +246,7 @@ public final class OfflineLedger {
     /** Returns the input of a payout plan, including named accounts. Payees rejected since the given time are skipped. */
     @Internal
     public Payables payables(long rejectedSinceMillis) {
-        return Payables.read(accounting, rejectedSinceMillis);
+        return Payables.read(accounting, rejectedSinceMillis, PoolClock.system().epochMillis());
     }
 
     /** Returns the registered accounts. */

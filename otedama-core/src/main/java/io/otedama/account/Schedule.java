@@ -1,5 +1,6 @@
 package io.otedama.account;
 
+import io.otedama.internal.StoredTimes;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -26,6 +27,11 @@ public enum Schedule {
             case WEEKLY -> startOf(day.with(TemporalAdjusters.next(DayOfWeek.MONDAY)));
             case MONTHLY -> startOf(day.with(TemporalAdjusters.firstDayOfNextMonth()));
         };
+    }
+
+    /** Like {@link #nextMillis(long)}, but returns 0 if a wrong clock has dated the last payout in the future. */
+    public long nextMillis(long lastPayoutMillis, long nowMillis) {
+        return StoredTimes.isInFuture(lastPayoutMillis, nowMillis) ? 0 : nextMillis(lastPayoutMillis);
     }
 
     private static long startOf(LocalDate day) {

@@ -25,8 +25,8 @@ public final class SuspendedTransfers {
 
     /** Returns null unless transfers are suspended. Blocks on the ledger. */
     static @Nullable ComponentHealth health(MinedCoin coin, BooksGate gate, long nowMillis) {
-        Payables payables =
-                gate.ask(accounting -> isSuspended(accounting) ? Payables.read(accounting, nowMillis) : null);
+        Payables payables = gate.ask(
+                accounting -> isSuspended(accounting) ? Payables.read(accounting, nowMillis, nowMillis) : null);
         if (payables == null) {
             return null;
         }

@@ -1,5 +1,6 @@
 package io.otedama.ledger;
 
+import io.otedama.internal.StoredTimes;
 import io.otedama.spi.PaymentIntentRecord;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,6 +39,13 @@ public final class RefusedPayees {
     public Map<Integer, Refusal> since(long epochMillis) {
         Map<Integer, Refusal> recent = new HashMap<>(byAccount);
         recent.values().removeIf(rejection -> rejection.epochMillis < epochMillis);
+        return recent;
+    }
+
+    /** Like {@link #since(long)}, but also omits those that a wrong clock has dated in the future. */
+    public Map<Integer, Refusal> since(long epochMillis, long nowMillis) {
+        Map<Integer, Refusal> recent = since(epochMillis);
+        recent.values().removeIf(rejection -> StoredTimes.isInFuture(rejection.epochMillis, nowMillis));
         return recent;
     }
 }

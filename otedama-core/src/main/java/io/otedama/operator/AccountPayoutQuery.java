@@ -85,7 +85,7 @@ public record AccountPayoutQuery(String account) implements OperatorAction<Accou
                 && accounting
                         .payments()
                         .refused()
-                        .since(now - PaymentPlanner.REFUSED_REST.toMillis())
+                        .since(now - PaymentPlanner.REFUSED_REST.toMillis(), now)
                         .containsKey(payable.account())) {
             reason = Reason.REFUSED_BY_NODE;
         }

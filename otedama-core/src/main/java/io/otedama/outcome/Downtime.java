@@ -1,5 +1,6 @@
 package io.otedama.outcome;
 
+import io.otedama.internal.StoredTimes;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.ShareJournal;
 import java.time.Duration;
@@ -23,7 +24,9 @@ public record Downtime(long stoppedMillis, long startedMillis) {
 
     /** Returns the time between two instants, without the part of the downtime that lies between them. */
     Duration waited(long sinceMillis, long nowMillis) {
-        long downtimeMillis = Math.max(0, startedMillis - Math.max(sinceMillis, stoppedMillis));
+        long downtimeMillis = StoredTimes.isInFuture(startedMillis, nowMillis)
+                ? 0
+                : Math.max(0, startedMillis - Math.max(sinceMillis, stoppedMillis));
         return Duration.ofMillis(nowMillis - sinceMillis - downtimeMillis);
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.outcome;
 
+import io.otedama.internal.StoredTimes;
 import io.otedama.outcome.LedgerReading.Balance;
 import io.otedama.payment.Standing;
 import io.otedama.spi.EntryEvent;
@@ -69,7 +70,9 @@ final class DueBalances {
                                     - reading.debited().getOrDefault(balance.account(), 0L)
                                     - (balance.transferred()
                                             - previous.balance().transferred()));
-            boolean continues = remaining >= payees.thresholdOf(balance);
+            boolean continues = remaining >= payees.thresholdOf(balance)
+                    && previous != null
+                    && !StoredTimes.isInFuture(previous.sinceMillis(), nowMillis);
             current.put(
                     balance.name(),
                     previous != null && continues

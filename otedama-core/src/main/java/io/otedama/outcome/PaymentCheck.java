@@ -1,7 +1,11 @@
 package io.otedama.outcome;
 
+import io.otedama.account.AccountPolicy;
+import io.otedama.account.RegisteredAccount;
 import io.otedama.internal.FutureResults;
+import io.otedama.internal.StoredTimes;
 import io.otedama.outcome.CheckedCoin.Payer;
+import io.otedama.outcome.LedgerReading.Balance;
 import io.otedama.outcome.LedgerReading.OpenPayment;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.spi.StatementLine;
@@ -43,6 +47,7 @@ final class PaymentCheck {
     private final Downtime downtime;
     private final DueBalances due;
     private final BoundedCall<Optional<Map<String, List<StatementLine>>>> history;
+    private final StoredTimes storedTimes = new StoredTimes();
     private final Duration maxWait;
     private final Duration maxTracked;
 
@@ -78,7 +83,32 @@ final class PaymentCheck {
             overdue(nowMillis, isSuspended, Problem.TRANSFERS_SUSPENDED).ifPresent(findings::add);
         }
         unconfirmed(nowMillis, reading.open()).ifPresent(findings::add);
+        delayedTooLong(nowMillis, reading.balances()).ifPresent(findings::add);
         return findings;
+    }
+
+    /**
+     * Finds address delays that began in the future. The pool does not shorten them, because it is the present clock that
+     * may be wrong, and the delay is the defence against theft.
+     */
+    private Optional<Finding> delayedTooLong(long nowMillis, List<Balance> balances) {
+        Map<String, Long> amounts = new HashMap<>();
+        for (Balance balance : balances) {
+            RegisteredAccount account = balance.standing().record();
+            if (account != null && balance.payable() > 0) {
+                account.pendingChange(coin.chain().rules().ticker(), nowMillis)
+                        .filter(change -> StoredTimes.isInFuture(
+                                change.effectiveMillis() - AccountPolicy.MAX_ADDRESS_DELAY.toMillis(), nowMillis))
+                        .ifPresent(change -> amounts.put(balance.name(), balance.payable()));
+            }
+        }
+        if (amounts.isEmpty()) {
+            return Optional.empty();
+        }
+
+        String detail = coin.format(Finding.total(amounts)) + " waits for address delays that end more than "
+                + AccountPolicy.MAX_ADDRESS_DELAY.toDays() + " days from now, in " + amounts.size() + " account(s)";
+        return Optional.of(Finding.ofBalances(Problem.ADDRESS_DELAY_TOO_LONG, detail, amounts));
     }
 
     private void backdateFromHistory() {
@@ -114,8 +144,9 @@ final class PaymentCheck {
     private Optional<Finding> unconfirmed(long nowMillis, List<OpenPayment> open) {
         Duration maxConfirmation = coin.payer() == Payer.WALLET ? maxTracked : MAX_UNTRACKED;
         List<OpenPayment> late = open.stream()
-                .filter(payment ->
-                        downtime.waited(payment.sinceMillis(), nowMillis).compareTo(maxConfirmation) > 0)
+                .filter(payment -> downtime.waited(storedTimes.corrected(payment.sinceMillis(), nowMillis), nowMillis)
+                                .compareTo(maxConfirmation)
+                        > 0)
                 .toList();
         if (late.isEmpty()) {
             return Optional.empty();
@@ -124,10 +155,10 @@ final class PaymentCheck {
         late.forEach(
                 payment -> payment.amounts().forEach((account, amount) -> amounts.merge(account, amount, Long::sum)));
         OpenPayment oldest = late.get(0);
-        String detail =
-                "payment " + oldest.id() + " has been unconfirmed for " + hours(nowMillis - oldest.sinceMillis())
-                        + "; " + late.size() + " such payment(s) hold " + coin.format(Finding.total(amounts)) + " for "
-                        + amounts.size() + " account(s)";
+        String detail = "payment " + oldest.id() + " has been unconfirmed for "
+                + hours(nowMillis - storedTimes.corrected(oldest.sinceMillis(), nowMillis))
+                + "; " + late.size() + " such payment(s) hold " + coin.format(Finding.total(amounts)) + " for "
+                + amounts.size() + " account(s)";
         return Optional.of(Finding.ofBalances(Problem.UNCONFIRMED, detail, amounts));
     }
 

@@ -129,6 +129,11 @@ enum Problem {
             "If payments reports an issue, apply its remedy. Then approve the run with POST admin/payout/approve."
                     + " If you approve runs less often than they are due, raise payments.interval."),
     TRANSFERS_SUSPENDED(Kind.OVERDUE, SuspendedTransfers.CODE, SuspendedTransfers.CAUSE, SuspendedTransfers.REMEDY),
+    ADDRESS_DELAY_TOO_LONG(
+            Kind.OVERDUE,
+            "OVERDUE_ADDRESS_DELAY",
+            "an address delay ends later than any setting allows, so the clock is or was wrong",
+            "Check the host's clock. If it is right, set the account's previous payout addresses and then the new ones again, which restarts the delay."),
     UNCONFIRMED(
             Kind.OVERDUE,
             "OVERDUE_CONFIRMATION",

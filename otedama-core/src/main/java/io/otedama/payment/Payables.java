@@ -46,7 +46,7 @@ public record Payables(
      *
      * @param rejectedSinceMillis older rejections by the node are disregarded
      */
-    public static Payables read(Accounting accounting, long rejectedSinceMillis) {
+    public static Payables read(Accounting accounting, long rejectedSinceMillis, long nowMillis) {
         IntFunction<Standing> standings = Standing.reader(accounting);
         Map<WaitingTransfer, Payable> waiting = new LinkedHashMap<>();
         for (WaitingTransfer transfer : WaitingTransfer.all(accounting)) {
@@ -65,7 +65,7 @@ public record Payables(
                         .map(owed -> new Payable(
                                 owed.account(), owed.name(), owed.payable(), standings.apply(owed.account())))
                         .toList(),
-                accounting.payments().refused().since(rejectedSinceMillis).keySet().stream()
+                accounting.payments().refused().since(rejectedSinceMillis, nowMillis).keySet().stream()
                         .map(accounting.accounts()::name)
                         .collect(Collectors.toSet()),
                 waiting,

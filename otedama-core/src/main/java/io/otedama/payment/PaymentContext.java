@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
+import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
@@ -46,6 +47,7 @@ final class PaymentContext {
     private final @Nullable ChainView chain;
     private final PaymentLedger ledger;
     private final PaymentPolicy policy;
+    private final StoredTimes storedTimes = new StoredTimes();
 
     /**
      * @param chain the chain that the pool mines; null to trust the wallet's chain without verification
@@ -76,6 +78,12 @@ final class PaymentContext {
 
     PoolClock clock() {
         return ledger.clock();
+    }
+
+    /** Returns how long ago a payment was created. */
+    long ageMillis(Payment payment) {
+        long now = clock().epochMillis();
+        return now - storedTimes.corrected(payment.sinceMillis(), now);
     }
 
     Depth depth(TransactionState state) {

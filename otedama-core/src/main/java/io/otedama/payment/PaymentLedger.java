@@ -429,7 +429,7 @@ final class PaymentLedger {
 
     /** Returns {@link Payables#read}. */
     Payables payables(long rejectedSinceMillis) {
-        return query(accounting -> Payables.read(accounting, rejectedSinceMillis));
+        return query(accounting -> Payables.read(accounting, rejectedSinceMillis, clock.epochMillis()));
     }
 
     boolean hasMiners() {

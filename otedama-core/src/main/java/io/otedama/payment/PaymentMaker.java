@@ -202,8 +202,7 @@ final class PaymentMaker {
      * that is cheaper than many small payments.
      */
     private boolean isChangePending(List<Payment> open) {
-        long cutoffMillis = context.clock().epochMillis() - CHANGE_WAIT.toMillis();
-        return open.stream().anyMatch(p -> p.sinceMillis() > cutoffMillis);
+        return open.stream().anyMatch(p -> context.ageMillis(p) < CHANGE_WAIT.toMillis());
     }
 
     private TransactionPlan plan(Batch batch) {

@@ -114,7 +114,7 @@ final class PaymentVersions {
     /** Whether an unconfirmed payment is old enough for its next bump. */
     boolean isBumpDue(Payment payment) {
         int versions = payment.transactions().size();
-        long ageMillis = context.clock().epochMillis() - payment.sinceMillis();
+        long ageMillis = context.ageMillis(payment);
         return versions < MAX_VERSIONS && ageMillis >= FIRST_BUMP_AGE.toMillis() << (versions - 1);
     }
 

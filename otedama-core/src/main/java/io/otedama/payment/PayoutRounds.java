@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
+import io.otedama.internal.StoredTimes;
 import io.otedama.payment.Obstacle.Occurrence;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
@@ -168,12 +169,13 @@ final class PayoutRounds {
      * not change the schedule. With an interval of zero, one is due in every round.
      */
     private void checkSchedule() {
-        long slot = slot(context.clock().epochMillis());
+        long now = context.clock().epochMillis();
+        long slot = slot(now);
         isNewRunDue |= slot != lastSlot || context.policy().interval().isZero();
         lastSlot = slot;
         if (!isMissedRunChecked) { // A run that was missed while the pool was stopped is due now.
             long last = ledger.lastPaymentMillis();
-            isNewRunDue |= last != 0 && slot(last) < slot;
+            isNewRunDue |= last != 0 && (slot(last) < slot || StoredTimes.isInFuture(last, now));
             isMissedRunChecked = true;
         }
     }

@@ -87,11 +87,11 @@ public record Standing(
                 : record.pendingChange(ticker, nowMillis)
                         .map(AddressChange::effectiveMillis)
                         .orElse(0L);
-        return Math.max(delayEnd, scheduledMillis());
+        return Math.max(delayEnd, scheduledMillis(nowMillis));
     }
 
-    private long scheduledMillis() {
-        return record == null ? 0 : record.settings().schedule().nextMillis(totals.lastTransferMillis());
+    private long scheduledMillis(long nowMillis) {
+        return record == null ? 0 : record.settings().schedule().nextMillis(totals.lastTransferMillis(), nowMillis);
     }
 
     /**
@@ -116,7 +116,7 @@ public record Standing(
         if (shortfall != null) {
             return shortfall;
         }
-        if (nowMillis < scheduledMillis()) {
+        if (nowMillis < scheduledMillis(nowMillis)) {
             return Reason.SCHEDULE;
         }
         return isSuspended ? Reason.TRANSFERS_SUSPENDED : null;

@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.internal.StoredTimes;
 import io.otedama.spi.PoolControl.Ban;
 
 /**
@@ -8,8 +9,9 @@ import io.otedama.spi.PoolControl.Ban;
  * @param times how often the subject has been banned, including this ban
  */
 record BanRecord(Subject subject, long sinceMillis, long untilMillis, int times, String reason) {
+    /** A ban that a wrong clock has dated in the future is void, unless that error is less than the ban's own length. */
     boolean isActive(long nowMillis) {
-        return nowMillis < untilMillis;
+        return nowMillis < untilMillis && !StoredTimes.isInFuture(sinceMillis, nowMillis + (untilMillis - sinceMillis));
     }
 
     /**

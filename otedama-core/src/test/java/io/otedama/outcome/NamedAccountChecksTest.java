@@ -21,11 +21,13 @@ import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransferRecord;
 import io.otedama.testkit.FakeAddresses;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +42,14 @@ import org.junit.jupiter.api.Test;
 class NamedAccountChecksTest {
     private static final long OWED = 5_000_000;
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
+    private static final long YEAR_MS = TimeUnit.DAYS.toMillis(365);
     private static final String ADDRESS = FakeAddresses.of(1);
     private static final Account ALICE = Account.named("alice").withVersion(1).withPayout("BTC", Payout.to(ADDRESS));
 
     private final InMemoryJournal journal = new InMemoryJournal();
     private final Accounting ledger = new Accounting(journal);
     private long nowMillis = Instant.parse("2024-03-01T00:00:00Z").toEpochMilli();
+    private long clockErrorMillis;
     private Payer payer = Payer.WALLET;
     private final CoinChecks checks = new CoinChecks(
             new CheckedCoin(
@@ -94,7 +98,7 @@ class NamedAccountChecksTest {
         Set<Problem> problems = new HashSet<>();
         for (int hour = 0; hour < hours; hour++) {
             nowMillis += HOUR_MS;
-            checks.evaluate(TimeUnit.MILLISECONDS.toNanos(nowMillis), nowMillis, 0)
+            checks.evaluate(TimeUnit.MILLISECONDS.toNanos(nowMillis), nowMillis + clockErrorMillis, 0)
                     .forEach(result -> result.findings().forEach(finding -> problems.add(finding.problem())));
         }
         return problems;
@@ -105,6 +109,83 @@ class NamedAccountChecksTest {
         owe(ALICE);
 
         assertThat(problemsWithin(5)).containsExactly(Problem.OVERDUE);
+    }
+
+    private Map<String, Long> overdueNotices() {
+        Map<String, Long> amounts = new HashMap<>();
+        checks.evaluate(TimeUnit.MILLISECONDS.toNanos(nowMillis), nowMillis, 0).stream()
+                .flatMap(result -> result.findings().stream())
+                .forEach(finding ->
+                        finding.accounts().forEach((name, issue) -> amounts.merge(name, issue.amount(), Long::sum)));
+        return amounts;
+    }
+
+    private void pay(long epochMillis, long amount) {
+        apply(new PaymentIntentRecord()
+                .encode(
+                        LittleEndian.bytes(512),
+                        epochMillis,
+                        1,
+                        Hash256.ZERO,
+                        0,
+                        List.of(new PaymentIntentRecord.Input(Hash256.ZERO, 0)),
+                        List.of(new PaymentIntentRecord.Output(ledger.accounts().find(ADDRESS), amount, amount)),
+                        new byte[1]));
+    }
+
+    @Test
+    void aNameIsNotifiedOfItsOverdueTransfer() {
+        owe(ALICE);
+        credit(ADDRESS);
+        apply(TransferRecord.of(nowMillis, "alice", 1, Map.of(ADDRESS, OWED)));
+        credit("alice");
+
+        assertThat(problemsWithin(5)).containsExactly(Problem.OVERDUE);
+        assertThat(overdueNotices()).isEqualTo(Map.of(ADDRESS, 2 * OWED, "alice", 2 * OWED));
+    }
+
+    @Test
+    void aNameIsNotifiedOfItsUnconfirmedPayment() {
+        owe(ALICE);
+        credit(ADDRESS);
+        apply(TransferRecord.of(nowMillis, "alice", 1, Map.of(ADDRESS, OWED)));
+        pay(nowMillis, 2 * OWED);
+
+        assertThat(problemsWithin(10)).containsExactly(Problem.UNCONFIRMED);
+        assertThat(overdueNotices()).isEqualTo(Map.of(ADDRESS, 2 * OWED, "alice", OWED));
+    }
+
+    @Test
+    void waitsThatBeganWhileTheClockWasAheadEndInTime() {
+        owe(ALICE);
+        credit(ADDRESS);
+        nowMillis += YEAR_MS;
+        pay(nowMillis, OWED);
+        assertThat(problemsWithin(1)).isEmpty();
+
+        clockErrorMillis = -YEAR_MS;
+
+        assertThat(problemsWithin(3)).isEmpty();
+        assertThat(problemsWithin(7)).containsExactlyInAnyOrder(Problem.OVERDUE, Problem.UNCONFIRMED);
+    }
+
+    @Test
+    void aStartWhileTheClockWasAheadIsNoDowntime() {
+        assertThat(new Downtime(nowMillis, nowMillis + YEAR_MS).waited(nowMillis, nowMillis + HOUR_MS))
+                .hasHours(1);
+    }
+
+    @Test
+    void anAddressDelayBeyondTheLongestPossibleIsReported() {
+        owe(new RegisteredAccount(ALICE, false, Map.of("BTC", new AddressChange(List.of(), nowMillis + YEAR_MS)), ""));
+        assertThat(problemsWithin(1)).containsExactly(Problem.ADDRESS_DELAY_TOO_LONG);
+
+        owe(new RegisteredAccount(
+                ALICE.withVersion(2),
+                false,
+                Map.of("BTC", new AddressChange(List.of(), nowMillis + 90 * 24 * HOUR_MS)),
+                ""));
+        assertThat(problemsWithin(1)).isEmpty();
     }
 
     @Test

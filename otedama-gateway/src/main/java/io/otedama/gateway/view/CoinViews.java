@@ -267,7 +267,7 @@ public final class CoinViews {
         }
         long scheduled = query().flatMap(store -> store.payments(account.name(), PoolQuery.NEWEST, 1).stream()
                         .findFirst())
-                .map(last -> schedule.nextMillis(last.decidedMillis()))
+                .map(last -> schedule.nextMillis(last.decidedMillis(), nowMillis))
                 .orElse(0L);
         return Math.max(delayed, scheduled);
     }
