@@ -72,12 +72,16 @@ public record Standing(
     }
 
     /**
-     * Returns the account's threshold. Transferred money has already reached one, so it needs none.
+     * Returns the account's threshold. Transferred money has already reached one, and the balance of a
+     * closed account never will, so those need none.
      *
      * @param configured the threshold that the pool's settings give this account
      */
     public long threshold(String ticker, long configured) {
-        return hasUnpaidTransfer ? 0 : Objects.requireNonNullElse(payout(ticker).threshold(), configured);
+        boolean isClosed = record != null && record.settings().closed();
+        return hasUnpaidTransfer || isClosed
+                ? 0
+                : Objects.requireNonNullElse(payout(ticker).threshold(), configured);
     }
 
     /** Returns the time before which an address delay or the schedule forbids a payout. It may be in the past. */

@@ -6,7 +6,7 @@ import io.otedama.account.Account;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.metrics.BestShares;
 import io.otedama.payment.PayoutStatus;
-import java.util.Objects;
+import io.otedama.payment.Standing;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,8 +119,7 @@ public record Prospects(
             if (usual.threshold == null || !hasAddress) {
                 return new Payout(Payer.OPERATOR, null, null, null, null, false);
             }
-            long threshold =
-                    Objects.requireNonNullElse(settings.payout(coin.ticker()).threshold(), usual.threshold);
+            long threshold = Standing.of(account).threshold(coin.ticker(), usual.threshold);
             return new Payout(
                     account.isAddress() ? usual.by : Payer.WALLET, // No coinbase pays a name.
                     settings.held() ? PayoutStatus.State.HELD.name() : usual.state,
