@@ -36,6 +36,7 @@ final class FloorDetector {
 
     private double floorUnderRetest = NONE;
     private double retestEvidence;
+    private double measured = NONE;
 
     /** Makes a floor that was detected before quicker to detect again, until one share falls below it. */
     void retest(double floor) {
@@ -56,11 +57,17 @@ final class FloorDetector {
                 preciseRun.add(assigned, logAssigned, achieved), quickRun.add(assigned, logAssigned, achieved));
         double floor = confirmsRetested(assigned, achieved) ? floorUnderRetest : powerOfTwo(weakest, assigned);
         if (floor != NONE) {
+            measured = weakest == NONE || weakest * TOLERANCE >= floor ? floor : weakest;
             preciseRun.restart();
             quickRun.restart();
             floorUnderRetest = NONE;
         }
         return floor;
+    }
+
+    /** Returns the floor that was last reported, before it was rounded up. The hardware's own is at most this high. */
+    double measured() {
+        return measured;
     }
 
     private boolean confirmsRetested(double assigned, double achieved) {

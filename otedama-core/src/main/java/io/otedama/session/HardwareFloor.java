@@ -3,6 +3,8 @@ package io.otedama.session;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,15 +23,19 @@ final class HardwareFloor {
     private static final long LIFETIME_MILLIS = TimeUnit.DAYS.toMillis(1);
     private static final long FIRST_SHARE_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
+    private static final MathContext MEASURED_DIGITS = new MathContext(3, RoundingMode.UP);
+
     /** The target of difficulty 1 as a fraction of 2^256. */
     private static final double DIFFICULTY_1 = 0xffff * 0x1p-48;
 
     /**
      * A detected floor, as the {@link Worker} keeps it for later connections.
      *
+     * @param difficulty a power of two
+     * @param measured the same before it was rounded up
      * @param userAgentHash distinguishes different devices that mine under one worker name
      */
-    record Detected(Difficulty difficulty, int userAgentHash, long epochMillis) {}
+    record Detected(Difficulty difficulty, Difficulty measured, int userAgentHash, long epochMillis) {}
 
     private final FloorDetector detector = new FloorDetector();
 
@@ -37,6 +43,7 @@ final class HardwareFloor {
     private final double minDifficulty;
 
     private @Nullable Difficulty floor;
+    private Difficulty measured = Difficulty.MIN;
     private double floorValue;
     private long expiresMillis;
     private long firstShareDueMillis = Long.MAX_VALUE;
@@ -53,9 +60,25 @@ final class HardwareFloor {
         return floor;
     }
 
+    /**
+     * Returns the floor to apply under an upstream's limit, or null if there is none. An upstream credits no more than its
+     * own difficulty, so rounding up beyond that would only make the miner's shares rarer.
+     *
+     * @param cap null for the pool's own jobs
+     */
+    @Nullable
+    Difficulty under(@Nullable Difficulty cap) {
+        return floor != null && cap != null && floor.compareTo(cap) > 0 ? measured : floor;
+    }
+
+    /** Returns the current floor before it was rounded up. */
+    Difficulty measured() {
+        return measured;
+    }
+
     /** Adopts the floor that an earlier connection detected. */
     void inherit(Detected inherited, long nowMillis) {
-        set(inherited.difficulty(), inherited.epochMillis());
+        set(inherited.difficulty(), inherited.measured(), inherited.epochMillis());
         firstShareDueMillis = nowMillis + FIRST_SHARE_MILLIS;
         expire(nowMillis);
     }
@@ -77,7 +100,8 @@ final class HardwareFloor {
         if (detected == FloorDetector.NONE) {
             return null;
         }
-        set(Difficulty.of(new BigDecimal(detected)), nowMillis);
+        Difficulty rounded = Difficulty.of(new BigDecimal(detected));
+        set(rounded, rounded.min(Difficulty.of(new BigDecimal(detector.measured(), MEASURED_DIGITS))), nowMillis);
         return floor;
     }
 
@@ -90,8 +114,9 @@ final class HardwareFloor {
         }
     }
 
-    private void set(Difficulty difficulty, long detectedMillis) {
+    private void set(Difficulty difficulty, Difficulty unrounded, long detectedMillis) {
         floor = difficulty;
+        measured = unrounded;
         floorValue = difficulty.toBigDecimal().doubleValue();
         expiresMillis = detectedMillis + LIFETIME_MILLIS;
     }

@@ -52,7 +52,7 @@ final class ProvenMinimum {
     }
 
     private void recount() {
-        Difficulty proven = lastShareDifficulty == null ? null : lastShareDifficulty.min(session.minimum());
+        Difficulty proven = lastShareDifficulty == null ? null : session.minimumProvenBy(lastShareDifficulty);
         if (!Objects.equals(proven, countedMinimum)) {
             census.replaceMinimum(countedMinimum, proven);
             countedMinimum = proven;

@@ -258,11 +258,13 @@ final class SessionDifficulty {
     }
 
     /**
-     * Returns the lowest difficulty that this session can be given, which is what it would get under the easiest
-     * possible upstream.
+     * Returns the difficulty that this session needs from an upstream, as far as one of its shares proves it. That is what it
+     * would get under the easiest possible upstream. A hardware floor is rounded up, because an upstream may round down.
      */
-    Difficulty minimum() {
-        return clamp(Difficulty.MIN, Difficulty.MIN);
+    Difficulty minimumProvenBy(Difficulty share) {
+        Difficulty proven = share.min(clamp(Difficulty.MIN, Difficulty.MIN));
+        Difficulty hardware = hardwareFloor.difficulty();
+        return hardware != null && proven.equals(hardwareFloor.measured()) ? hardware : proven;
     }
 
     boolean isPending() {
@@ -339,7 +341,8 @@ final class SessionDifficulty {
 
     private void onHardwareFloor(Difficulty detected, Difficulty assigned, long nowMillis) {
         if (worker != null) {
-            worker.rememberHardwareFloor(new HardwareFloor.Detected(detected, userAgentHash, nowMillis));
+            worker.rememberHardwareFloor(
+                    new HardwareFloor.Detected(detected, hardwareFloor.measured(), userAgentHash, nowMillis));
             String remedy = isFixed() || !clamp(detected).equals(detected)
                     ? "it loses credit until its difficulty is allowed to be at least " + detected
                     : "raising its minimum difficulty to " + detected;
@@ -404,7 +407,7 @@ final class SessionDifficulty {
         Difficulty operatorFixed = worker == null ? null : worker.fixedDifficulty();
         Difficulty min = extensionFloor == null ? floor : floor.max(extensionFloor);
         min = passwordFloor == null ? min : min.max(passwordFloor);
-        Difficulty hardware = hardwareFloor.difficulty();
+        Difficulty hardware = hardwareFloor.under(cap);
         min = hardware == null || isFixed() ? min : min.max(hardware);
         Difficulty portMinimum = operatorFixed == null ? port.minimum() : null;
         min = portMinimum == null ? min : min.max(portMinimum);

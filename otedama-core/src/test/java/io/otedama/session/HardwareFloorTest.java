@@ -104,6 +104,18 @@ class HardwareFloorTest {
         assertThat(sum / RUNS).isGreaterThanOrEqualTo(0.99);
     }
 
+    /** An upstream credits no more than its own difficulty, so every share above the floor's is lost work. */
+    @ParameterizedTest
+    @CsvSource({"600, 512, 600, 630", "600, 256, 600, 630", "600, 1024, 1024, 1024", "1024, 512, 1024, 1024"})
+    void floorIsNotRoundedUpBeyondAnUpstreamsDifficulty(double floor, long upstream, double lowest, double highest) {
+        SimulatedAsic miner = connect(UNKNOWN_AGENT, "x", floorOf(floor), 0);
+        miner.useUpstream(upstream);
+
+        miner.mine(BITAXE_RATE, ofHours(2));
+
+        assertThat(miner.difficulty()).isBetween(lowest, highest);
+    }
+
     @Test
     void detectsFloorJustAboveAssignedDifficulty() {
         SimulatedAsic miner = connect(UNKNOWN_AGENT, "sd=256", floorOf(262), 0);

@@ -1,18 +1,22 @@
 package io.otedama.session;
 
+import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.job.Job;
+import io.otedama.job.UpstreamWork;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
 import io.otedama.testkit.VirtualClock;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.DoubleUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A miner with imperfect firmware, connected to a real {@link MinerSession} in virtual time.
@@ -37,6 +41,7 @@ final class SimulatedAsic implements MinerConnection {
     private final DoubleUnaryOperator firmware;
     private final int delaySeconds;
     private final Deque<Announcement> announced = new ArrayDeque<>();
+    private @Nullable UpstreamWork upstream;
     private long seconds;
     private double threshold;
     private double difficulty;
@@ -99,16 +104,28 @@ final class SimulatedAsic implements MinerConnection {
     }
 
     private void sendJob() {
-        Job job = Job.builder()
+        Job.Builder job = Job.builder()
                 .number(seconds + 1)
                 .header(0x20000000, Hash256.ZERO, 0x1702c070, 100)
                 .variants(COINBASES)
-                .solutions(solution -> {})
-                .build();
-        if (session.assign(job)) {
+                .solutions(solution -> {});
+        if (upstream != null) {
+            job.upstream(upstream);
+        }
+        if (session.assign(job.build())) {
             difficulty = session.currentTarget().difficulty().toBigDecimal().doubleValue();
             announced.add(new Announcement(seconds + delaySeconds, difficulty));
         }
+    }
+
+    /** Takes all further jobs from an upstream pool with this difficulty. */
+    void useUpstream(long upstreamDifficulty) {
+        upstream = (UpstreamWork) Proxy.newProxyInstance(
+                UpstreamWork.class.getClassLoader(),
+                new Class<?>[] {UpstreamWork.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("difficultyCap") ? Difficulty.of(upstreamDifficulty) : null);
+        sendJob();
     }
 
     /** Resets the measured work, credit and share count. */
