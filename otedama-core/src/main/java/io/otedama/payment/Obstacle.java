@@ -108,6 +108,10 @@ enum Obstacle {
             "the node rejects every payment to some miners",
             "Look up the node's reason in the log, and update the node or its relay policy; the pool retries once a day."
                     + " Or pay the accounts that payout plan skips from another wallet, and book that with payout paid."),
+    OWN_ADDRESS(
+            "PAYOUT_ADDRESS_IN_WALLET",
+            "an account is not paid, because one of its payout addresses belongs to the pool's own wallet",
+            "Replace that address with account set. For a commission, set the account's fee instead."),
     NO_ADDRESS(
             "PAYEE_WITHOUT_ADDRESS",
             "some balances belong to accounts whose names are not addresses",

@@ -44,6 +44,7 @@ final class PayoutRounds {
     private final PaymentMaker maker;
     private final UpstreamReceipts receipts;
     private final OperatorHold operatorHold;
+    private final OwnAddresses ownAddresses;
 
     private volatile PayoutStatus status = new PayoutStatus(State.IDLE, "", 0, 0, 0);
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
@@ -89,6 +90,7 @@ final class PayoutRounds {
         this.planner = new PaymentPlanner(context.policy(), ledger.network());
         this.transfers = new TransferWriter(ledger);
         this.operatorHold = new OperatorHold(ledger);
+        this.ownAddresses = new OwnAddresses(context.wallet());
         this.maker = new PaymentMaker(context, broadcastCheck, operatorHold);
         this.receipts = new UpstreamReceipts(context, broadcastCheck.sends());
         this.lastSlot = slot(context.clock().epochMillis());
@@ -321,7 +323,7 @@ final class PayoutRounds {
     /** Journals the transfers, and returns the payments that are due afterwards. */
     private PayoutPlan transfer(List<PayoutPlan.Transfer> due) {
         broadcastCheck.check(); // The run may have been waiting for approval since the last comparison.
-        transfers.write(due);
+        transfers.write(ownAddresses.allowed(due));
         return payments();
     }
 
@@ -359,6 +361,10 @@ final class PayoutRounds {
             skipped = SkippedAccounts.of(withAllRejections, context.policy().threshold());
             areSkippedCounted = true;
         }
+        if (ownAddresses.isAnyWithheld()) {
+            var unused = ownAddresses.allowed(plan().transfers());
+        }
+
         if (skipped.unaddressed() > 0 && !areUnpayableReported) {
             areUnpayableReported = true;
             report(new PoolException(skipped.describeUnaddressed()));
@@ -368,6 +374,7 @@ final class PayoutRounds {
                 skipped.describeRejected(),
                 skipped.describeUnaddressed(),
                 skipped.describeSuspended(),
+                ownAddresses.describe(),
                 receiptFailure);
     }
 
@@ -462,6 +469,7 @@ final class PayoutRounds {
     private ComponentHealth healthWhileWorking(String name, String detail) {
         return (stuckDetail.isEmpty() ? skipped.obstacle() : Optional.of(stuckObstacle))
                 .filter(problem -> problem != Obstacle.NO_ADDRESS || !expectsNamedAccounts)
+                .or(() -> Optional.of(Obstacle.OWN_ADDRESS).filter(problem -> ownAddresses.isAnyWithheld()))
                 .map(problem -> problem.explain(ComponentHealth.degraded(name, detail)))
                 .orElseGet(() -> ComponentHealth.up(name, detail));
     }

@@ -32,6 +32,7 @@ final class ReadOnlyWallet implements InvocationHandler {
             "ownsAddress",
             "rebroadcasts",
             "receipts",
+            "recognisesAddress",
             "replacementFee",
             "sentBy",
             "sentSince",

@@ -292,6 +292,11 @@ public interface Wallet {
         return true;
     }
 
+    /** Returns true if payments to this address stay in this wallet. Unlike {@link #ownsAddress}, false if it cannot tell. */
+    default boolean recognisesAddress(String address) {
+        return false;
+    }
+
     /** Returns false if any of these outputs, spent or not, never belonged to this wallet; true if it cannot tell. */
     default boolean owns(List<TxOutPoint> outPoints) {
         return true;

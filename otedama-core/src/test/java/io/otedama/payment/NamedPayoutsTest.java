@@ -92,6 +92,43 @@ class NamedPayoutsTest {
     }
 
     @Test
+    void aClosedAccountIsPaidDownToTheDustLimit() throws Exception {
+        accounts.put(Account.named("alice")
+                .withPayout("BTC", to(1).withThreshold(50_000))
+                .withClosed(true));
+        accounts.put(Account.named("bob").withPayout("BTC", to(2)).withClosed(true));
+        rig.credit("alice", 546);
+        rig.credit("bob", 545);
+
+        accounts.pay();
+
+        assertThat(rig.received(1)).isEqualTo(546);
+        assertThat(reasonFor("bob")).isEqualTo(Reason.DUST);
+    }
+
+    @Test
+    void nothingIsTransferredToAnAddressOfThePoolsWallet() throws Exception {
+        rig.wallet.ownAddresses.add(address(2));
+        accounts.payTo("alice", split(1, 9_000, 2));
+        accounts.payTo("bob", to(3));
+        rig.credit("alice", 20_000);
+        rig.credit("bob", 30_000);
+
+        accounts.pay();
+
+        assertThat(accounts.payable("alice")).isEqualTo(20_000);
+        assertThat(rig.received(3)).isEqualTo(30_000);
+        assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
+        assertThat(rig.run.status().reason()).contains("alice", address(2));
+
+        accounts.payTo("alice", to(1));
+        rig.round();
+        assertHealthy();
+        rig.clock.advance(NamedAccounts.DELAY);
+        rig.settle(3);
+    }
+
+    @Test
     void ownThresholdsReplaceThePools() throws Exception {
         accounts.payTo("alice", to(1).withThreshold(50_000));
         accounts.payTo("bob", to(2).withThreshold(1_000));

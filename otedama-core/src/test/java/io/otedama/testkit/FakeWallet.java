@@ -64,6 +64,9 @@ public final class FakeWallet implements Wallet {
     /** Incoming payments, by txid. */
     public final Map<Hash256, WalletReceipt> incoming = new LinkedHashMap<>();
 
+    /** The addresses that it reports as its own. */
+    public final Set<String> ownAddresses = new HashSet<>();
+
     private int height;
     private long calls;
     private int salt;
@@ -158,6 +161,11 @@ public final class FakeWallet implements Wallet {
 
     public synchronized boolean hasLocks() {
         return !locked.isEmpty();
+    }
+
+    @Override
+    public boolean recognisesAddress(String address) {
+        return ownAddresses.contains(address);
     }
 
     /** Mines a block that leaves the mempool as it is. */

@@ -265,6 +265,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public boolean recognisesAddress(String address) {
+        return execute(() -> rpc.isMine(address).orElse(false));
+    }
+
+    @Override
     public Optional<Hash256> settledBlock() {
         return execute(rpc::settledBlock);
     }
