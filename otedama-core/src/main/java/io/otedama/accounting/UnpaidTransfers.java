@@ -89,6 +89,15 @@ public final class UnpaidTransfers {
                 .toList();
     }
 
+    /** Returns how much of each of those {@link #sources} a payment includes. */
+    public Map<Integer, Long> includedIn(long paymentId) {
+        Map<Integer, Long> bySource = new TreeMap<>();
+        byPayment
+                .getOrDefault(paymentId, List.of())
+                .forEach(part -> bySource.merge(part.source, part.amount, Math::addExact));
+        return bySource;
+    }
+
     /** Returns whether an address holds transferred money that no payment includes. */
     public boolean isWaitingAt(int address) {
         return waiting.containsKey(address);

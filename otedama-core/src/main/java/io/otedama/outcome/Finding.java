@@ -29,6 +29,20 @@ record Finding(Problem problem, String detail, long atStake, Map<String, Account
         return new Finding(problem, detail + nameList, total(amounts), accounts, true);
     }
 
+    /**
+     * Returns a copy that also notifies the named accounts whose money is in the affected addresses' balances.
+     *
+     * @param sources base units by named account, which are already part of {@link #atStake}
+     */
+    Finding alsoShownTo(Map<String, Long> sources) {
+        Map<String, AccountIssue> all = new HashMap<>(accounts);
+        sources.forEach((name, amount) -> {
+            AccountIssue own = accounts.get(name);
+            all.put(name, new AccountIssue(problem.effect(), amount + (own == null ? 0 : own.amount()), List.of()));
+        });
+        return new Finding(problem, detail, atStake, all, degrades);
+    }
+
     /** Creates a finding about work, given as its value in base units by worker. */
     static Finding ofWorkers(Problem problem, String detail, long atStake, Map<Worker, Long> values, boolean degrades) {
         Map<String, Long> byName = new HashMap<>();

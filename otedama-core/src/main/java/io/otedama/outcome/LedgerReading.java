@@ -54,15 +54,24 @@ record LedgerReading(
      *
      * @param immature excludes what the coinbases of the immature blocks have paid directly
      * @param transferred the total that a named account has transferred to its addresses
+     * @param sources the unpaid transfers in an address's balance, by named account
      */
-    record Balance(int account, String name, long payable, long immature, long transferred, Standing standing) {}
+    record Balance(
+            int account,
+            String name,
+            long payable,
+            long immature,
+            long transferred,
+            Standing standing,
+            Map<String, Long> sources) {}
 
     /**
      * A payment that is not final.
      *
      * @param amounts by account name
+     * @param sources the transfers that those amounts include, by named account
      */
-    record OpenPayment(long id, long sinceMillis, Map<String, Long> amounts) {}
+    record OpenPayment(long id, long sinceMillis, Map<String, Long> amounts, Map<String, Long> sources) {}
 
     /**
      * Work that has not become a balance yet.
@@ -132,7 +141,8 @@ record LedgerReading(
                         payable,
                         immature,
                         accounting.transfers().totals(account).transferred(),
-                        standings.apply(account)));
+                        standings.apply(account),
+                        byName(accounting, accounting.transfers().unpaid().at(account))));
             }
         }
         return balances;
@@ -143,7 +153,20 @@ record LedgerReading(
         payment.outputs()
                 .forEach(output ->
                         amounts.merge(accounting.accounts().name(output.account()), output.debited(), Long::sum));
-        return new OpenPayment(payment.id(), payment.sinceMillis(), amounts);
+        return new OpenPayment(
+                payment.id(),
+                payment.sinceMillis(),
+                amounts,
+                byName(accounting, accounting.transfers().unpaid().includedIn(payment.id())));
+    }
+
+    private static Map<String, Long> byName(Accounting accounting, Map<Integer, Long> amounts) {
+        if (amounts.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, Long> named = new HashMap<>();
+        amounts.forEach((account, amount) -> named.put(accounting.accounts().name(account), amount));
+        return named;
     }
 
     private static Map<Integer, Long> debited(Accounting accounting, List<Payment> open, long afterPaymentId) {

@@ -124,12 +124,14 @@ final class PaymentCheck {
 
     private Optional<Finding> overdue(long nowMillis, Predicate<DueBalances.Wait> filter, Problem problem) {
         Map<String, Long> amounts = new HashMap<>();
+        Map<String, Long> sources = new HashMap<>();
         long oldestMillis = nowMillis;
         for (Map.Entry<String, DueBalances.Wait> account : due.waits().entrySet()) {
             DueBalances.Wait wait = account.getValue();
             if (filter.test(wait)
                     && downtime.waited(wait.sinceMillis(), nowMillis).compareTo(maxWait) > 0) {
                 amounts.put(account.getKey(), wait.balance().payable());
+                addTo(sources, wait.balance().sources());
                 oldestMillis = Math.min(oldestMillis, wait.sinceMillis());
             }
         }
@@ -138,7 +140,7 @@ final class PaymentCheck {
         }
         String detail = coin.format(Finding.total(amounts)) + " is overdue, some of it for at least "
                 + hours(nowMillis - oldestMillis) + ", in " + amounts.size() + " account(s)";
-        return Optional.of(Finding.ofBalances(problem, detail, amounts));
+        return Optional.of(Finding.ofBalances(problem, detail, amounts).alsoShownTo(sources));
     }
 
     private Optional<Finding> unconfirmed(long nowMillis, List<OpenPayment> open) {
@@ -152,14 +154,22 @@ final class PaymentCheck {
             return Optional.empty();
         }
         Map<String, Long> amounts = new HashMap<>();
-        late.forEach(
-                payment -> payment.amounts().forEach((account, amount) -> amounts.merge(account, amount, Long::sum)));
+        Map<String, Long> sources = new HashMap<>();
+        for (OpenPayment payment : late) {
+            addTo(amounts, payment.amounts());
+            addTo(sources, payment.sources());
+        }
         OpenPayment oldest = late.get(0);
         String detail = "payment " + oldest.id() + " has been unconfirmed for "
                 + hours(nowMillis - storedTimes.corrected(oldest.sinceMillis(), nowMillis))
                 + "; " + late.size() + " such payment(s) hold " + coin.format(Finding.total(amounts)) + " for "
                 + amounts.size() + " account(s)";
-        return Optional.of(Finding.ofBalances(Problem.UNCONFIRMED, detail, amounts));
+        return Optional.of(
+                Finding.ofBalances(Problem.UNCONFIRMED, detail, amounts).alsoShownTo(sources));
+    }
+
+    private static void addTo(Map<String, Long> totals, Map<String, Long> amounts) {
+        amounts.forEach((account, amount) -> totals.merge(account, amount, Long::sum));
     }
 
     private static String hours(long millis) {

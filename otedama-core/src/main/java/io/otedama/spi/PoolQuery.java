@@ -29,6 +29,15 @@ public interface PoolQuery {
     Optional<StoredAccount> account(String name);
 
     /**
+     * Like {@link #account}, but a named account's transfers count as payable while they wait at its addresses, as paying
+     * while their payment is unconfirmed, and only then as transferred. The addresses' own balances include the same money,
+     * so do not add the two. The default returns {@link #account}.
+     */
+    default Optional<StoredAccount> accountWithTransfers(String name) {
+        return account(name);
+    }
+
+    /**
      * Returns those of the accounts that are registered names, and therefore private. The result is at least as recent as
      * that of any earlier query.
      */

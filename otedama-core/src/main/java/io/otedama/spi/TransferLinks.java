@@ -31,7 +31,12 @@ public final class TransferLinks {
     private record Link(
             long sequence,
             StatementLine.Part part,
-            @Nullable StoredPayment payment) {}
+            @Nullable StoredPayment payment) {
+        /** Returns the part of the transfer that is left for a payment. */
+        long due() {
+            return part.amount() - part.prepaid() - part.returned();
+        }
+    }
 
     public TransferLinks() {}
 
@@ -72,6 +77,29 @@ public final class TransferLinks {
                 .toList();
     }
 
+    /** Returns the account's balances as {@link PoolQuery#accountWithTransfers} describes. */
+    public StoredAccount addUnpaidTo(StoredAccount account) {
+        long waiting = 0;
+        long paying = 0;
+        for (Link link : links()) {
+            if (link.payment == null) {
+                waiting += link.due();
+            } else if (link.payment.status() != StoredPayment.Status.CONFIRMED) {
+                paying += link.due();
+            }
+        }
+
+        return new StoredAccount(
+                account.name(),
+                account.miner(),
+                account.immature(),
+                account.payable() + waiting,
+                account.paying() + paying,
+                account.paid(),
+                account.transferred() - waiting - paying,
+                account.registered());
+    }
+
     /** Returns a page of the account's payments, as {@link PoolQuery#payments(String, long, int)} describes. */
     public List<StoredPayment> payments(long before, int limit) {
         Map<Long, List<Link>> byPayment = new TreeMap<>(Comparator.reverseOrder());
@@ -91,11 +119,7 @@ public final class TransferLinks {
     private static StoredPayment ownPartOfPayment(List<Link> links) {
         Map<StoredPayment.Output, Long> amounts = new TreeMap<>(Comparator.comparing(StoredPayment.Output::account));
         for (Link link : links) {
-            StatementLine.Part part = link.part;
-            amounts.merge(
-                    Objects.requireNonNull(link.payment).outputs().get(0),
-                    part.amount() - part.prepaid() - part.returned(),
-                    Math::addExact);
+            amounts.merge(Objects.requireNonNull(link.payment).outputs().get(0), link.due(), Math::addExact);
         }
         return withOutputs(
                 Objects.requireNonNull(links.get(0).payment),

@@ -550,6 +550,28 @@ public abstract class QueryStoreContract {
     }
 
     @Test
+    void transferCountsAsPaidOnlyOnceItsPaymentIsConfirmed() {
+        store.apply(customerBatch());
+        Output shared = new Output("first", 180, 170);
+        assertThat(payablePayingAndPaid()).containsExactly(170L, 0L, 30L);
+
+        applyPayment(2, StoredPayment.Status.BROADCAST, 12, shared);
+        assertThat(payablePayingAndPaid()).containsExactly(80L, 90L, 30L);
+
+        applyPayment(2, StoredPayment.Status.CANCELLED, 12, shared);
+        assertThat(payablePayingAndPaid()).containsExactly(170L, 0L, 30L);
+
+        applyPayment(3, StoredPayment.Status.CONFIRMED, 13, shared);
+        assertThat(payablePayingAndPaid()).containsExactly(80L, 0L, 120L);
+        assertThat(query().accountWithTransfers("first")).isEqualTo(query().account("first"));
+    }
+
+    private List<Long> payablePayingAndPaid() {
+        StoredAccount account = query().accountWithTransfers("alice").orElseThrow();
+        return List.of(account.payable(), account.paying(), account.paidOut());
+    }
+
+    @Test
     void returnedTransferIsNotLinkedToALaterPayment() {
         store.apply(customerBatch());
         applyNext(

@@ -87,6 +87,11 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
     }
 
     @Override
+    public Optional<StoredAccount> accountWithTransfers(String name) {
+        return account(name).map(links(name)::addUnpaidTo);
+    }
+
+    @Override
     public List<StoredAccount> accounts(String after, int limit) {
         return page(rows().accounts.tailMap(after, false).values().stream(), limit);
     }

@@ -283,7 +283,10 @@ class PrivateAccountsTest {
             assertThat(miner.at("/settings/feeBasisPoints").asInt()).isEqualTo(350);
             assertThat(miner.at("/settings/payTo/0/address").asText()).isEqualTo(RigPool.BOB);
             assertThat(miner.at("/nextPayout/by").asText()).isEqualTo("WALLET");
-            assertThat(miner.at("/balance/paid").asLong()).isPositive();
+            assertThat(miner.at("/balance/paying").asLong()).isPositive();
+            assertThat(miner.at("/balance/paid").asLong())
+                    .as("the payment is not confirmed")
+                    .isZero();
             assertThat(rig.getAs(customersWatcher, "/api/v1/admin/accounts").statusCode())
                     .isEqualTo(403);
         }

@@ -342,8 +342,8 @@ public final class MinerRoutes {
         return request.access().allows(Permission.ACCOUNT, request.caller(), address)
                         && !coin.role().isRegionalServer()
                 ? coin.query()
-                        .map(store ->
-                                MinerView.Balance.of(store.account(address).orElse(null)))
+                        .map(store -> MinerView.Balance.of(
+                                store.accountWithTransfers(address).orElse(null)))
                         .orElse(null)
                 : null;
     }

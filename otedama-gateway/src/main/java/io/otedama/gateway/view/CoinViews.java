@@ -199,8 +199,9 @@ public final class CoinViews {
      */
     public Optional<MinerDetailView> miner(String account) {
         PoolQuery store = query().orElse(null);
-        Optional<StoredAccount> storedAccount =
-                store == null ? Optional.empty() : store.account(account).filter(StoredAccount::miner);
+        Optional<StoredAccount> storedAccount = store == null
+                ? Optional.empty()
+                : store.accountWithTransfers(account).filter(StoredAccount::miner);
         PoolPicture picture = picture();
         MinerTotals totals = picture.miner(account);
         if (totals.workers().isEmpty() && storedAccount.isEmpty() && !isRegisteredName(account)) {

@@ -104,6 +104,14 @@ public final class CachedPoolQuery implements PoolQuery {
         return accounts.get(name, store::account);
     }
 
+    @Override
+    public Optional<StoredAccount> accountWithTransfers(String name) {
+        return account(name)
+                .flatMap(account -> account.transferred() == 0
+                        ? Optional.of(account)
+                        : cached("withTransfers", List.of(name), () -> store.accountWithTransfers(name)));
+    }
+
     /** Not cached, so that a name is private as soon as any other result contains it. */
     @Override
     public Set<String> registeredNames(Collection<String> names) {

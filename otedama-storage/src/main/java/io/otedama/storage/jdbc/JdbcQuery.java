@@ -62,6 +62,16 @@ class JdbcQuery implements PoolQuery {
     }
 
     @Override
+    public Optional<StoredAccount> accountWithTransfers(String name) {
+        return reader.read(sql -> {
+            Optional<StoredAccount> account = sql.first(ACCOUNTS + " WHERE name = ?", JdbcQuery::account, name);
+            return account.isEmpty() || account.get().transferred() == 0
+                    ? account
+                    : Optional.of(new TransferTables(sql).links(name, 0).addUnpaidTo(account.get()));
+        });
+    }
+
+    @Override
     public List<StoredAccount> accounts(String after, int limit) {
         return list(
                 ACCOUNTS + " WHERE name > ? ORDER BY name LIMIT ?", JdbcQuery::account, after, checkPageSize(limit));
