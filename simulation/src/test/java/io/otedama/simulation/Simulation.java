@@ -18,6 +18,7 @@ import io.otedama.simulation.feature.OutcomeRemedies;
 import io.otedama.simulation.feature.Overload;
 import io.otedama.simulation.feature.PaymentRemedies;
 import io.otedama.simulation.feature.Payments;
+import io.otedama.simulation.feature.PayoutHolds;
 import io.otedama.simulation.feature.PayoutSchemes;
 import io.otedama.simulation.feature.Upstreams;
 import io.otedama.simulation.regions.Regions;
@@ -81,6 +82,7 @@ final class Simulation {
                 new FeeMarket(),
                 new Payments(),
                 new PaymentRemedies(),
+                new PayoutHolds(),
                 new OutcomeRemedies(),
                 new Funds(),
                 new CustomerAccounts(),

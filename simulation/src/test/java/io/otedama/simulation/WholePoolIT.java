@@ -47,6 +47,13 @@ class WholePoolIT {
     }
 
     @Test
+    void aPauseOfPayoutsOutlastsAKill() {
+        Result result = simulate(1, "scheme=pplns,miners=2,operatorSteps=6", "30:kill-while-paused");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("the operator resumes the payouts"));
+    }
+
+    @Test
     void coinbasePoolWithoutWalletPaysAfterOperatorAppliesHealthRemedy() {
         Result result = simulate(
                 2,

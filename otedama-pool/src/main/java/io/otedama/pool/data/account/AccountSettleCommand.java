@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 /** The {@code account settle} command, which runs on the ledger of the selected coin. */
 @Command(
         name = "settle",
-        description = "Records that you have credited a named account in your own ledger. It sends no transaction.",
+        description =
+                "Settles the balance of a named account, which you then credit in your own ledger. It sends no transaction.",
         footer = {"", "The difference from the previous total moves from payable to paid, so it is safe to repeat."})
 final class AccountSettleCommand extends AccountActionCommand<Settlement> {
     @Parameters(paramLabel = "NAME", description = "The account's name.")

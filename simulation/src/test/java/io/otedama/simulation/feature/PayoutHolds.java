@@ -1,0 +1,60 @@
+package io.otedama.simulation.feature;
+
+import io.otedama.payment.PayoutRun;
+import io.otedama.simulation.world.Coin;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.World;
+import java.util.HashSet;
+import java.util.Set;
+
+/** The operator pauses a coin's payouts, and the pool is killed. The pause must last until the operator ends it. */
+public final class PayoutHolds implements Feature {
+    private final Set<Coin> held = new HashSet<>();
+    private World world;
+    private boolean wasEverHeld;
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        world.addFault(
+                "kill-while-paused",
+                fault -> holdAndKill(
+                        world.coins().get(fault.nextInt(world.coins().size()))));
+        world.on(World.Hook.STARTED, this::checkHolds);
+        world.on(World.Hook.RESTORED, held::clear); // The backup decides whether there is a hold.
+
+        world.operator().on("^Release the hold", issue -> {
+            Coin coin = world.coinOf(issue);
+            world.note("the operator resumes the payouts of " + coin.name());
+            PayoutRun payouts = payouts(coin);
+            if (world.operator().attempt(payouts::release)) {
+                held.remove(coin);
+            }
+        });
+    }
+
+    private void holdAndKill(Coin coin) {
+        if (world.poolCoin(coin).payouts().isPresent()) {
+            world.note("the operator pauses the payouts of " + coin.name());
+            payouts(coin).hold("audit");
+            held.add(coin);
+            wasEverHeld = true;
+            world.host().kill();
+        }
+    }
+
+    private void checkHolds() {
+        for (Coin coin : held) {
+            if (!payouts(coin).isHeldByOperator()) {
+                throw new IllegalStateException("a restart has ended the pause of " + coin.name() + " payouts");
+            }
+        }
+        if (wasEverHeld) {
+            world.excuses().allow("PAYMENTS_PAUSED", World.STEPS_PER_HOUR);
+        }
+    }
+
+    private PayoutRun payouts(Coin coin) {
+        return world.poolCoin(coin).payouts().orElseThrow();
+    }
+}
