@@ -110,10 +110,13 @@ class HardwareFloorTest {
     void floorIsNotRoundedUpBeyondAnUpstreamsDifficulty(double floor, long upstream, double lowest, double highest) {
         SimulatedAsic miner = connect(UNKNOWN_AGENT, "x", floorOf(floor), 0);
         miner.useUpstream(upstream);
+        ClientCensus census = new ClientCensus();
+        miner.countIn(census);
 
         miner.mine(BITAXE_RATE, ofHours(2));
 
         assertThat(miner.difficulty()).isBetween(lowest, highest);
+        assertThat(census.highestMinimum()).as("what upstreams are asked for").isEqualTo(Difficulty.of(1024));
     }
 
     @Test

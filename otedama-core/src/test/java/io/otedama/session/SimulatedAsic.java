@@ -128,6 +128,10 @@ final class SimulatedAsic implements MinerConnection {
         sendJob();
     }
 
+    void countIn(ClientCensus census) {
+        session.countIn(census);
+    }
+
     /** Resets the measured work, credit and share count. */
     void resetCounts() {
         work = 0;
