@@ -63,7 +63,8 @@ class NamedAccountChecksTest {
                     false,
                     new Gate(),
                     () -> null,
-                    CreditHistory.NONE, null),
+                    CreditHistory.NONE,
+                    null),
             new Downtime(nowMillis, nowMillis),
             Runnable::run);
 

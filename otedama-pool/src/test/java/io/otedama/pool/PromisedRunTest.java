@@ -43,6 +43,9 @@ class PromisedRunTest {
             "metrics.txt", "Metrics of a pool, their types, and their labels with the values fixed in code");
     private static final Pattern TYPE = Pattern.compile("# TYPE (otedama_\\w+) (\\w+)");
     private static final Pattern SERIES = Pattern.compile("(otedama_\\w+\\{.+}) \\S+");
+    /** A series may gain a label, and still holds the promise of the one without it. */
+    private static final Pattern ADDED_LABEL = Pattern.compile(",code=\"\\w*\"");
+
     private static final Pattern SOCKET = Pattern.compile("127\\.0\\.0\\.1:\\d+");
     private static final Pattern SCRIPT_LINE = Pattern.compile("[a-z-]+: (equal )?\\w+=.*");
     private static final Pattern REGION_METRIC =
@@ -263,6 +266,7 @@ class PromisedRunTest {
                 .filter(series -> series.matches() && !series.group(1).contains("le=\""))
                 .map(series -> SOCKET.matcher(series.group(1)).replaceAll("HOST:PORT"))
                 .map(series -> series.replaceFirst("version=\"[^\"]*\"", "version=\"VERSION\""))
+                .flatMap(series -> Stream.of(series, ADDED_LABEL.matcher(series).replaceFirst("")))
                 .forEach(facts::add);
         return facts;
     }

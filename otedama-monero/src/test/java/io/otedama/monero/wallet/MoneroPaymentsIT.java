@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.RecoveredReward;
+import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.monero.MoneroFamily;
 import io.otedama.monero.randomx.RandomX;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +56,7 @@ class MoneroPaymentsIT {
             daemon.generate(30, OUTSIDE_ADDRESS); // These blocks provide decoys.
             try (PayingPool pool = new PayingPool(
                     daemon, wallet.url(), wallet.address(), "pplns:fee=0", FeePayer.OUTPUTS, new InMemoryJournal())) {
+                InMemoryJournal backup = pool.copyOfJournal();
                 mineBlock(pool, daemon, randomX, addresses.get(0));
                 mineBlock(pool, daemon, randomX, addresses.get(1));
                 if (Xmrig.program().isPresent()) {
@@ -66,6 +70,7 @@ class MoneroPaymentsIT {
                         .until(() -> pool.pool().snapshot().blocks().stream()
                                 .noneMatch(block -> block.status() == BlockRecord.Status.FOUND
                                         || block.status() == BlockRecord.Status.IN_CHAIN));
+                assertBackupRecoversRewards(pool, backup, daemon, wallet);
                 long owed = pool.total(Bucket.PAYABLE);
 
                 for (int round = 0; !pool.isSettled(); round++) {
@@ -119,6 +124,23 @@ class MoneroPaymentsIT {
             await().atMost(TIMEOUT)
                     .failFast("xmrig has exited", () -> !xmrig.isAlive())
                     .until(() -> pool.balance(address, Bucket.IMMATURE) > 0);
+        }
+    }
+
+    /** A pool that runs on a backup from before the blocks finds their rewards in the wallet. */
+    private static void assertBackupRecoversRewards(
+            PayingPool original, InMemoryJournal backup, Monerod daemon, MoneroWalletRpc wallet) {
+        Map<String, Long> rewards = original.pool().snapshot().blocks().stream()
+                .filter(block -> block.status() == BlockRecord.Status.MATURE)
+                .collect(Collectors.toMap(block -> block.hash().toString(), BlockBook.Entry::coinbaseValue));
+        try (PayingPool restored =
+                new PayingPool(daemon, wallet.url(), wallet.address(), "pplns:fee=0", FeePayer.OUTPUTS, backup)) {
+            restored.payouts().inspect(access -> true).join(); // It is queued behind the audit at startup.
+
+            assertThat(restored.pool().coins().get(0).treasury().recoveredRewards().stream()
+                            .collect(Collectors.toMap(RecoveredReward::block, RecoveredReward::amount)))
+                    .isNotEmpty()
+                    .isEqualTo(rewards);
         }
     }
 }
