@@ -101,6 +101,57 @@ class PaymentListTest {
         }
     }
 
+    /** Each of these names could be taken for a heading, a number, a unit or a total. */
+    private static final List<String> NAMES = List.of(ALICE, "carol", "1042", "value-miner", "btc1", "bits", "btc");
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "NAME,1.5\ndave,2.5",
+                "dave=2.5\nNAME=1.5",
+                "```csv\nsep=;\nNAME;1.5\ndave;2.5\n```",
+                "NAME 1.5\ndave 2.5",
+                "account,amount\nNAME,1.5\naccount,amount\ndave,2.5",
+                "NAME,1.5\naccount,amount\ndave,2.5",
+                "NAME 1.5\naccount,amount\ndave,2.5",
+                "Payments 2026\nExported:,2026-03-04\naccount,amount\nNAME,1.5\nSecond half\namount;account\n2.5;dave",
+                "account,amount,date\nNAME,1.5,2026-03-04\ndave,2.5,2026-03-04\nTotal,4,",
+                "No.,Customer,Amount,Note\n1,NAME,1.5,late\n2,dave,2.5,BOB",
+                "name,account,amount\nCarol,NAME,1.5\nDave,dave,2.5\n,,4.0",
+                "Konto;Betrag\nNAME;1,5\ndave;2,5",
+                "March payouts\nNAME,1.5\ndave,2.5\nEnd of list"
+            })
+    void booksEveryRowWhateverItsName(String text) throws IOException {
+        for (String name : NAMES) {
+            assertThat(read(text.replace("NAME", name)))
+                    .as(name)
+                    .isEqualTo(Map.of(name, 150_000_000L, "dave", 250_000_000L));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#VALUE!", "\"#VALUE!\"", "n/a", "2.5O", "2.5.", "", "pending"})
+    void booksNothingIfARowHasNoAmount(String amount) {
+        for (String name : NAMES) {
+            for (String list : List.of(
+                    "ROW\ndave,2.5", "BOB,2.5\nROW", "account,amount\nROW\ndave,2.5", "dave,1\nROW\naccount,amount")) {
+                String text = list.replace("ROW", name + "," + amount);
+                assertThatThrownBy(() -> read(text), text).hasMessageContaining("line ");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#REF!,1.5", "#N/A,1.5", "rig one #2,carol,1.5", "carol n/a", "carol", "carol,1.5,late"})
+    void aDamagedRowIsNeitherACommentNorATitle(String row) {
+        assertThatThrownBy(() -> read(row + "\ndave,2.5")).hasMessageContaining("line 1");
+    }
+
+    @Test
+    void aNameMayCarryTheAddressThatWasPaid() throws IOException {
+        assertThat(read("account,amount\ncarol:ALICE,1.5")).containsOnlyKeys("carol:" + ALICE);
+    }
+
     @Test
     void amountIsValidatedAgainstDecimalsOfItsCoin() throws IOException {
         CoinFamilies.load();
