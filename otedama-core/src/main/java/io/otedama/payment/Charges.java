@@ -195,19 +195,28 @@ final class Charges {
 
     private String describe(Excess excess, MinerScripts miners, ListedAccounts listed) {
         List<Integer> listing = miners.listing(excess.output);
-        String names = listing.stream().limit(MAX_LISTED).map(miners::name).collect(Collectors.joining(", "));
+
         return miners.address(excess.output) + " received " + unit.format(excess.amount) + " more than its balance"
                 + (!listing.isEmpty() && listed.hasOwnEarnings(excess) ? ", has earnings of its own" : "")
-                + " and is listed by " + (listing.isEmpty() ? "no account" : names)
-                + (listing.size() == 1 ? ", which is owed " + unit.format(listed.owed(listing.get(0))) : "")
-                + (listing.size() > MAX_LISTED ? ", …" : "");
+                + " and is listed by " + (listing.isEmpty() ? "no account" : names(listing, miners))
+                + (listing.size() > MAX_LISTED ? ", …" : "")
+                + (listing.isEmpty()
+                        ? ""
+                        : (listing.size() == 1 ? ", which is owed " : ", which are owed ") + balances(listing, listed));
+    }
+
+    private String balances(List<Integer> accounts, ListedAccounts listed) {
+        return accounts.stream()
+                .limit(MAX_LISTED)
+                .map(account -> unit.format(listed.owed(account)))
+                .collect(Collectors.joining(", "));
     }
 
     /**
      * Divides an excess. What is not in the result stays the address's.
      *
      * @return base units by named account
-     * @throws PoolException if the operator's amounts do not add up to the excess
+     * @throws PoolException if the operator's amounts do not add up to the excess, or may overlook an account
      */
     Map<Integer, Long> divide(Excess excess, MinerScripts miners, ListedAccounts listed) {
         String address = miners.address(excess.output);
@@ -232,6 +241,37 @@ final class Charges {
                         Objects.requireNonNull(miners.named().get(charge.account())),
                         Objects.requireNonNullElse(charge.amount(), excess.amount - sum),
                         Math::addExact));
+        charges.stream()
+                .filter(charge -> charge.amount() == null && !charge.account().equals(Charge.POOL))
+                .forEach(charge -> requireNobodyOverlooked(excess, charge.account(), parts, miners, listed));
         return parts;
+    }
+
+    /**
+     * Rejects a charge without an amount that overdraws its account, while another account on the address keeps a balance
+     * that the transaction may have paid.
+     */
+    private void requireNobodyOverlooked(
+            Excess excess, String name, Map<Integer, Long> parts, MinerScripts miners, ListedAccounts listed) {
+        int account = Objects.requireNonNull(miners.named().get(name));
+        long amount = parts.getOrDefault(account, 0L);
+        List<Integer> overlooked = miners.listing(excess.output).stream()
+                .filter(other -> !parts.containsKey(other) && listed.owed(other) > 0)
+                .toList();
+        if (amount > listed.owed(account) && !overlooked.isEmpty()) {
+            String address = miners.address(excess.output);
+            throw rejection(
+                    name + " would be charged " + unit.format(amount) + " for " + address + ", but is owed only "
+                            + unit.format(listed.owed(account)) + ". That address is also listed by "
+                            + names(overlooked, miners)
+                            + ", whose " + balances(overlooked, listed)
+                            + " would be paid again if this transaction included it."
+                            + " Book one transaction at a time, and give each account's part as `--charge " + address
+                            + "=NAME:AMOUNT`, even if it was all one account's money");
+        }
+    }
+
+    private static String names(List<Integer> accounts, MinerScripts miners) {
+        return accounts.stream().limit(MAX_LISTED).map(miners::name).collect(Collectors.joining(", "));
     }
 }
