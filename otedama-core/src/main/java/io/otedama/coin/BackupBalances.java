@@ -97,6 +97,12 @@ final class BackupBalances {
         return coinbase.outputs().stream().anyMatch(this::isToPool) || toMiners > coinbase.value() / 2;
     }
 
+    /** Returns whether {@link #divide} is exact for this coinbase. */
+    boolean isExact(ChainCoinbase coinbase) {
+        return backup.schemes().direct() == DirectPayment.OWNER
+                || coinbase.outputs().stream().anyMatch(this::isToPool);
+    }
+
     private boolean isToPool(PaymentOutput output) {
         return Arrays.equals(output.script(), poolScript);
     }

@@ -440,6 +440,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin())));
         health.accept(() -> coin.labelled(remoteCoinbases.health()));
         health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());
+        health.accept(() -> missingCoinbases == null ? null : missingCoinbases.estimateHealth());
         health.accept(() ->
                 coin.labelled(Optional.ofNullable(unpaidBalances.namedHealth()).orElse(unpayable)));
         health.accept(() -> coin.labelled(endedScheme));

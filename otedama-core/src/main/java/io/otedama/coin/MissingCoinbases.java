@@ -58,6 +58,7 @@ final class MissingCoinbases implements AutoCloseable {
     private final BooksGate gate;
     private final byte[] poolScript;
     private final LateBlocks lateBlocks;
+    private final EstimatedDeductions estimates;
     private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-restore");
     private volatile @Nullable Tip tip;
@@ -76,6 +77,7 @@ final class MissingCoinbases implements AutoCloseable {
         this.gate = context.gate();
         this.poolScript = poolScript;
         this.lateBlocks = lateBlocks;
+        this.estimates = new EstimatedDeductions(context);
         this.onFound = onFound;
     }
 
@@ -127,7 +129,11 @@ final class MissingCoinbases implements AutoCloseable {
             for (ChainCoinbase coinbase : coinbases) {
                 // The boot number of a start that the backup lacks could also be another pool's.
                 if (boots.contains(coinbase.boot()) || balances.paysThisPool(coinbase)) {
-                    balances.onPaid(recordCoinbase(coinbase, balances.divide(coinbase)));
+                    List<Payment> payees = recordCoinbase(coinbase, balances.divide(coinbase));
+                    balances.onPaid(payees);
+                    if (!balances.isExact(coinbase)) {
+                        estimates.add(coinbase.block(), payees);
+                    }
                 }
             }
         }
@@ -232,6 +238,12 @@ final class MissingCoinbases implements AutoCloseable {
     @Nullable
     ComponentHealth health() {
         return health;
+    }
+
+    /** Returns {@link EstimatedDeductions#health}, unless the check is failing. */
+    @Nullable
+    ComponentHealth estimateHealth() {
+        return health == null ? estimates.health(NAME) : null;
     }
 
     /** Stops the search. An unfinished check is repeated at the next start. */

@@ -45,6 +45,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pool without a wallet is restored from a backup, and the chain has blocks that the backup lacks. */
 @Timeout(60)
@@ -119,6 +121,24 @@ class ForgottenCoinbasesTest {
         setStatus(block, Status.ORPHANED);
 
         assertThat(claims()).extracting(CoinbaseClaims.Claim::debt).containsExactly(BALANCE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeductionThatMayIncludeTheMinersShareIsReportedForADay(boolean paysPool) {
+        backUp("tides");
+        Hash256 block = chain.mine(backupBoot, output(paysPool ? POOL : STRANGER, 920_000), output(ALICE, 80_000));
+        restore();
+
+        try (MissingCoinbases search = start()) {
+            await().until(() ->
+                    !ring.ask(accounting -> accounting.restoreStatus().hasUncheckedCoinbases()));
+            if (!paysPool) {
+                assertThat(search.estimateHealth().detail()).contains(block.toString(), "0.00050000");
+                clock.advance(Duration.ofDays(1));
+            }
+            assertThat(search.estimateHealth()).isNull();
+        }
     }
 
     @Test
