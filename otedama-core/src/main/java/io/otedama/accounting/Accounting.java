@@ -217,7 +217,7 @@ public final class Accounting implements AutoCloseable {
         switch (note.kind()) {
             case RESTORED, RECONCILED, COINBASES_CHECKED -> state.restoreStatus.onNote(note);
             case PAYEE_REFUSED, SEND_IGNORED, PAYOUTS_HELD, PAYOUTS_RELEASED -> state.payments.onNote(note);
-            case TRANSFERS_RESUMED -> {}
+            case TRANSFERS_RESUMED, UTXO_LOCKS -> {}
         }
         if (state.rules.supportsAccounts()) {
             state.transfers.onNote(note);

@@ -12,7 +12,7 @@ import java.util.Map;
  * Records a transaction with which the operator paid miners manually, so that those balances are not paid again. Its
  * report is the total that the miners received.
  *
- * @param paid the base units that each account received
+ * @param paid the base units that each account received; {@code NAME:ADDRESS} is a named account at one address
  * @param deductedFee base units that are debited in addition, in proportion to those amounts
  */
 public record HandPaymentAction(Hash256 txid, Map<String, Long> paid, long deductedFee)

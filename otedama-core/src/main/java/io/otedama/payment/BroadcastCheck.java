@@ -40,12 +40,12 @@ final class BroadcastCheck {
 
     BroadcastCheck(PaymentContext context) {
         this.context = context;
-        this.sends = new UnbookedTransactions(context);
+        this.cancelledPayments = new CancelledPayments(context);
+        this.sends = new UnbookedTransactions(context, cancelledPayments);
         this.missingPayments = new MissingPayments(context);
         this.lostBlocks = new LostBlocks(context);
         this.lostReceipts = new LostReceipts(context);
         this.reservedUtxos = new ReservedUtxos(context);
-        this.cancelledPayments = new CancelledPayments(context);
     }
 
     UnbookedTransactions sends() {

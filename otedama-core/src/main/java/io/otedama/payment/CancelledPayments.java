@@ -5,11 +5,15 @@ import io.otedama.internal.RecentMap;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.TransactionState;
+import io.otedama.spi.TransactionState.Status;
 import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.Wallet;
 import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletTransaction;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +43,12 @@ final class CancelledPayments {
     /** Transactions that need no further check, although the wallet may still list them as abandoned. */
     private final Set<Hash256> settled = RecentMap.set(MAX_TRANSACTIONS);
 
+    /**
+     * Pending transactions that a deep reorganisation has invalidated. Payouts do not wait for them, but spend their
+     * remaining inputs, because the old branch could return.
+     */
+    private final Set<Hash256> invalidated = RecentMap.set(MAX_TRANSACTIONS);
+
     private boolean isJournalRead;
 
     CancelledPayments(PaymentContext context) {
@@ -53,45 +63,136 @@ final class CancelledPayments {
         }
     }
 
+    /** Adds the transaction of a manual payment whose booking is undone. */
+    void add(Hash256 txid, List<TxOutPoint> inputs) {
+        pending.put(txid, inputs);
+    }
+
     /**
      * Returns the UTXOs that the next payment must spend. The first call scans the journal.
      *
      * @param open the open payments
-     * @throws PaymentsWaitException while a cancelled transaction could confirm in place of the one that spent its input
+     * @throws PaymentsWaitException while a cancelled transaction could confirm in spite of the next payment
      */
     Set<TxOutPoint> inputsToSpend(List<Payment> open) {
-        load();
-        // A new payment may be identical to the cancelled transaction, and an open one may have abandoned versions.
-        open.forEach(payment -> payment.transactions().forEach(version -> pending.remove(version.txid())));
+        loadJournal();
+        loadAbandoned();
         Set<TxOutPoint> spentByOpen = PaymentTransactions.inputs(open);
         Set<TxOutPoint> toSpend = new HashSet<>();
-        for (Hash256 txid : List.copyOf(pending.keySet())) {
+        states(open).forEach((txid, state) -> {
             List<TxOutPoint> inputs = pending.getOrDefault(txid, List.of());
-            TransactionState state = context.wallet().state(txid, inputs);
-            if (state.status() == TransactionState.Status.CONFIRMED || context.canNeverConfirm(state, inputs, false)) {
-                pending.remove(txid);
-                settled.add(txid);
-            } else if (state.conflict() != null || !Collections.disjoint(inputs, spentByOpen)) {
-                throw new PaymentsWaitException(
-                        Obstacle.WALLET_BUSY,
-                        "the cancelled transaction " + txid + " could still confirm and pay its miners twice; payouts"
-                                + " resume when the transaction that spends its input is final");
-            } else {
+            if (invalidated.contains(txid)) {
                 inputs.stream().limit(MAX_INPUTS_PER_TRANSACTION).forEach(toSpend::add);
+            } else if (!isLive(state)) { // The check before the broadcast deals with one that has returned.
+                requireNoRival(txid, state.conflict() != null || !Collections.disjoint(inputs, spentByOpen));
+                toSpend.addAll(spendableInputs(txid, inputs));
             }
-        }
+        });
         return toSpend;
     }
 
-    private void load() {
+    private static void requireNoRival(Hash256 txid, boolean hasRival) {
+        if (hasRival) {
+            throw new PaymentsWaitException(
+                    Obstacle.WALLET_BUSY,
+                    "the cancelled transaction " + txid + " could still confirm and pay its miners twice; payouts"
+                            + " resume when the transaction that spends its input is final");
+        }
+    }
+
+    /** @throws PaymentsWaitException if all inputs are outputs of transactions that have yet to confirm */
+    private List<TxOutPoint> spendableInputs(Hash256 txid, List<TxOutPoint> inputs) {
+        List<TxOutPoint> spendable = inputs.stream()
+                .filter(input -> !awaitsConfirmation(input.txid()))
+                .limit(MAX_INPUTS_PER_TRANSACTION)
+                .toList();
+        if (spendable.isEmpty() && !inputs.isEmpty()) {
+            throw new PaymentsWaitException(
+                    Obstacle.CANCELLED_MAY_CONFIRM,
+                    "the cancelled transaction " + txid
+                            + " could still confirm and pay its miners twice, and no payment"
+                            + " can spend its input before transaction "
+                            + inputs.get(0).txid()
+                            + " has confirmed; payouts resume then, or when you abandon that one too");
+        }
+        return spendable;
+    }
+
+    /** A parent that was itself given up does not count: the next payment conflicts with it, and so with its children. */
+    private boolean awaitsConfirmation(Hash256 parent) {
+        Wallet wallet = context.wallet();
+        return !pending.containsKey(parent)
+                && wallet.find(parent)
+                        .filter(found -> !found.inputs().isEmpty())
+                        .map(found -> wallet.state(parent, found.inputs()).status())
+                        .filter(status -> status == Status.IN_MEMPOOL || status == Status.UNKNOWN)
+                        .isPresent()
+                && !wallet.isAbandoned(parent);
+    }
+
+    /**
+     * Returns the cancelled transactions that are in the chain or the mempool after all. They may be older than the part of
+     * the wallet's history that is compared with the journal. The first call scans the journal.
+     */
+    Map<Hash256, TransactionState> returned() {
+        loadJournal();
+        Map<Hash256, TransactionState> states =
+                pending.isEmpty() ? new HashMap<>() : states(context.ledger().open());
+        states.values().removeIf(state -> !isLive(state));
+        return states;
+    }
+
+    /** Stops tracking a transaction that cannot confirm, or that has confirmed and is accounted for. */
+    void settle(Hash256 txid) {
+        pending.remove(txid);
+        invalidated.remove(txid);
+        settled.add(txid);
+    }
+
+    /** Returns the states of the cancelled transactions, after settling those that a final transaction excludes. */
+    private Map<Hash256, TransactionState> states(List<Payment> open) {
+        // A new payment may be identical to the cancelled transaction, and an open one may have abandoned versions.
+        open.forEach(payment -> payment.transactions().forEach(version -> pending.remove(version.txid())));
+        Map<Hash256, TransactionState> states = new LinkedHashMap<>();
+        for (Hash256 txid : List.copyOf(pending.keySet())) {
+            List<TxOutPoint> inputs = pending.getOrDefault(txid, List.of());
+            TransactionState state = context.wallet().state(txid, inputs);
+            boolean wasInvalid = invalidated.remove(txid);
+            boolean isInvalid = context.canNeverConfirm(state, inputs, false);
+            if (state.conflict() != null && (wasInvalid || isInvalid)) {
+                settle(txid);
+                continue;
+            }
+            if (isInvalid) {
+                invalidated.add(txid);
+            }
+            states.put(txid, state);
+        }
+        return states;
+    }
+
+    private static boolean isLive(TransactionState state) {
+        return state.status() == Status.CONFIRMED || state.status() == Status.IN_MEMPOOL;
+    }
+
+    private void loadJournal() {
         if (!isJournalRead) {
-            pending.putAll(context.ledger().history().cancelledTransactions());
+            context.ledger().history().cancelledTransactions().forEach((txid, inputs) -> {
+                if (inputs.isEmpty()) { // Only the wallet that made a manual payment knows its inputs.
+                    context.wallet().find(txid).ifPresent(manual -> add(txid, manual.inputs()));
+                } else {
+                    add(txid, inputs);
+                }
+            });
             isJournalRead = true;
         }
+    }
+
+    private void loadAbandoned() {
         for (WalletTransaction abandoned : context.wallet().abandoned()) {
             Hash256 txid = abandoned.txid();
             if (!pending.containsKey(txid) && !settled.contains(txid) && paysMiners(abandoned)) {
-                pending.put(txid, abandoned.inputs());
+                add(txid, abandoned.inputs());
             }
         }
     }

@@ -6,6 +6,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.OutputMatching.Evidence;
 import io.otedama.payment.OutputMatching.Row;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentStatusRecord.Status;
@@ -151,7 +152,7 @@ final class FinalPayments {
         if (!isInBlock && !reopen(txid, payments)) {
             return Optional.empty();
         }
-        Optional<Discrepancy> wrong = findDiscrepancy(transaction, position, payments);
+        Optional<Discrepancy> wrong = findDiscrepancy(transaction, position, payments, List.of());
         if (isInBlock && wrong.isEmpty()) {
             payments.forEach(p -> positions.put(p.id(), position));
         }
@@ -164,7 +165,7 @@ final class FinalPayments {
      * @param payments all payments that this transaction has confirmed, manual or not
      */
     private Optional<Discrepancy> findDiscrepancy(
-            WalletTransaction transaction, ChainPosition position, List<Payment> payments) {
+            WalletTransaction transaction, ChainPosition position, List<Payment> payments, List<Charge> charges) {
         List<Payment> manualPayments =
                 payments.stream().filter(Payment::isByHand).toList();
         if (manualPayments.isEmpty()) {
@@ -175,21 +176,22 @@ final class FinalPayments {
             manualPayments.forEach(payment -> affected.put(payment, List.of()));
             String conflictNote =
                     position.state.conflict() == null ? "" : "; " + position.state.conflict() + " spent its input";
-            return Optional.of(
-                    new Discrepancy(position, affected, "is in neither the chain nor the mempool" + conflictNote));
+            return Optional.of(new Discrepancy(
+                    position, affected, "is in neither the chain nor the mempool" + conflictNote, List.of()));
         }
         // The wallet no longer knows the payees, so it cannot contradict the ledger.
         if (transaction.outputs().isEmpty()) {
             return Optional.empty();
         }
-        if (compare(position, transaction.fee(), payments, byScript(transaction.outputs()))
+        long fee = Math.max(0, transaction.fee()); // A wallet cannot work it out unless it owns every input.
+        if (compare(position, fee, payments, byScript(transaction.outputs()), charges)
                 .isEmpty()) {
             return Optional.empty();
         }
         // An MWEB peg-out is not an output of the transaction; only the wallet's history shows it.
         Map<ByteBuffer, Long> paid = byScript(transaction.outputs());
         byScript(wallet.sentBy(transaction.txid())).forEach((script, units) -> paid.merge(script, units, Math::max));
-        return compare(position, transaction.fee(), payments, paid);
+        return compare(position, fee, payments, paid, charges);
     }
 
     /**
@@ -199,12 +201,22 @@ final class FinalPayments {
      * @param paid base units by output script
      */
     private Optional<Discrepancy> compare(
-            ChainPosition position, long fee, List<Payment> payments, Map<ByteBuffer, Long> paid) {
+            ChainPosition position,
+            long fee,
+            List<Payment> payments,
+            Map<ByteBuffer, Long> paid,
+            List<Charge> charges) {
+        OutputMatching matching = new OutputMatching(paid);
+        Map<Payment, List<Row>> rows = addRows(payments, matching);
+        // A former payout address looks like any miner's. UnbookedTransactions has checked it while it was listed.
+        List<String> doubtful = matching.hasNames()
+                ? matching.matchNames(
+                        new Evidence(wallet.sentBy(position.txid), output -> true, fee, charges), ledger.minerScripts())
+                : List.of();
         Map<Payment, List<Output>> wrong = new LinkedHashMap<>();
         Map<Integer, Long> shortfalls = new LinkedHashMap<>();
         boolean areAllPaid = true;
-        for (Map.Entry<Payment, List<Row>> matched :
-                match(position.txid, payments, paid).entrySet()) {
+        for (Map.Entry<Payment, List<Row>> matched : rows.entrySet()) {
             Payment payment = matched.getKey();
             List<Output> correctOutputs = matched.getValue().stream()
                     .filter(row -> row.paid() > 0)
@@ -226,12 +238,11 @@ final class FinalPayments {
         String problem = "pays " + shortfalls.size() + " miner(s) "
                 + CoinUnit.of(ledger.network()).format(totalShortfall) + " less than was booked, starting with "
                 + ledger.name(shortfalls.keySet().iterator().next());
-        return Optional.of(new Discrepancy(position, wrong, problem));
+        return Optional.of(new Discrepancy(position, wrong, problem, doubtful));
     }
 
-    /** Returns what was paid of each payment's amounts. The pool's own payments take their outputs first. */
-    private Map<Payment, List<Row>> match(Hash256 txid, List<Payment> payments, Map<ByteBuffer, Long> paid) {
-        OutputMatching matching = new OutputMatching(paid);
+    /** Adds each payment's amounts to the matching. The pool's own payments take their outputs first. */
+    private Map<Payment, List<Row>> addRows(List<Payment> payments, OutputMatching matching) {
         Map<Payment, List<Row>> matched = new LinkedHashMap<>();
         for (Payment payment : payments.stream()
                 .sorted(Comparator.comparing(Payment::isByHand))
@@ -244,11 +255,29 @@ final class FinalPayments {
             }
             matched.put(payment, rows);
         }
-        if (matching.hasNames()) {
-            // A former payout address looks like any miner's. UnbookedTransactions has checked it while it was listed.
-            matching.matchNames(wallet.sentBy(txid), ledger.minerScripts(), output -> true);
-        }
         return matched;
+    }
+
+    /**
+     * Applies the operator's charges to a discrepancy whose outputs are in doubt.
+     *
+     * @throws PoolException if they leave a doubt, or no shortfall
+     */
+    Discrepancy attribute(Discrepancy discrepancy, List<Charge> charges) {
+        if (discrepancy.doubtful.isEmpty()) {
+            return discrepancy;
+        }
+        Hash256 txid = discrepancy.txid();
+        List<Payment> payments = ledger.lastConfirmed().getOrDefault(txid, List.of());
+        Discrepancy attributed = wallet.find(txid)
+                .flatMap(transaction -> findDiscrepancy(transaction, discrepancy.position, payments, charges))
+                .orElseThrow(() -> new PoolException("nothing more was booked: with these charges, transaction " + txid
+                        + " pays all that was booked. Run `payout ignore " + txid + "` to keep the booking"));
+        if (!attributed.doubtful.isEmpty()) {
+            throw new PoolException("nothing more was booked: transaction " + txid + " " + attributed.problem
+                    + attributed.chargeAdvice());
+        }
+        return attributed;
     }
 
     /**
@@ -280,8 +309,12 @@ final class FinalPayments {
      *
      * @param wrong the affected payments, each with its correct outputs
      * @param problem a description for the operator
+     * @param doubtful the addresses whose outputs may or may not be the money of a name that is short
      */
-    record Discrepancy(ChainPosition position, Map<Payment, List<Output>> wrong, String problem) {
+    record Discrepancy(
+            ChainPosition position, Map<Payment, List<Output>> wrong, String problem, List<String> doubtful) {
+        private static final int MAX_LISTED = 20;
+
         Hash256 txid() {
             return position.txid;
         }
@@ -291,7 +324,17 @@ final class FinalPayments {
             return "payouts are on hold: transaction " + txid() + " was booked with `payout paid`, but " + problem
                     + ". `payout book " + txid()
                     + "` returns the shortfall to the miners' balances; use `payout ignore` if they received it in"
-                    + " another way";
+                    + " another way" + chargeAdvice();
+        }
+
+        private String chargeAdvice() {
+            return doubtful.isEmpty()
+                    ? ""
+                    : ". The booking does not say whose money went to "
+                            + String.join(
+                                    ", ", doubtful.stream().limit(MAX_LISTED).toList())
+                            + ". Say so with `payout book " + txid() + " --charge ADDRESS=NAME[:AMOUNT]`, and add"
+                            + " `--charge others=pool:fee` if the remaining outputs were not the named accounts' money";
         }
     }
 }

@@ -10,6 +10,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Apportionment;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
+import io.otedama.payment.PayoutPlan.Transfer;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.security.WorkerNames;
 import io.otedama.spi.PaymentIntentRecord.Output;
@@ -18,11 +19,9 @@ import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -57,7 +56,8 @@ public final class HandPayments {
      * Records a transaction as paid and reduces the accounts' balances. A transaction that pays several accounts may be
      * recorded in several calls.
      *
-     * @param paid base units by account name; an address may be in any valid spelling
+     * @param paid base units by account name; an address may be in any valid spelling. The key
+     *     {@code NAME:ADDRESS} also says where a named account's money went
      * @throws PoolException if {@code paid} is empty, an account is owed less, or the transaction was already recorded
      *     for it. In that case nothing is recorded
      * @throws JournalException if the journal cannot store it
@@ -73,51 +73,57 @@ public final class HandPayments {
      * @param deductedFee base units that are debited in addition, in proportion to those amounts
      */
     public void book(Hash256 txid, Map<String, Long> paid, long deductedFee) {
-        Map<String, Integer> accounts = payees(paid, deductedFee);
+        List<ManualPayee> payees = payees(paid, deductedFee);
         List<Payment> interrupted = interrupted(txid);
         interrupted.forEach(payment -> ledger.recordStatus(payment.id(), Status.CONFIRMED, 0, txid));
-        if (!covers(interrupted, accounts)) {
-            ledger.recordManualPayment(txid, checkedOutputs(txid, accounts, paid, deductedFee));
+        if (covers(interrupted, payees)) {
+            return;
         }
+        CheckedPayment payment = check(txid, payees, deductedFee);
+        new TransferWriter(ledger)
+                .charge(payment.transfers, txid, ledger.clock().epochMillis());
+        // A transfer may have opened the account of its address.
+        List<ManualPayee> opened = payment.transfers.isEmpty() ? payees : ManualPayee.of(paid, ledger);
+        ledger.recordManualPayment(
+                txid,
+                IntStream.range(0, opened.size())
+                        .mapToObj(i -> new Output(
+                                opened.get(i).account(),
+                                payment.debited.get(i),
+                                opened.get(i).amount()))
+                        .toList());
     }
 
     /** Throws what {@link #book(Hash256, Map, long)} would throw now, and writes nothing. */
     public void check(Hash256 txid, Map<String, Long> paid, long deductedFee) {
-        Map<String, Integer> accounts = payees(paid, deductedFee);
-        if (!covers(interrupted(txid), accounts)) {
-            checkedOutputs(txid, accounts, paid, deductedFee);
+        List<ManualPayee> payees = payees(paid, deductedFee);
+        if (!covers(interrupted(txid), payees)) {
+            var unused = check(txid, payees, deductedFee);
         }
     }
 
-    private Map<String, Integer> payees(Map<String, Long> paid, long deductedFee) {
+    private List<ManualPayee> payees(Map<String, Long> paid, long deductedFee) {
         if (deductedFee < 0) {
             throw new PoolException("nothing was booked: the deducted fee is negative");
         }
         if (paid.isEmpty()) {
             throw new PoolException("nothing was booked: no miner was given; list at least one ADDRESS=AMOUNT");
         }
-        return accounts(paid.keySet());
+        return ManualPayee.of(paid, ledger);
     }
 
-    private List<Output> checkedOutputs(
-            Hash256 txid, Map<String, Integer> accounts, Map<String, Long> paid, long deductedFee) {
-        List<Output> outputs = withFee(outputs(accounts, paid), deductedFee);
+    /** @param debited each payee's amount and share of the fee */
+    private record CheckedPayment(List<Long> debited, List<Transfer> transfers) {}
+
+    private CheckedPayment check(Hash256 txid, List<ManualPayee> payees, long deductedFee) {
+        ManualDebits debits = ledger.query(accounting -> new ManualDebits(accounting, payees));
+        takeAmounts(payees, debits);
+        List<Long> debited = takeFee(payees, debits, deductedFee);
         requireNotRecorded(
                 txid,
-                accounts,
+                payees,
                 ledger.history().transactionsSince(ledger.clock().epochMillis() - DUPLICATE_LOOKBACK.toMillis()));
-        return outputs;
-    }
-
-    /** Returns the account numbers by name, with -1 for an unknown name. */
-    private Map<String, Integer> accounts(Set<String> names) {
-        Map<String, Integer> byName = new HashMap<>();
-        ledger.miners().forEach((account, name) -> byName.put(name, account));
-        Map<String, Integer> accounts = new LinkedHashMap<>();
-        names.forEach(name -> accounts.put(
-                name,
-                byName.getOrDefault(name, byName.getOrDefault(WorkerNames.canonical(name, ledger.network()), -1))));
-        return accounts;
+        return new CheckedPayment(debited, debits.transfers(ledger.query(Accounting::customers)));
     }
 
     /** Returns the earlier bookings of this transaction that a crash interrupted after their first record. */
@@ -127,18 +133,20 @@ public final class HandPayments {
                 .toList();
     }
 
-    private static boolean covers(List<Payment> payments, Map<String, Integer> accounts) {
+    private static boolean covers(List<Payment> payments, List<ManualPayee> payees) {
         return payments.stream()
                 .flatMap(payment -> payment.outputs().stream())
                 .map(Output::account)
                 .collect(Collectors.toSet())
-                .containsAll(accounts.values());
+                .containsAll(payees.stream().map(ManualPayee::account).toList());
     }
 
-    private static void requireNotRecorded(Hash256 txid, Map<String, Integer> accounts, KnownTransactions known) {
+    private static void requireNotRecorded(Hash256 txid, List<ManualPayee> payees, KnownTransactions known) {
         Set<Integer> alreadyPaid = known.manual().getOrDefault(txid, Map.of()).keySet();
-        List<String> duplicates = accounts.keySet().stream()
-                .filter(name -> alreadyPaid.contains(accounts.get(name)))
+        List<String> duplicates = payees.stream()
+                .filter(payee -> alreadyPaid.contains(payee.account()) || alreadyPaid.contains(payee.source()))
+                .map(payee -> alreadyPaid.contains(payee.source()) ? payee.name() : payee.accountName())
+                .distinct()
                 .toList();
         if (known.accounted().contains(txid) || !duplicates.isEmpty()) {
             throw new PoolException("transaction " + txid + " is in the journal already"
@@ -146,31 +154,26 @@ public final class HandPayments {
         }
     }
 
-    private List<Output> outputs(Map<String, Integer> accounts, Map<String, Long> paid) {
-        Map<Integer, Long> owed = new HashMap<>(ledger.payable());
-        List<Output> outputs = new ArrayList<>();
+    private void takeAmounts(List<ManualPayee> payees, ManualDebits debits) {
+        CoinUnit unit = CoinUnit.of(ledger.network());
         Map<String, String> errors = new LinkedHashMap<>();
-        accounts.forEach((name, account) -> {
-            long amount = Objects.requireNonNull(paid.get(name));
-            long remaining = owed.getOrDefault(account, 0L);
-            if (amount > 0 && amount <= remaining) {
-                owed.put(account, remaining - amount); // Two spellings of an address may be the same account.
-                outputs.add(new Output(account, amount, amount));
-            } else if (account < 0) {
-                errors.put(name, "there is no account " + name);
+        for (ManualPayee payee : payees) {
+            long available = debits.available(payee);
+            if (payee.amount() > 0 && payee.amount() <= available) {
+                debits.take(payee, payee.amount());
+            } else if (payee.source() < 0 && payee.address() == null) {
+                errors.put(payee.name(), "there is no account " + payee.name());
             } else {
                 errors.put(
-                        name,
-                        name + " is owed " + CoinUnit.of(ledger.network()).format(remaining) + ", not "
-                                + CoinUnit.of(ledger.network()).format(amount));
+                        payee.name(),
+                        payee.name() + " is owed " + unit.format(available) + ", not " + unit.format(payee.amount()));
             }
-        });
+        }
         if (!errors.isEmpty()) {
             throw new PoolException("nothing was booked: " + String.join("; ", errors.values())
                     + ". Run `payout plan` to see the balances; add --coin for a merge-mined coin"
                     + namedAccountAdvice(errors.keySet()) + regionAdvice());
         }
-        return outputs;
     }
 
     /** A transaction can be booked only once for each account, so a partial booking could not be completed later. */
@@ -191,37 +194,32 @@ public final class HandPayments {
                         .anyMatch(part -> addresses.contains(part.address())))
                 .findFirst()
                 .map(account -> ". An address's row there includes what named accounts have yet to transfer to it."
-                        + " Book that part under the account's name, such as " + account.name() + "=AMOUNT")
+                        + " Book that part under the account's name, such as " + account.name() + ":ADDRESS=AMOUNT, or "
+                        + account.name() + "=AMOUNT if you do not know the address")
                 .orElse("");
     }
 
     /**
-     * Adds each payee's share of the fee to its debit. If the fee equals the sum of the remaining balances, it empties
-     * them, however the shares were rounded.
+     * Takes each payee's share of the fee, and returns it together with the payee's amount. If the fee equals the sum of
+     * the remaining balances, it empties them, however the shares were rounded.
      */
-    private List<Output> withFee(List<Output> outputs, long fee) {
-        Map<Integer, Long> owed = new HashMap<>(ledger.payable());
-        outputs.forEach(output -> owed.merge(output.account(), -output.sent(), Math::addExact));
-        long[] remaining = outputs.stream() // Two spellings may be the same account, whose remainder must count once.
-                .mapToLong(output -> Objects.requireNonNull(owed.put(output.account(), 0L)))
-                .toArray();
+    private List<Long> takeFee(List<ManualPayee> payees, ManualDebits debits, long fee) {
+        long[] remaining = debits.remainders(payees);
         long totalRemaining = Arrays.stream(remaining).sum();
-        long sent = outputs.stream().mapToLong(Output::sent).sum();
+        long[] sent = payees.stream().mapToLong(ManualPayee::amount).toArray();
         // After a restore, the balances may cover only a fraction of the payment. No fee is then left to debit.
-        if (fee > sent && totalRemaining > 0) {
+        if (fee > Arrays.stream(sent).sum() && totalRemaining > 0) {
             throw new PoolException("nothing was booked: the deducted fee of "
                     + CoinUnit.of(ledger.network()).format(fee)
                     + " is more than the miners received; give it in coins");
         }
-        long[] shares = totalRemaining == fee
-                ? remaining
-                : Apportionment.divide(
-                        fee, outputs.stream().mapToLong(Output::sent).toArray());
-        return IntStream.range(0, outputs.size())
-                .mapToObj(i -> new Output(
-                        outputs.get(i).account(),
-                        outputs.get(i).sent() + Math.min(shares[i], remaining[i]),
-                        outputs.get(i).sent()))
-                .toList();
+        long[] shares = totalRemaining == fee ? remaining : Apportionment.divide(fee, sent);
+        List<Long> debited = new ArrayList<>();
+        for (int i = 0; i < sent.length; i++) {
+            long share = Math.min(shares[i], debits.available(payees.get(i)));
+            debits.take(payees.get(i), share);
+            debited.add(sent[i] + share);
+        }
+        return debited;
     }
 }

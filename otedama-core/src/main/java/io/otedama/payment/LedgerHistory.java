@@ -184,6 +184,16 @@ final class LedgerHistory {
         return new LaterEarnings(pipeline.journal(), oldestState);
     }
 
+    /** See {@link PaymentJournal#withdrawals}. Scans the journal. */
+    List<BookedWithdrawals.Entry> withdrawals() {
+        return journal().withdrawals();
+    }
+
+    /** See {@link PaymentJournal#announcedLocks}. Scans the journal since the last payment. */
+    List<String> announcedLocks() {
+        return journal().announcedLocks(ledger.lastPaymentMillis() - 1, ledger.lastSequence());
+    }
+
     /** Returns the ids of ignored transactions and blocks. Scans the journal. */
     Set<Hash256> ignoredIds() {
         return journal().ignoredIds();

@@ -4,8 +4,10 @@ import io.otedama.chain.Hash256;
 import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletSend;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * operator's withdrawals, and the second the payments of another pool that shares the wallet.
  *
  * <p>Once named accounts have payout addresses, a lost payment may have paid the journal's balances to any address, and
- * the pool would pay them again by itself. Every transaction that the wallet lists at startup is then suspect. Confined
- * to the payment thread.
+ * the pool would pay them again by itself. Every transaction that the wallet lists at startup is then suspect, unless
+ * it is a {@linkplain BookedWithdrawals booked withdrawal}. Confined to the payment thread.
  */
 final class LostPayments {
     private final PaymentContext context;
@@ -26,8 +28,11 @@ final class LostPayments {
 
     private long startMillis;
 
-    /** The suspect transactions that the wallet listed at startup; null before that. */
-    private @Nullable Set<Hash256> fromBeforeStartup;
+    /** The suspect transactions that the wallet listed at startup, oldest first; null before that. */
+    private @Nullable Map<Hash256, WalletSend> fromBeforeStartup;
+
+    /** Those of them that the operator has booked as withdrawals; null until it is needed. */
+    private @Nullable Set<Hash256> bookedWithdrawals;
 
     LostPayments(PaymentContext context) {
         this.context = context;
@@ -46,17 +51,17 @@ final class LostPayments {
     void onListed(List<WalletSend> sends) {
         if (fromBeforeStartup == null) {
             fromBeforeStartup = sends.isEmpty() || !ledger.hasHadPayoutAddresses()
-                    ? Set.of()
+                    ? Map.of()
                     : sends.stream()
                             .filter(send -> !send.outputs().isEmpty())
-                            .map(WalletSend::txid)
-                            .collect(Collectors.toSet());
+                            .collect(Collectors.toMap(
+                                    WalletSend::txid, send -> send, (first, repeat) -> first, LinkedHashMap::new));
         }
     }
 
     /** Whether this send is suspect because it is older than this process. */
     boolean isFromBeforeStartup(WalletSend send) {
-        return fromBeforeStartup != null && fromBeforeStartup.contains(send.txid());
+        return fromBeforeStartup != null && fromBeforeStartup.containsKey(send.txid());
     }
 
     /** Returns the sends that are not lost payments, and so may be withdrawals. */
@@ -74,9 +79,17 @@ final class LostPayments {
     }
 
     private boolean isLost(WalletSend send) {
-        return isFromBeforeStartup(send)
+        return (isFromBeforeStartup(send) && !isBookedWithdrawal(send))
                 || (context.wallet().origin(send.txid()) == Origin.POOL
                         && ledger.history().wasDown(send, startMillis));
+    }
+
+    private boolean isBookedWithdrawal(WalletSend send) {
+        if (bookedWithdrawals == null) {
+            bookedWithdrawals = BookedWithdrawals.among(
+                    Objects.requireNonNull(fromBeforeStartup).values(), context);
+        }
+        return bookedWithdrawals.contains(send.txid());
     }
 
     /** Evicts the cached results for all transactions but these. */

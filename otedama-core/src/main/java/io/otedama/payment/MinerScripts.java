@@ -6,6 +6,7 @@ import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Customers;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
+import io.otedama.security.WorkerNames;
 import io.otedama.spi.PaymentOutput;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -137,6 +138,11 @@ final class MinerScripts {
         return Address.ofScript(output.script(), network)
                 .map(Address::canonical)
                 .orElse("");
+    }
+
+    /** Returns the canonical spelling of an address; any other name is returned as it is. */
+    String canonical(String name) {
+        return WorkerNames.canonical(name, network);
     }
 
     /** Returns the base units that these outputs pay to miners, keyed by the accounts of each address. */

@@ -17,7 +17,7 @@ enum Obstacle {
             "Release the hold with payout release, or POST admin/payout/release."),
     UNKNOWN_SENDS(
             "PAYMENTS_UNBOOKED",
-            "the wallet has made payments to miners that are not in the journal",
+            "the wallet has sent transactions that may be payments and are not in the journal",
             "Run payout book to count them as payments, or payout ignore if they were not payouts."),
     UNKNOWN_PAYEES(
             "PAYMENT_PAYEES_UNKNOWN",
@@ -56,6 +56,11 @@ enum Obstacle {
             "a reorganisation removed an input of a payment",
             "When the new branch is deep enough, run payout cancel to return the amounts to the miners'"
                     + " balances."),
+    CANCELLED_MAY_CONFIRM(
+            "CANCELLED_PAYMENT_MAY_CONFIRM",
+            "a cancelled payment could still confirm, and its input cannot be spent yet",
+            "Wait for the next blocks to confirm the transaction that created that input. If it has left the mempool,"
+                    + " rebroadcast it, or abandon it in the wallet."),
     OTHER_WALLET(
             "PAYMENT_FROM_OTHER_WALLET",
             "a pending payment was made from another wallet",
@@ -96,8 +101,8 @@ enum Obstacle {
     WALLET_EMPTY(
             "WALLET_INSUFFICIENT_FUNDS",
             "the wallet has insufficient funds to pay all miners",
-            "Fund the wallet, or wait until its block rewards mature. If it has the funds, a failed cluster leader may"
-                    + " have left them locked: release them with lockunspent true, or with thaw on Monero."),
+            "Fund the wallet, or wait until its block rewards mature. If it has the funds, another program may"
+                    + " have locked them: release them with lockunspent true, or with thaw on Monero."),
     WALLET_UNREACHABLE(
             "WALLET_UNREACHABLE",
             "the wallet is unreachable",

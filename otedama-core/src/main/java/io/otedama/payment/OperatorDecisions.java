@@ -33,6 +33,7 @@ final class OperatorDecisions {
     private final PaymentSettlement settlement;
     private final MissingPayments missingPayments;
     private final Cancellations cancellations;
+    private final CancelledPayments cancelledPayments;
     private final OverpaymentRecorder overpayments;
 
     OperatorDecisions(PaymentContext context, BroadcastCheck broadcastCheck, PaymentSettlement settlement) {
@@ -44,6 +45,7 @@ final class OperatorDecisions {
         this.lostReceipts = broadcastCheck.lostReceipts();
         this.missingPayments = broadcastCheck.missingPayments();
         this.cancellations = new Cancellations(context, broadcastCheck);
+        this.cancelledPayments = broadcastCheck.cancelledPayments();
         this.settlement = settlement;
         this.overpayments = new OverpaymentRecorder(context);
     }
@@ -66,7 +68,7 @@ final class OperatorDecisions {
      *     not credited yet
      */
     int book(List<Hash256> txids, List<Charge> charges) {
-        Set<Hash256> handled = correct(txids);
+        Set<Hash256> handled = correct(txids, charges);
         List<WalletSend> unrecorded = findUnrecorded();
         List<WalletSend> chosen = choose(unrecorded, txids, handled);
         Charges validated = new Charges(charges, chosen, ledger);
@@ -121,14 +123,15 @@ final class OperatorDecisions {
      * Corrects wrongly recorded manual payments and returns their txids. This must come first, or a replacement would
      * be debited in addition to the original.
      */
-    private Set<Hash256> correct(List<Hash256> txids) {
+    private Set<Hash256> correct(List<Hash256> txids, List<Charge> charges) {
         Set<Hash256> handled = new HashSet<>();
         List<Discrepancy> discrepancies = settlement.finalPayments().verify();
         for (Discrepancy discrepancy : discrepancies) {
             if (isSelected(txids, discrepancy.txid())) {
                 requireOwnReplacement(discrepancy);
                 sends.forget(discrepancy.txid());
-                settlement.finalPayments().correct(discrepancy);
+                settlement.finalPayments().correct(settlement.finalPayments().attribute(discrepancy, charges));
+                cancelledPayments.add(discrepancy.txid(), discrepancy.position().inputs());
                 handled.add(discrepancy.txid());
             }
         }

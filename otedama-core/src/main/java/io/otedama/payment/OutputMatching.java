@@ -7,13 +7,15 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Matches the amounts that are booked for one transaction with its outputs. An address takes its own outputs. A name takes
- * those of its payout addresses and then others, because it may have been paid elsewhere or have changed its addresses
- * since. Not thread-safe.
+ * those of its payout addresses. It may have been paid elsewhere or have changed its addresses since, so it also takes
+ * others if they make up just what it lacks. Not thread-safe.
  */
 final class OutputMatching {
     private final Map<ByteBuffer, Long> remaining;
@@ -64,7 +66,7 @@ final class OutputMatching {
         if (script.length == 0) {
             names.add(row);
         } else {
-            take(row, script);
+            take(row, script, Long.MAX_VALUE);
         }
         return row;
     }
@@ -74,44 +76,91 @@ final class OutputMatching {
     }
 
     /**
+     * What is known about the outputs that names may have received.
+     *
      * @param sent the outputs that have left the wallet. If it reports none, it cannot contradict the bookings
      * @param isFree selects those that a name may take without listing their address
+     * @param tolerance the base units by which such outputs may fall short of a booking and still count as its payment
+     * @param charges the operator's statements of whose money an address received
      */
-    void matchNames(List<PaymentOutput> sent, MinerScripts miners, Predicate<PaymentOutput> isFree) {
-        if (sent.isEmpty()) {
+    record Evidence(List<PaymentOutput> sent, Predicate<PaymentOutput> isFree, long tolerance, List<Charge> charges) {}
+
+    /** Returns the addresses whose outputs only the operator can attribute; empty unless a name is short. */
+    List<String> matchNames(Evidence evidence, MinerScripts miners) {
+        if (evidence.sent.isEmpty()) {
             names.forEach(row -> row.paid = row.booked);
         }
-        matchListed(sent, miners);
-        List<PaymentOutput> free = sent.stream().filter(isFree).toList();
-        List<Row> paidElsewhere = names.stream().filter(row -> row.paid == 0).toList();
-        free.forEach(this::matchWhole);
-        paidElsewhere.forEach(row -> free.forEach(output -> take(row, output.script())));
-    }
-
-    /** A shared address comes last, so that it covers only what each account's own addresses leave. */
-    private void matchListed(List<PaymentOutput> sent, MinerScripts miners) {
+        Map<String, List<Charge>> charges =
+                evidence.charges.stream().collect(Collectors.groupingBy(charge -> miners.canonical(charge.address())));
         Map<Integer, List<Row>> byAccount = names.stream().collect(Collectors.groupingBy(Row::account));
-        List<PaymentOutput> ownAddressesFirst = sent.stream()
-                .sorted(Comparator.comparingInt(output -> miners.listing(output).size()))
-                .toList();
-        for (PaymentOutput output : ownAddressesFirst) {
-            miners.listing(output).stream()
+        List<PaymentOutput> doubtful = new ArrayList<>();
+        // A shared or charged address comes last, so that it covers only what each account's own addresses leave.
+        Comparator<PaymentOutput> order = Comparator.comparing(
+                        (PaymentOutput output) -> charges.containsKey(miners.address(output)))
+                .thenComparingInt(output -> miners.listing(output).size());
+        for (PaymentOutput output : evidence.sent.stream().sorted(order).toList()) {
+            charges.getOrDefault(miners.address(output), List.of()).stream()
+                    .sorted(Comparator.comparing(charge -> charge.amount() == null))
+                    .forEach(charge ->
+                            apply(charge, output, byAccount.get(miners.named().get(charge.account()))));
+            List<Row> claimants = miners.listing(output).stream()
                     .flatMap(account -> byAccount.getOrDefault(account, List.of()).stream())
-                    .forEach(row -> take(row, output.script()));
+                    .filter(row -> row.shortfall() > 0)
+                    .toList();
+            if (claimants.size() > 1 && left(output) > 0 && left(output) < shortfall(claimants)) {
+                doubtful.add(output);
+            }
+            claimants.forEach(row -> take(row, output.script(), Long.MAX_VALUE));
+        }
+        List<PaymentOutput> free =
+                evidence.sent.stream().filter(evidence.isFree).toList();
+        matchByAmount(free, evidence.tolerance);
+        if (!charges.containsKey(Charge.OTHERS)) {
+            free.stream().filter(output -> left(output) >= output.amount()).forEach(doubtful::add);
+        }
+        return shortfall(names) == 0
+                ? List.of()
+                : doubtful.stream().map(miners::address).distinct().toList();
+    }
+
+    /** @param rows those of the charged account; null if it has none */
+    private void apply(Charge charge, PaymentOutput output, @Nullable List<Row> rows) {
+        long limit = Objects.requireNonNullElse(charge.amount(), Long.MAX_VALUE);
+        if (charge.account().equals(Charge.POOL)) {
+            remaining.put(ByteBuffer.wrap(output.script()), Math.max(0, left(output) - limit));
+        } else if (rows != null) {
+            take(rows.get(0), output.script(), limit);
         }
     }
 
-    /** An output that exceeds what is missing is something else, such as a withdrawal. */
-    private void matchWhole(PaymentOutput output) {
-        long amount = remaining.getOrDefault(ByteBuffer.wrap(output.script()), 0L);
-        if (amount > 0 && amount <= names.stream().mapToLong(Row::shortfall).sum()) {
-            names.forEach(row -> take(row, output.script()));
+    /** Only its amount can show that an output to another address paid a name, and was not a withdrawal. */
+    private void matchByAmount(List<PaymentOutput> free, long tolerance) {
+        for (Row row : names.stream().filter(name -> name.shortfall() > 0).toList()) {
+            free.stream()
+                    .filter(output -> fits(left(output), row.shortfall(), tolerance))
+                    .max(Comparator.comparingLong(this::left))
+                    .ifPresent(output -> take(row, output.script(), Long.MAX_VALUE));
+        }
+        if (fits(free.stream().mapToLong(this::left).sum(), shortfall(names), tolerance)) {
+            free.forEach(output -> names.forEach(row -> take(row, output.script(), Long.MAX_VALUE)));
         }
     }
 
-    private void take(Row row, byte[] script) {
+    private static boolean fits(long amount, long shortfall, long tolerance) {
+        return amount > 0 && amount <= shortfall && shortfall - amount <= tolerance;
+    }
+
+    private static long shortfall(List<Row> rows) {
+        return rows.stream().mapToLong(Row::shortfall).sum();
+    }
+
+    private long left(PaymentOutput output) {
+        return remaining.getOrDefault(ByteBuffer.wrap(output.script()), 0L);
+    }
+
+    private void take(Row row, byte[] script, long limit) {
         ByteBuffer key = ByteBuffer.wrap(script);
-        long amount = Math.min(row.shortfall(), remaining.getOrDefault(key, 0L));
+        long amount = Math.min(Math.min(row.shortfall(), limit), remaining.getOrDefault(key, 0L));
         remaining.merge(key, -amount, Math::addExact);
         row.paid += amount;
     }

@@ -18,7 +18,9 @@ import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WorkerRecord;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -193,7 +195,7 @@ final class PaymentJournal {
                 .toList();
     }
 
-    /** Returns the inputs of each version of every cancelled wallet payment, by txid, oldest first. */
+    /** Returns the inputs of each version of every cancelled payment, by txid, oldest first. A manual payment has none. */
     Map<Hash256, List<TxOutPoint>> cancelledTransactions() {
         Set<Long> cancelled = new HashSet<>();
         try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
@@ -210,7 +212,7 @@ final class PaymentJournal {
         Map<Hash256, List<TxOutPoint>> inputs = new LinkedHashMap<>();
         try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
             while (seek(cursor, record -> intent.wrap(record).type() == RecordType.PAYMENT_INTENT)) {
-                if (paymentIds.contains(intent.paymentId()) && intent.inputs() > 0) {
+                if (paymentIds.contains(intent.paymentId())) {
                     inputs.put(intent.txid(), intentInputs());
                 }
             }
@@ -223,6 +225,41 @@ final class PaymentJournal {
                 .mapToObj(intent::input)
                 .map(input -> new TxOutPoint(input.txid(), input.index()))
                 .toList();
+    }
+
+    /** Returns the operator's withdrawals, oldest first. */
+    List<BookedWithdrawals.Entry> withdrawals() {
+        List<BookedWithdrawals.Entry> entries = new ArrayList<>();
+        WithdrawalRecord withdrawal = new WithdrawalRecord();
+        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
+            while (seek(cursor, record -> withdrawal.wrap(record).type() == RecordType.WITHDRAWAL)) {
+                entries.add(new BookedWithdrawals.Entry(withdrawal.epochMillis(), withdrawal.amount()));
+            }
+        }
+        return entries;
+    }
+
+    /**
+     * Returns the texts of the {@link AnnouncedLocks} notes that neither a payment nor a release has followed.
+     *
+     * @param epochMillis a time before the wallet's last payment
+     */
+    List<String> announcedLocks(long epochMillis, long lastSequence) {
+        List<String> texts = new ArrayList<>();
+        try (JournalCursor cursor = journal.readWithoutShares(sequenceBefore(epochMillis, lastSequence))) {
+            while (cursor.next()) {
+                RecordView record = cursor.record();
+                boolean isLockNote = note.wrap(record).type() == RecordType.PAYMENT_NOTE
+                        && note.kind() == PaymentNoteRecord.Kind.UTXO_LOCKS;
+                if (isLockNote && !note.text().isEmpty()) {
+                    texts.add(note.text());
+                } else if (isLockNote
+                        || (intent.wrap(record).type() == RecordType.PAYMENT_INTENT && intent.inputs() > 0)) {
+                    texts.clear();
+                }
+            }
+        }
+        return texts;
     }
 
     /** Returns the ids of all transactions and blocks that were ignored. */

@@ -17,9 +17,11 @@ import java.util.Set;
  */
 final class ReservedUtxos {
     private final PaymentContext context;
+    private final AnnouncedLocks announcedLocks;
     private final Set<TxOutPoint> reserved = new HashSet<>();
 
     ReservedUtxos(PaymentContext context) {
+        this.announcedLocks = new AnnouncedLocks(context);
         this.context = context;
     }
 
@@ -47,6 +49,7 @@ final class ReservedUtxos {
             reserved.removeAll(PaymentTransactions.inputs(context.ledger().open()));
             unlock(List.copyOf(reserved));
         }
+        announcedLocks.release();
     }
 
     private void unlock(List<TxOutPoint> utxos) {
@@ -71,6 +74,7 @@ final class ReservedUtxos {
             WriteResult result = context.ledger().publish(intent);
             mayBeJournaled = result != WriteResult.REFUSED;
             if (result == WriteResult.DURABLE) {
+                announcedLocks.onJournaled();
                 utxos.forEach(reserved::remove);
             }
             return result;

@@ -5,6 +5,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Customers;
 import io.otedama.accounting.SplitTotals;
 import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.Bucket;
@@ -66,20 +67,23 @@ final class TransferWriter {
     void charge(Booking booking, WalletSend send) {
         List<WaitingTransfer> unreturned = write(booking.returns(), this::returnOf);
         if (!unreturned.isEmpty()) {
-            throw notBooked(send, unreturned.get(0).source().name());
+            throw notBooked(send.txid(), unreturned.get(0).source().name());
         }
+        charge(booking.transfers(ledger.query(Accounting::customers)), send.txid(), send.epochMillis());
+    }
+
+    /** Like {@link #charge(Booking, WalletSend)}, for transfers that need no returns. */
+    void charge(List<Transfer> transfers, Hash256 txid, long sentMillis) {
         Customers customers = ledger.query(Accounting::customers);
         List<Transfer> unwritten = write(
-                booking.transfers(customers),
-                transfer ->
-                        recordOf(transfer, customers, send.epochMillis()).asCharge(send.txid(), send.epochMillis()));
+                transfers, transfer -> recordOf(transfer, customers, sentMillis).asCharge(txid, sentMillis));
         if (!unwritten.isEmpty()) {
-            throw notBooked(send, unwritten.get(0).account());
+            throw notBooked(txid, unwritten.get(0).account());
         }
     }
 
-    private static PoolException notBooked(WalletSend send, String account) {
-        return new PoolException("transaction " + send.txid() + " was not booked, because the account " + account
+    private static PoolException notBooked(Hash256 txid, String account) {
+        return new PoolException("transaction " + txid + " was not booked, because the account " + account
                 + " changed meanwhile or the journal failed. Repeat the same command");
     }
 

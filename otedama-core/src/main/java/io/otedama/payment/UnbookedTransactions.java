@@ -1,9 +1,11 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
+import io.otedama.payment.OutputMatching.Evidence;
 import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.spi.ChainView;
+import io.otedama.spi.TransactionState;
 import io.otedama.spi.WalletSend;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,6 +38,7 @@ final class UnbookedTransactions {
     private final PaymentLedger ledger;
     private final Withdrawals withdrawals;
     private final LostPayments lostPayments;
+    private final CancelledPayments cancelledPayments;
 
     /** Listed sends that are accounted for: in the journal, or recognised as withdrawals. */
     private final Set<Hash256> journaled = new HashSet<>();
@@ -60,7 +63,8 @@ final class UnbookedTransactions {
     private boolean isRestored;
     private @Nullable Predicate<WalletSend> isOlderThanDebts;
 
-    UnbookedTransactions(PaymentContext context) {
+    UnbookedTransactions(PaymentContext context, CancelledPayments cancelledPayments) {
+        this.cancelledPayments = cancelledPayments;
         this.context = context;
         this.ledger = context.ledger();
         this.withdrawals = new Withdrawals(ledger);
@@ -88,7 +92,8 @@ final class UnbookedTransactions {
         ledger.open().forEach(p -> p.transactions().forEach(t -> journaled.add(t.txid())));
         checkpointCandidates.clear();
         isRestored = ledger.isUnreconciled();
-        List<WalletSend> sends = new ArrayList<>(context.wallet().sentSince(this::isCheckpoint));
+        Map<Hash256, TransactionState> returned = cancelledPayments.returned();
+        List<WalletSend> sends = readHistory(returned.keySet());
         lostPayments.onListed(sends);
         listed = sends.stream().map(WalletSend::txid).collect(Collectors.toSet());
         journaled.retainAll(listed);
@@ -120,6 +125,31 @@ final class UnbookedTransactions {
         if (sends.isEmpty()) {
             checkpoints.clear();
             checkpoints.addAll(checkpointCandidates);
+            returned.forEach((txid, state) -> {
+                if (state.status() == TransactionState.Status.CONFIRMED) {
+                    cancelledPayments.settle(txid);
+                }
+            });
+        }
+        return sends;
+    }
+
+    /**
+     * Reads the wallet's sends back to a checkpoint.
+     *
+     * @param returned transactions to include even if they are older
+     */
+    private List<WalletSend> readHistory(Set<Hash256> returned) {
+        List<WalletSend> sends = new ArrayList<>(context.wallet().sentSince(this::isCheckpoint));
+        Set<Hash256> older = new HashSet<>(returned);
+        sends.forEach(send -> older.remove(send.txid()));
+        if (!older.isEmpty()) {
+            Set<Hash256> unread = new HashSet<>(older);
+            sends.addAll(
+                    0,
+                    context.wallet().sentSince(txid -> unread.remove(txid) && unread.isEmpty()).stream()
+                            .filter(send -> older.contains(send.txid()))
+                            .toList());
         }
         return sends;
     }
@@ -237,8 +267,10 @@ final class UnbookedTransactions {
         partlyRecorded
                 .getOrDefault(send.txid(), Map.of())
                 .forEach((account, amount) -> matching.add(account, miners.script(account), amount));
-        matching.matchNames(
-                send.outputs(), miners, output -> miners.owners(output).isEmpty());
+        // FinalPayments reports a name that is short or in doubt.
+        var unused = matching.matchNames(
+                new Evidence(send.outputs(), output -> miners.owners(output).isEmpty(), Long.MAX_VALUE, List.of()),
+                miners);
         return new WalletSend(
                 send.txid(), send.epochMillis(), matching.unmatched(), send.height(), send.payeesUnknown());
     }
@@ -301,6 +333,15 @@ final class UnbookedTransactions {
                     + Instant.ofEpochMilli(first.epochMillis())
                     + ". Run `payout ignore TXID` for each one that was your own withdrawal, then `payout book all` to"
                     + " count the others as payments" + accountAdvice;
+        }
+        if (paysNoMiner(first, ledger.minerScripts()) && !isPartlyRecorded(first)) {
+            return "payouts are on hold: the wallet has sent " + unrecorded.size()
+                    + " transaction(s) that the journal lacks, starting with "
+                    + first.txid() + " at " + Instant.ofEpochMilli(first.epochMillis())
+                    + ", which pays no known miner. If that was your own withdrawal, run `payout ignore "
+                    + first.txid()
+                    + "`. Otherwise this data directory may be an older copy that lacks the payee: run `payout book` to"
+                    + " count it as a payment" + accountAdvice;
         }
         return "payouts are on hold: the wallet has sent " + unrecorded.size()
                 + " transaction(s) to miners that the journal lacks in whole or in part, starting with " + first.txid()

@@ -47,7 +47,9 @@ public final class PaymentNoteRecord extends RecordView {
         /** The operator has paused payouts; the text is the reason, if any. */
         PAYOUTS_HELD(7),
         /** The operator has ended that pause. */
-        PAYOUTS_RELEASED(8);
+        PAYOUTS_RELEASED(8),
+        /** The wallet is about to lock the UTXOs that the text lists; without a text, it has unlocked them again. */
+        UTXO_LOCKS(9);
 
         private final int code;
 
@@ -65,6 +67,7 @@ public final class PaymentNoteRecord extends RecordView {
                 case 6 -> TRANSFERS_RESUMED;
                 case 7 -> PAYOUTS_HELD;
                 case 8 -> PAYOUTS_RELEASED;
+                case 9 -> UTXO_LOCKS;
                 default -> throw new IllegalArgumentException("unknown payment note " + code);
             };
         }
@@ -122,6 +125,13 @@ public final class PaymentNoteRecord extends RecordView {
     @Internal
     public static PaymentNoteRecord payoutsReleased(long epochMillis) {
         return of(epochMillis, Kind.PAYOUTS_RELEASED);
+    }
+
+    /** Creates a {@link Kind#UTXO_LOCKS} note in a buffer of its own. */
+    @Internal
+    public static PaymentNoteRecord utxoLocks(long epochMillis, String utxos) {
+        return new PaymentNoteRecord()
+                .encode(LittleEndian.bytes(maxBytes()), epochMillis, Kind.UTXO_LOCKS, 0, Hash256.ZERO, utxos);
     }
 
     private static PaymentNoteRecord of(long epochMillis, Kind kind) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -285,6 +286,17 @@ public interface Wallet {
     /** Returns the UTXOs locked by other programs that share the wallet and may be about to spend them. */
     default Set<TxOutPoint> lockedByOthers() {
         return Set.of();
+    }
+
+    /**
+     * Makes {@link #prepare} and {@link #raise} pass the UTXOs that they are about to lock to a listener, which replaces
+     * any earlier one. The pool journals them, so that another cluster node can unlock them if this one is killed. If the
+     * listener throws, nothing is locked.
+     *
+     * @return false if the listener will not be called, as in a wallet that releases such locks by itself
+     */
+    default boolean announceLocks(Consumer<List<TxOutPoint>> listener) {
+        return false;
     }
 
     /** Returns false if payments to this address do not arrive in this wallet; true if it cannot tell. */

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.TxOutPoint;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -174,6 +175,53 @@ class DeadPaymentsTest {
         rig.wallet.reorgOut(parent, false);
 
         assertThat(rig.round().reason()).contains("payment 2", "change of payment 1");
+    }
+
+    /** The next payment cannot spend an input that is not confirmed, and so cannot exclude the cancelled one. */
+    @Test
+    void aCancelledPaymentIsNotRepeatedWhileItsInputMayReturn() throws Exception {
+        rig.wallet.prefersNewUtxos = true;
+        rig.credit(2, 9_400_000); // This needs every UTXO of the wallet.
+        accounts.pay();
+        Hash256 first = rig.wallet.transactions().get(0).txid();
+        rig.credit(3, OWED);
+        rig.dueRound();
+        Transaction child = rig.pendingTransaction();
+        assertThat(PaymentTransactions.inputs(child))
+                .extracting(TxOutPoint::txid)
+                .containsOnly(first);
+        rig.wallet.reorgOut(child.txid(), false);
+        rig.wallet.reorgOut(first, false);
+        rig.wallet.abandoned.add(child.txid());
+        rig.wallet.fund(1_000_000);
+        rig.runCommand(run -> run.cancel(2));
+
+        assertThat(rig.dueRound().reason()).contains(child.txid().toString(), first.toString());
+        assertThat(rig.received(3)).isZero();
+
+        rig.wallet.mine(3);
+        rig.round();
+        assertThat(rig.received(3)).isEqualTo(OWED);
+        assertThat(PaymentTransactions.inputs(rig.pendingTransaction()))
+                .containsAnyElementsOf(PaymentTransactions.inputs(child));
+    }
+
+    /** The reorganisation may be undone, and the cancelled transaction with it. */
+    @Test
+    void theNextPaymentSpendsTheInputsThatAReorganisationHasLeft() throws Exception {
+        rig.credit(2, OWED);
+        rig.dueRound();
+        Transaction dead = rig.pendingTransaction();
+        rig.wallet.loseAnotherInputOf(dead.txid());
+        rig.wallet.mine(3);
+        rig.runCommand(run -> run.cancel(1));
+        rig.wallet.prefersNewUtxos = true;
+        rig.credit(2, 1_000);
+
+        rig.dueRound();
+
+        assertThat(PaymentTransactions.inputs(rig.pendingTransaction()))
+                .containsAnyElementsOf(PaymentTransactions.inputs(dead));
     }
 
     /** Returns the withdrawal that has spent it, if any. */

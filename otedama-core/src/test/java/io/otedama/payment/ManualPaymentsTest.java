@@ -10,8 +10,11 @@ import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletTransaction;
@@ -68,6 +71,33 @@ class ManualPaymentsTest {
         assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(50_000);
         assertThat(rig.received(2)).isEqualTo(40_000);
         assertThat(rig.balance(2, Bucket.PAYING)).isEqualTo(40_000);
+    }
+
+    /** The block is found after the operator has sent the transaction, and before it is booked. */
+    @Test
+    void aBalanceThatACoinbaseHasPaidMeanwhileIsBookedAndBecomesAnAdvance() throws Exception {
+        rig.bootWithNewestRules();
+        rig.publish(new ConfigRecord().encodeKeeping(PayoutRig.bytes(), 0, "solo", "", 0, 0, ""));
+        rig.credit(1, 20_000);
+        rig.login(2);
+        int alice = rig.query(accounting -> accounting.accounts().find(ALICE));
+        long[] debt = {20_000};
+        rig.publish(new SplitRecord()
+                .encode(PayoutRig.bytes(), 0, 1, 1, PayoutRig.SUBSIDY, 0, new int[] {alice}, debt, debt));
+        coinbase(BlockRecord.Status.FOUND);
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
+
+        recordPayment(TRANSACTION, Map.of(ALICE, 20_000L));
+        coinbase(BlockRecord.Status.MATURE);
+
+        assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(40_000);
+        rig.credit(1, 25_000);
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(5_000);
+    }
+
+    private void coinbase(BlockRecord.Status status) throws Exception {
+        rig.publish(
+                new BlockRecord().encode(PayoutRig.bytes(), 0, status, 1, TRANSACTION, 1, 2, 1, PayoutRig.SUBSIDY, 1));
     }
 
     @Test

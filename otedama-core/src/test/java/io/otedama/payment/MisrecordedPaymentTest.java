@@ -104,6 +104,34 @@ class MisrecordedPaymentTest {
         rig.settle(2);
     }
 
+    /** The wallet's history is read only back to the pool's last payment, which is newer. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void undoneManualPaymentThatConfirmsLaterIsNotPaidAgain(boolean restarts) throws Exception {
+        Hash256 txid = send(PayoutRig.output(1, 50_000));
+        rig.recordManualPayment(txid, 1, 50_000);
+        rig.settle(2);
+        rig.wallet.reorgOut(txid, false);
+        rig.wallet.abandoned.add(txid);
+        rig.reboot();
+        rig.run.start();
+        rig.run.bookSends(List.of(txid)).join();
+        rig.run.close();
+        if (restarts) {
+            rig.reboot();
+        }
+
+        rig.wallet.abandoned.remove(txid);
+        send(PayoutRig.output(1, 50_000));
+        rig.wallet.mine(3);
+
+        assertHeld(txid.toString());
+        rig.reboot();
+        rig.runCommand(run -> run.bookSends(List.of()));
+        rig.settle(2);
+        assertThat(rig.received(1)).isEqualTo(50_000);
+    }
+
     @Test
     void manualPaymentThatReappearsEndsHold() {
         Hash256 txid = send(PayoutRig.output(1, 50_000));

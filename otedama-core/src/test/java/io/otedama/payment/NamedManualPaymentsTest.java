@@ -10,6 +10,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.TransferRecord;
 import io.otedama.spi.TxOutPoint;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A manual payment that is booked under an account's name is compared with the wallet like one to an address. */
@@ -54,7 +56,8 @@ class NamedManualPaymentsTest {
 
         assertThat(rig.round().reason()).contains("less than was booked", "alice");
 
-        rig.runCommand(run -> run.bookSends(List.of()));
+        rig.runCommand(run -> run.bookSends(
+                List.of(), address == UNLISTED ? List.of(new Charge(address(UNLISTED), "alice")) : List.of()));
         accounts.pay();
         assertThat(rig.received(ALICE) + rig.received(UNLISTED)).isEqualTo(OWED);
         assertThat(rig.received(BOB)).isEqualTo(OWED);
@@ -65,6 +68,87 @@ class NamedManualPaymentsTest {
         book(send(output(ALICE, OWED / 10), output(UNLISTED, 2 * OWED)), Map.of("alice", OWED));
 
         assertThat(rig.round().reason()).contains("less than was booked", "alice");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000, 7000", "0, 7000", "0, 70000"})
+    void anOutputThatMayBeAWithdrawalIsNotTakenForANamesMoney(long paid, long withdrawn) {
+        Hash256 txid =
+                paid == 0 ? send(output(UNLISTED, withdrawn)) : send(output(ALICE, paid), output(UNLISTED, withdrawn));
+        book(txid, Map.of("alice", OWED));
+
+        assertThat(rig.round().reason()).contains("alice", address(UNLISTED), "--charge");
+        assertThatThrownBy(() -> rig.runCommand(run -> run.bookSends(List.of())))
+                .hasMessageContaining("--charge");
+        rig.runCommand(run -> run.bookSends(List.of(), List.of(new Charge(Charge.OTHERS, Charge.POOL))));
+
+        assertThat(accounts.payable("alice")).isEqualTo(OWED - paid);
+    }
+
+    @Test
+    void aShortfallAtASharedAddressNeedsACharge() {
+        accounts.move("bob", to(ALICE));
+        book(send(output(ALICE, OWED + 10_000)), Map.of("alice", OWED, "bob", OWED));
+
+        assertThatThrownBy(() -> rig.runCommand(run -> run.bookSends(List.of())))
+                .hasMessageContainingAll(address(ALICE), "--charge");
+        rig.run.hold("the test makes no run");
+        rig.runCommand(run -> run.bookSends(
+                List.of(), List.of(new Charge(address(ALICE), "bob"), new Charge(address(ALICE), "alice", 10_000L))));
+
+        assertThat(List.of(accounts.payable("alice"), accounts.payable("bob"))).containsExactly(40_000L, 0L);
+    }
+
+    @Test
+    void aNameWithItsAddressIsComparedWithThatOutputOnly() {
+        book(send(output(UNLISTED, 5_000), output(9, 45_000)), Map.of("alice:" + address(UNLISTED), OWED));
+        assertThat(accounts.payable("alice")).isZero();
+
+        assertThat(rig.round().reason()).contains("0.00045000 less than was booked");
+        rig.runCommand(run -> run.bookSends(List.of()));
+        accounts.pay();
+
+        assertThat(rig.received(ALICE)).isEqualTo(45_000);
+        accounts.assertReplays();
+    }
+
+    @Test
+    void namesWithAddressesMayShareAnOutputAndBearTheFee() {
+        Hash256 txid = send(output(ALICE, 44_900), output(BOB, 44_900), output(UNLISTED, 10_000));
+        Map<String, Long> amounts = Map.of(
+                "alice:" + address(ALICE), 44_900L,
+                "alice:" + address(UNLISTED), 5_000L,
+                "bob:" + address(BOB), 44_900L,
+                "bob:" + address(UNLISTED), 5_000L);
+        HandPayments payments = new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock);
+
+        payments.book(txid, amounts, 200);
+
+        assertThat(List.of(accounts.payable("alice"), accounts.payable("bob"))).containsOnly(0L);
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+        assertThat(rig.wallet.transactions()).hasSize(1);
+        assertThatThrownBy(() -> payments.book(txid, amounts, 200)).hasMessageContaining("nothing was booked");
+    }
+
+    @Test
+    void aNameWithItsAddressUsesWhatAnInterruptedBookingHasTransferred() throws Exception {
+        rig.publish(TransferRecord.of(rig.clock.epochMillis(), "alice", 1, Map.of(address(ALICE), 30_000L)));
+
+        book(send(output(ALICE, OWED)), Map.of("alice:" + address(ALICE), OWED));
+
+        assertThat(List.of(accounts.payable("alice"), accounts.payable(address(ALICE))))
+                .containsOnly(0L);
+    }
+
+    @Test
+    void aNameWithItsAddressIsBookedWholeOrNotAtAll() {
+        Hash256 txid = send(output(ALICE, OWED));
+
+        assertThatThrownBy(() -> book(txid, Map.of("alice:" + address(ALICE), OWED, "bob:" + address(BOB), OWED + 1)))
+                .hasMessageContaining("bob is owed 0.00050000");
+        assertThatThrownBy(() -> book(txid, Map.of("alice:nowhere", OWED)))
+                .hasMessageContaining("nowhere is not an address");
+        assertThat(accounts.payable("alice")).isEqualTo(OWED);
     }
 
     @Test

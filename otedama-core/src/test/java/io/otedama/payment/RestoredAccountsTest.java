@@ -25,6 +25,7 @@ import io.otedama.spi.RecordType;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TransferRecord;
+import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WorkerRecord;
 import java.util.List;
 import java.util.Map;
@@ -257,6 +258,64 @@ class RestoredAccountsTest {
 
         assertReceived(80_000);
         rig.assertSettled(1);
+    }
+
+    @Test
+    void oneAccountCannotBeOverdrawnWhileAnotherOnTheAddressKeepsItsBalance() throws Exception {
+        payASharedAddress();
+
+        assertThatThrownBy(this::book).hasMessageContaining("alice, bob, which are owed 0.00050000, 0.00030000");
+        assertThatThrownBy(() -> book(new Charge(address(1), "alice")))
+                .hasMessageContainingAll("bob", "0.00030000", "paid again");
+        assertThat(accounts.payable("alice")).isEqualTo(50_000);
+    }
+
+    @Test
+    void anAmountConfirmsThatTheOtherAccountOnTheAddressWasNotPaid() throws Exception {
+        accounts.payTo("alice", to(1));
+        accounts.payTo("bob", to(1));
+        rig.credit("alice", 50_000);
+        rig.credit("bob", 30_000);
+        rig.backUp();
+        accounts.hold("bob", true);
+        rig.credit("alice", 10_000);
+        accounts.pay();
+        rig.restore();
+
+        book(new Charge(address(1), "alice", 60_000L));
+
+        assertThat(accounts.payable("bob")).isEqualTo(30_000);
+    }
+
+    @Test
+    void aBookedWithdrawalDoesNotHoldPayoutsAfterARestart() throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit("alice", 50_000);
+        rig.round();
+        rig.wallet.payLessFee(PayoutRig.output(9, 7_000), 300);
+        rig.publish(WithdrawalRecord.of(rig.clock.epochMillis(), 7_000, "pool:fee", "to cold storage"));
+        rig.reboot();
+
+        accounts.pay();
+
+        assertReceived(50_000);
+    }
+
+    @Test
+    void aBookedWithdrawalExplainsOnlyOneTransaction() throws Exception {
+        accounts.payTo("alice", to(1));
+        rig.credit("alice", 50_000);
+        rig.round();
+        rig.wallet.payLessFee(PayoutRig.output(9, 7_000), 300);
+        rig.publish(WithdrawalRecord.of(rig.clock.epochMillis(), 7_000, "pool:fee", "to cold storage"));
+        Hash256 other = rig.wallet.payLessFee(PayoutRig.output(8, 7_000), 300);
+        rig.reboot();
+
+        assertThat(rig.round().reason())
+                .contains(other.toString(), "pays no known miner", "payout ignore")
+                .doesNotContain("to miners");
+        rig.reboot();
+        assertThat(rig.round().state()).isEqualTo(State.HELD);
     }
 
     @Test

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -66,6 +67,12 @@ public final class FakeWallet implements Wallet {
 
     /** The addresses that it reports as its own. */
     public final Set<String> ownAddresses = new HashSet<>();
+ 
+    private final Set<TxOutPoint> inheritedLocks = new HashSet<>();
+    private Consumer<List<TxOutPoint>> lockListener = inputs -> {};
+
+    /** Whether it announces the UTXOs that it is about to lock. */
+    public boolean announcesLocks;
 
     private int height;
     private long calls;
@@ -197,6 +204,28 @@ public final class FakeWallet implements Wallet {
         }
     }
 
+    /** Simulates a reorg that invalidates a transaction, but leaves the inputs that the wallet lists for it spendable. */
+    public synchronized void loseAnotherInputOf(Hash256 txid) {
+        reorgOut(txid, false);
+        lostAt.put(txid, height);
+    }
+
+    @Override
+    public synchronized boolean announceLocks(Consumer<List<TxOutPoint>> listener) {
+        lockListener = announcesLocks ? listener : lockListener;
+        return announcesLocks;
+    }
+
+    @Override
+    public synchronized Set<TxOutPoint> lockedByOthers() {
+        return Set.copyOf(inheritedLocks);
+    }
+
+    /** Keeps the locks, but as those of another process. */
+    public synchronized void changeProcess() {
+        inheritedLocks.addAll(locked);
+    }
+
     /** Simulates a restart of the wallet process, which clears the locks and the mempool. */
     public synchronized void restart() {
         locked.clear();
@@ -316,6 +345,7 @@ public final class FakeWallet implements Wallet {
     public synchronized void unlock(List<TxOutPoint> inputs) {
         long call = startCall();
         inputs.forEach(locked::remove);
+        inputs.forEach(inheritedLocks::remove);
         after.accept(call);
     }
 
@@ -341,6 +371,7 @@ public final class FakeWallet implements Wallet {
             fee = FakeFees.fee(plan, FakeFees.weight(plan, inputs.size()));
             if (in >= FakeFees.requiredInput(plan, fee)) {
                 PreparedTransaction result = buildTransaction(plan, inputs, in, fee);
+                lockListener.accept(inputs);
                 locked.addAll(inputs);
                 after.accept(call);
                 return result;

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +31,16 @@ final class CoinLocks {
      */
     private final Set<TxOutPoint> toUnlock = new HashSet<>();
 
+    private Consumer<List<TxOutPoint>> listener = coins -> {};
+
     CoinLocks(WalletRpc rpc, @Nullable Path lockFile) {
         this.rpc = rpc;
         this.lockFile = new LockNotes(lockFile);
+    }
+
+    /** Sets the listener that {@link #tryLock} calls before it locks anything. */
+    void announceTo(Consumer<List<TxOutPoint>> newListener) {
+        listener = newListener;
     }
 
     void lock(List<TxOutPoint> coins) {
@@ -64,6 +72,7 @@ final class CoinLocks {
         if (coins.isEmpty()) {
             return true;
         }
+        listener.accept(coins);
         lockFile.write(coins);
         if (tryLockAll(coins)) {
             lockedByPool.addAll(coins);

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -257,6 +258,12 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     @Override
     public Set<TxOutPoint> lockedByOthers() {
         return execute(locks::lockedByOthers);
+    }
+
+    @Override
+    public boolean announceLocks(Consumer<List<TxOutPoint>> listener) {
+        locks.announceTo(listener);
+        return true;
     }
 
     @Override

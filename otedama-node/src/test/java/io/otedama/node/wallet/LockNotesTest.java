@@ -8,10 +8,12 @@ import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.TxOutPoint;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,22 @@ class LockNotesTest {
                 assertThat(next.spendable()).isEqualTo(all);
                 assertThat(next.lockedByOthers()).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void utxosAreAnnouncedBeforeTheyAreLocked() throws Exception {
+        try (RegtestDaemon daemon = new RegtestDaemon(directory.resolve("chain"), "");
+                CoreWallet wallet = daemon.builder().build();
+                CoreWallet observer = daemon.builder().build()) {
+            List<TxOutPoint> announced = new ArrayList<>();
+            assertThat(wallet.announceLocks(utxos -> {
+                        assertThat(observer.lockedByOthers()).isEmpty();
+                        announced.addAll(utxos);
+                    }))
+                    .isTrue();
+
+            assertThat(wallet.prepare(plan(daemon)).inputs()).isEqualTo(announced);
         }
     }
 

@@ -225,7 +225,8 @@ public final class PayoutCommands extends CommandGroup {
                 arity = "1..*",
                 paramLabel = "ADDRESS=AMOUNT",
                 description =
-                        "A miner and the amount paid, in coins as in 'payout plan'. @FILE reads a list or a CSV file.")
+                        "A miner and the amount paid, in coins as in 'payout plan'; for a named account, NAME:ADDRESS=AMOUNT."
+                                + " @FILE reads a list or a CSV file.")
         private List<String> payees = List.of();
 
         @Option(
