@@ -74,6 +74,14 @@ class WholePoolIT {
     }
 
     @Test
+    void manualPaymentsSinceTheBackupAreBookedAgainAndNotRepeated() {
+        Result result = simulate(
+                4, "scheme=pplns,direct=false,payer=operator,miners=2,backups=true,backupHours=12", "80:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("repeats the booking"));
+    }
+
+    @Test
     void aShortPaymentFromAnUnreliableUpstreamReachesItsMiners() {
         Result result = simulate(
                 3,
@@ -176,6 +184,18 @@ class WholePoolIT {
                 simulate(4, "cluster=true,witness=true,scheme=pplns,direct=false,payer=operator,miners=2", "60:kill");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("paid by hand"));
+    }
+
+    /** Raft's elections take real time. */
+    @Test
+    @Tag(Tags.LONG)
+    void theNextLeaderSpendsTheUtxosThatAKilledOneHadLocked() {
+        Result result = simulate(
+                4,
+                "cluster=true,witness=true,scheme=pplns,direct=false,miners=2",
+                "20:kill-while-paying,40:kill-while-paying,60:kill-while-paying");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("killed at SIGNED"));
     }
 
     /** Raft's elections take real time. */

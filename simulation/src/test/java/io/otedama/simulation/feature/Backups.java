@@ -27,8 +27,15 @@ public final class Backups implements Feature {
                 backUp();
             }
         });
-        // No wallet can tell a restored pool about these payments
-        world.on(World.Hook.BOOKED_BY_HAND, this::backUp);
+        // The oracle's bounds allow for what such a deduction takes
+        world.operator().waitsOn("^Compare the deductions that the log lists");
+        world.on(World.Hook.BOOKED_BY_HAND, () -> {
+            // A coinbase could pay the balance before the booking is repeated, and a region could resend the work after
+            // it
+            if (world.choices().isChosen("direct") || world.choices().isChosen("regions")) {
+                backUp();
+            }
+        });
         world.on(World.Hook.WALLET_ADDED, this::backUp);
         world.on(World.Hook.BEFORE_REGION_LOSS, this::backUp);
         world.addFault("restore", fault -> restore());
@@ -55,6 +62,9 @@ public final class Backups implements Feature {
             world.host().restore(directory);
             rollback.run();
             world.excuses().allow("PAYMENTS_UNBOOKED|PAYMENT_PAYEES_UNKNOWN|^earnings", 2 * World.STEPS_PER_DAY);
+            if (world.choices().isChosen("direct") && !world.settings().has("wallet")) {
+                world.excuses().allow("RESTORE_COINBASES_ESTIMATED", World.STEPS_PER_DAY);
+            }
             world.fire(World.Hook.RESTORED);
         } else {
             world.note("there is no backup to restore yet");

@@ -30,10 +30,7 @@ public final class Crashes implements Feature {
         coin.onNextPayment(stage, () -> {
             if (world.host().tryKill()) {
                 world.note("the pool is killed at " + stage);
-                if (stage == PaymentStage.SIGNED && world.choices().isChosen("cluster")) {
-                    // Only the killed node knows which UTXOs it locked, so they stay locked until it leads again.
-                    world.excuses().allowAlways("WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY");
-                }
+
             } else {
                 killAtNextPayment(world, coin, stage);
             }

@@ -3,9 +3,11 @@ package io.otedama.simulation.feature;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.OfflineLedger;
 import io.otedama.simulation.world.World;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,15 +15,57 @@ import java.util.stream.Stream;
 public final class ManualPayer {
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /** Allows for a shallow reorganisation while the backup's blocks mature. */
+    private static final int SPARE_STEPS = 6;
+
     private final World world;
+
+    /** The operator's own records of what the newest backup lacks. */
+    private final List<Sent> sinceBackup = new ArrayList<>();
+
+    private final List<Sent> toRepeat = new ArrayList<>();
+    /** Each step has a block, which the pool sees if it can reach its node. */
+    private int stepsToMaturity;
+
+    private record Sent(String txid, String address, long amount) {}
 
     ManualPayer(World world) {
         this.world = world;
+        world.on(World.Hook.BACKED_UP, sinceBackup::clear);
+        world.on(World.Hook.RESTORED, () -> {
+            toRepeat.addAll(sinceBackup);
+            sinceBackup.clear();
+            stepsToMaturity = world.coin().maturity() + SPARE_STEPS;
+        });
     }
 
-    /** Only its running leader can write to a cluster's journal. */
+    /** Once the backup's blocks have matured, books each lost payment again, as far as the restored balance covers it. */
+    void repeatLostBookings() {
+        if (toRepeat.isEmpty() || !world.isReachable(world.coin()) || --stepsToMaturity > 0) {
+            return;
+        }
+        while (!toRepeat.isEmpty() && world.host().isUp()) {
+            Sent lost = toRepeat.remove(0);
+            long owed = world.poolCoin(world.coin())
+                    .balance(lost.address)
+                    .map(OfflineLedger.Balance::payable)
+                    .orElse(0L);
+            if (owed > 0) {
+                world.note("the operator repeats the booking of " + lost.txid);
+                book(lost, Math.min(lost.amount, owed));
+            }
+        }
+    }
+
+    private void book(Sent sent, long amount) {
+        String coins = BigDecimal.valueOf(amount, world.coin().decimals()).toPlainString();
+        book(world, sent.txid, List.of(sent.address + "=" + coins));
+        sinceBackup.add(sent);
+    }
+
+    /** Only its running leader can write to a cluster's journal, and a restored plan lists balances that were paid. */
     boolean canPay() {
-        return world.host().isUp() || !isCluster();
+        return toRepeat.isEmpty() && (world.host().isUp() || !isCluster());
     }
 
     private boolean isCluster() {
@@ -38,10 +82,7 @@ public final class ManualPayer {
             if (account.path("paid-now").asBoolean()) {
                 String address = account.path("address").asText();
                 long amount = account.path("payable").asLong();
-                String txid = world.coin().send(address, amount);
-                String coins =
-                        BigDecimal.valueOf(amount, world.coin().decimals()).toPlainString();
-                book(world, txid, List.of(address + "=" + coins));
+                book(new Sent(world.coin().send(address, amount), address, amount), amount);
             }
         }
         world.note("the operator has paid by hand");

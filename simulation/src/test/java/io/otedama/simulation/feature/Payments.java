@@ -82,7 +82,13 @@ public final class Payments implements Feature {
 
     private void waitForHealth() {
         world.setPaymentTerms(world.coin(), new PaymentTerms(DEFAULT_THRESHOLD, World.STEPS_PER_HOUR, false));
-        world.excuses().allowAlways("^unpaid balances|^outcomes/pay(ability|ment):");
+        Runnable excuse = () -> {
+            if (!world.settings().has("wallet")) {
+                world.excuses().allow("^unpaid balances|^outcomes/pay(ability|ment):", World.STEPS_PER_HOUR);
+            }
+        };
+        excuse.run();
+        world.on(World.Hook.STEP_BEGUN, excuse);
         world.operator().on("Set wallet", issue -> {
             if (!world.settings().has("wallet")) {
                 world.note("the operator sets a wallet");
@@ -98,6 +104,7 @@ public final class Payments implements Feature {
         world.setPaymentTerms(world.coin(), new PaymentTerms(DEFAULT_THRESHOLD, MANUAL_INTERVAL_STEPS, false));
         ManualPayer payer = new ManualPayer(world);
         world.on(World.Hook.AFTER_MINING, () -> {
+            payer.repeatLostBookings();
             isManualPaymentDue |= world.step() % MANUAL_INTERVAL_STEPS == 0;
             if (isManualPaymentDue && payer.canPay()) {
                 isManualPaymentDue = false;
