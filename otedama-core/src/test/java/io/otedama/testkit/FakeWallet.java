@@ -67,7 +67,7 @@ public final class FakeWallet implements Wallet {
 
     /** The addresses that it reports as its own. */
     public final Set<String> ownAddresses = new HashSet<>();
- 
+
     private final Set<TxOutPoint> inheritedLocks = new HashSet<>();
     private Consumer<List<TxOutPoint>> lockListener = inputs -> {};
 
