@@ -92,9 +92,18 @@ public final class WholeFile {
 
     /** Returns the attributes that restrict a new file to its owner, on file systems with POSIX permissions. */
     public static FileAttribute<?>[] ownerOnly(Path file) {
+        return withPermissions(file, "rw-------");
+    }
+
+    /** Like {@link #ownerOnly}, for a new directory. */
+    public static FileAttribute<?>[] ownerOnlyDirectory(Path directory) {
+        return withPermissions(directory, "rwx------");
+    }
+
+    private static FileAttribute<?>[] withPermissions(Path file, String permissions) {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
                 }
                 : new FileAttribute<?>[0];
     }

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
@@ -24,8 +23,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies a directory tree with owners, modes and times, hard-linking files that an earlier copy on the same disk
- * already has. A file that disappears during the copy is skipped. Not thread-safe.
+ * Copies a directory tree as {@link NioDisk#copyFrom} copies a file, hard-linking files that an earlier copy on the same
+ * disk already has. A file that disappears during the copy is skipped. Not thread-safe.
  */
 final class FileTree extends SimpleFileVisitor<Path> {
     private final NioDisk from;
@@ -51,8 +50,13 @@ final class FileTree extends SimpleFileVisitor<Path> {
      * @param filter selects files and directories by their path relative to the source directory
      */
     void copy(Predicate<Path> filter) throws IOException {
-        this.filter = filter;
+        this.filter = filter.and(name -> !belongsToVolume(name));
         Files.walkFileTree(from.path(), EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, this);
+    }
+
+    /** Returns whether this is the directory that mkfs creates at the root of a volume, and that only root can read. */
+    static boolean belongsToVolume(Path entry) {
+        return entry.endsWith("lost+found");
     }
 
     @Override
@@ -64,9 +68,7 @@ final class FileTree extends SimpleFileVisitor<Path> {
         if (!filter.test(name)) {
             return FileVisitResult.SKIP_SUBTREE;
         }
-        if (!Files.isDirectory(to.path().resolve(name))) {
-            Files.copy(directory, to.path().resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
-        }
+        to.below(name.toString()).makeDirectoryLike(directory);
         return FileVisitResult.CONTINUE;
     }
 
@@ -150,7 +152,10 @@ final class FileTree extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-        if (e instanceof NoSuchFileException) {
+        // The walk opens a directory before the filter can skip it.
+        boolean isSkipped =
+                !file.equals(from.path()) && !filter.test(from.path().relativize(file));
+        if (isSkipped || e instanceof NoSuchFileException) {
             return FileVisitResult.CONTINUE;
         }
         throw e;

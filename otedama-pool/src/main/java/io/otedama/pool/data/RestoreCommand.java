@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,13 +67,17 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
 
     private static void requireEmpty(Path data) throws IOException {
         new NioDisk(data).makeDirectory();
+        if (Files.exists(data.resolve(UNFINISHED_JOURNAL))) {
+            return;
+        }
         try (Stream<Path> files = Files.list(data)) {
-            if (!Files.exists(data.resolve(UNFINISHED_JOURNAL))
-                    && files.findAny().isPresent()) {
+            Optional<Path> first =
+                    files.filter(file -> !FileTree.belongsToVolume(file)).min(Comparator.naturalOrder());
+            if (first.isPresent()) {
                 throw new ConfigurationException(
                         "--data",
-                        data + " is not empty",
-                        "Name a new directory. To replace this one, stop its pool and rename it first");
+                        data + " is not empty: it contains " + first.get().getFileName(),
+                        "Name a new directory. To replace this one, stop its pool and rename it first, or move its contents away if it is a mount point");
             }
         }
     }

@@ -288,4 +288,45 @@ class BackupCommandTest {
                 .hasMessageContaining("OTEDAMA_BACKUP_KEY: is not a valid key")
                 .hasMessageNotContaining("passphrase");
     }
+
+    @Test
+    void lostAndFoundOfAVolumeIsIgnored() throws IOException {
+        Path data = appendToPool("pool", 10);
+        Path fresh = directory.resolve("fresh");
+        for (Path volume : List.of(data, fresh)) {
+            Path recovered = Files.createDirectories(volume.resolve("lost+found"));
+            Files.setPosixFilePermissions(recovered, PosixFilePermissions.fromString("---------"));
+        }
+
+        assertThat(backup(data).exitCode()).isZero();
+        assertThat(directory.resolve("backups/backup-1/lost+found")).doesNotExist();
+        assertThat(restore(fresh).exitCode()).isZero();
+        assertThat(records(fresh)).isEqualTo(records(data));
+        assertThat(restore(fresh).err()).contains("is not empty: it contains journal");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restoreDoesNotTrustThePermissionsOfTheBackup(boolean encrypted) throws IOException {
+        String[] key = keyOptions(encrypted);
+        Path data = appendToPool("pool", 10);
+        Files.writeString(data.resolve("gateway-keys.json"), "secret");
+        Files.writeString(Files.createDirectory(data.resolve("blocks")).resolve("1.block"), "block");
+        assertThat(backup(data, key).exitCode()).isZero();
+        try (Stream<Path> copies = Files.walk(directory.resolve("backups"))) {
+            for (Path copy : copies.toList()) { // NTFS shows every file like this.
+                Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxrwxrwx"));
+            }
+        }
+
+        Path restored = directory.resolve("restored");
+        assertThat(restore(restored, key).exitCode()).isZero();
+
+        for (String name :
+                List.of("gateway-keys.json", "blocks", "blocks/1.block", "journal/" + FIRST_SEGMENT + ".seg")) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(restored.resolve(name))))
+                    .as(name)
+                    .isEqualTo(name.equals("blocks") ? "rwx------" : "rw-------");
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.otedama.storage.journal;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.JournalException;
 import io.otedama.internal.Directories;
 import io.otedama.internal.HeldFile;
@@ -50,7 +51,8 @@ public class NioDisk implements JournalDisk {
 
     /**
      * Copies a file from another disk, replacing any existing one, without an fsync. A copy from a local directory
-     * preserves owner, permissions and modification time.
+     * preserves owner and modification time. Only its owner can access it, because the source may be a secret on a disk
+     * that does not keep permissions.
      *
      * @param copyName the name of the copy
      * @return its size
@@ -72,13 +74,24 @@ public class NioDisk implements JournalDisk {
                 }
             }
             if (other instanceof NioDisk disk) {
-                copyAttributes(disk.directory.resolve(name), copy);
+                Path original = disk.directory.resolve(name);
+                copyOwner(original, copy);
+                Files.setLastModifiedTime(copy, Files.getLastModifiedTime(original));
             }
             return offset;
         }
     }
 
-    private static void copyAttributes(Path from, Path to) throws IOException {
+    /** Creates this directory, if it is missing, with the owner of another. Only that owner can access it. */
+    @Internal
+    public final void makeDirectoryLike(Path original) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectory(directory, WholeFile.ownerOnlyDirectory(directory));
+            copyOwner(original, directory);
+        }
+    }
+
+    private static void copyOwner(Path from, Path to) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
         if (view != null) {
             PosixFileAttributes attributes = Files.readAttributes(from, PosixFileAttributes.class);
@@ -88,9 +101,7 @@ public class NioDisk implements JournalDisk {
             } catch (FileSystemException e) {
                 // Only root may change a file's owner.
             }
-            view.setPermissions(attributes.permissions());
         }
-        Files.setLastModifiedTime(to, Files.getLastModifiedTime(from));
     }
 
     /**
