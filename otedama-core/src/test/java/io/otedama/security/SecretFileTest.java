@@ -1,6 +1,7 @@
 package io.otedama.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.error.PoolException;
@@ -8,10 +9,12 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -72,6 +75,31 @@ class SecretFileTest {
         try (FileSystem zip = FileSystems.newFileSystem(tempDir.resolve("other.zip"), Map.of("create", "true"))) {
             Path file = Files.writeString(zip.getPath("key"), "secret");
             assertThat(SecretFile.read(file, "key file", 6)).asString().isEqualTo("secret");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void exposedSecretIsRejectedOnlyWhereChmodCanProtectIt() throws IOException {
+        Path file = Files.writeString(directory.resolve("key"), "secret");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxrwxrwx"));
+
+        assertThatThrownBy(() -> SecretFile.read(file, "key", 6)).hasMessageContaining("chmod 600");
+        assertThat(directory.toFile().list()).as("after probing the disk").containsExactly("key");
+        assertThatCode(() -> SecretFile.requireOwnerOnly(file, "key", directory.toRealPath()::equals))
+                .doesNotThrowAnyException();
+    }
+
+    /** A zip file system has no hard links, like exFAT. */
+    @Test
+    void createsSecretWithoutHardLinksAndNeverReplacesIt() throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(directory.resolve("disk.zip"), Map.of("create", "true"))) {
+            Path file = zip.getPath("/key");
+            SecretFile.publish(Files.writeString(zip.getPath("/first"), "first"), file);
+
+            assertThatThrownBy(() -> SecretFile.publish(Files.writeString(zip.getPath("/second"), "second"), file))
+                    .isInstanceOf(FileAlreadyExistsException.class);
+            assertThat(Files.readString(file)).isEqualTo("first");
         }
     }
 }

@@ -55,6 +55,9 @@ final class PrivateFile {
         }
         try {
             WholeFile.writeSecret(path, content);
+            if (!existed) {
+                SecretFile.warnIfExposed(path);
+            }
             existed = true;
         } catch (IOException e) {
             throw new PoolException(path.getFileName() + " cannot be written", e);

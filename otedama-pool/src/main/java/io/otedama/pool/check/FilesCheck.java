@@ -10,6 +10,7 @@ import io.otedama.pool.settings.FederationSettings;
 import io.otedama.pool.settings.HttpPort;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.Sv2Port;
+import io.otedama.security.SecretFile;
 import io.otedama.spi.FirmwareTable;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.v2.noise.AuthorityKeyFile;
@@ -124,6 +125,12 @@ final class FilesCheck {
             }
         } catch (IOException e) {
             addUnwritable(key, directory, existing, reason(e));
+        }
+        if (SecretFile.ignoresPermissions(existing)) {
+            hints.add(
+                    key,
+                    "is on a disk that keeps no Unix permissions, so other users of this host can access the pool's keys",
+                    SecretFile.MOUNT_REMEDY);
         }
     }
 
