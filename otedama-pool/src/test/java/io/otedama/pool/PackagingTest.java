@@ -4,6 +4,8 @@ import static io.otedama.pool.testkit.CoinOf.bitcoinOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
@@ -282,5 +284,17 @@ class PackagingTest {
                 .filteredOn(file -> file.name().equals("package-info"))
                 .hasSizeGreaterThan(50)
                 .noneMatch(file -> file.text().matches("(?s).*<[-=].*"));
+    }
+
+    @Test
+    void checkNamesTheVariableThatHoldsADescriptorInsteadOfAnAddress() throws Exception {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
+                PoolProcess check = PoolProcess.start(
+                        PoolMain.class,
+                        Map.of("OTEDAMA_NODES", node.url(), "OTEDAMA_ADDRESS", "wpkh(tpub" + "D".repeat(107) + "/0/*)"),
+                        "check")) {
+            assertThat(check.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(check.err()).contains(" OTEDAMA_ADDRESS: ").doesNotContain("OTEDAMA_OTEDAMA", "Monero");
+        }
     }
 }

@@ -30,6 +30,9 @@ public enum MoneroAddresses implements AddressFormat {
     private static final int PLAIN_CHARS = 95;
     private static final int INTEGRATED_CHARS = 106;
 
+    /** The characters with which the addresses of mainnet, stagenet and testnet start. */
+    private static final String FIRST_CHARS = "48579AB";
+
     private final int standard;
     private final int subaddress;
     private final int integrated;
@@ -86,7 +89,8 @@ public enum MoneroAddresses implements AddressFormat {
     /** Judges by length alone, since no other kind of user name is nearly as long as an address. */
     @Override
     public boolean resembles(String text) {
-        return text.length() > PLAIN_CHARS - 10;
+        // Extended keys and descriptors are as long, but start differently.
+        return text.length() > PLAIN_CHARS - 10 && FIRST_CHARS.indexOf(text.charAt(0)) >= 0;
     }
 
     @Override

@@ -103,12 +103,12 @@ public final class PoolCheck {
         } catch (ConfigurationException e) {
             String address = options.written("address");
             if (e.problems().stream().allMatch(problem -> problem.key().equals(address))) {
-                Problems all = new Problems(options::written);
-                all.addAll(e, key -> key);
+                Problems ofNodes = new Problems(options::written);
                 List<NodeReport> reports = NodeReport.queryAll(options.nodes(), null);
                 NodeReport.lines(reports).forEach(this::print);
-                NodeReport.addFailures(reports, all, new Problems(options::written));
-                all.throwIfAny();
+                NodeReport.addFailures(reports, ofNodes, new Problems(options::written));
+                throw new ConfigurationException(Stream.concat(e.problems().stream(), ofNodes.list().stream())
+                        .toList());
             }
             throw e;
         }
