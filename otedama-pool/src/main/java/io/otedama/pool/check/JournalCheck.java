@@ -154,7 +154,10 @@ final class JournalCheck {
             // Read the store's position before the journal, because a running pool keeps advancing both.
             StorePosition stored = readStorePosition();
             try (JournalReader records = JournalReader.open(journal)) {
-                store.belongTo(records);
+                // A pruned journal is compared below instead: the store may move past this reader's last record.
+                if (records.firstSequence() == 1) {
+                    store.belongTo(records);
+                }
                 store.tryToWrite();
                 boolean journalLags = settings.replica() != null && stored.sequence() > records.lastSequence();
                 if (!journalLags && StoreProjector.isForeign(records, stored)) {

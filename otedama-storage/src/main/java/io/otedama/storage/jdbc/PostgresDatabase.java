@@ -1,12 +1,14 @@
 package io.otedama.storage.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.otedama.StoreProjector;
 import io.otedama.internal.StoreFailure;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ final class PostgresDatabase implements Database {
     /** One connection for the writer, and the rest for readers. */
     private static final int MAX_CONNECTIONS = 5;
 
+    private static final long RECHECK_NS = TimeUnit.SECONDS.toNanos(10);
     private static final String LOCK = "LOCK TABLE position IN SHARE ROW EXCLUSIVE MODE";
 
     private final PostgresAddress address;
@@ -151,6 +154,15 @@ final class PostgresDatabase implements Database {
     private final class SchemaOwner {
         private final JournalSource journal;
         private volatile @Nullable OldestRecord oldest;
+        private volatile @Nullable Verdict verdict;
+
+        /** Whether the tables with this start continue a journal that has dropped its first records. */
+        private record Verdict(long startMillis, boolean isForeign, long nanos) {
+            /** Reading the journal is slow, so only a rejection is checked again: a read error may have caused it. */
+            boolean holdsFor(long start) {
+                return start == startMillis && (!isForeign || System.nanoTime() - nanos < RECHECK_NS);
+            }
+        }
 
         private record OldestRecord(long sequence, long epochMillis) {
             /**
@@ -186,6 +198,23 @@ final class PostgresDatabase implements Database {
                         "give this pool its own schema with currentSchema=NAME in the URL, or drop the schema if the"
                                 + " other pool no longer exists");
             }
+            if (record.sequence() > 1 && isForeign(sql, startMillis.get())) {
+                throw new StoreFailure(
+                        address,
+                        "holds data of another journal, and cannot be rebuilt because this journal's first records were deleted",
+                        "if it belongs to another pool, select this pool's schema with currentSchema=NAME in the URL; otherwise restore the schema from the same time as the journal");
+            }
+        }
+
+        /** Without the journal's first record, only the store's last one shows whether the two belong together. */
+        private boolean isForeign(Sql sql, long startMillis) throws SQLException {
+            Verdict known = verdict;
+            if (known == null || !known.holdsFor(startMillis)) {
+                known = new Verdict(
+                        startMillis, StoreProjector.isForeign(journal, JdbcQuery.position(sql)), System.nanoTime());
+                verdict = known;
+            }
+            return known.isForeign;
         }
 
         /** Returns the journal's oldest record, or null while it is empty. */

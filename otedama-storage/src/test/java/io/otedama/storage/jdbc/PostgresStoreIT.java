@@ -21,11 +21,13 @@ import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredWork;
+import io.otedama.testkit.InMemoryQueryStore;
 import io.otedama.testkit.Tags;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -356,5 +358,39 @@ class PostgresStoreIT extends QueryStoreContract {
         assertThat(query().account("alice")).contains(new StoredAccount("alice", true, 1, 2, 3, 4));
         assertThat(query().statement("alice", 0, 1).orElseThrow().closing()).isEqualTo(5);
         assertThat(store.lacksHistory()).isFalse();
+    }
+
+    /** Returns a journal whose first records are deleted, after a store has followed it from the start. */
+    private static InMemoryJournal prunedJournal(long createdMillis, QueryStore follower) {
+        InMemoryJournal journal = new InMemoryJournal(2);
+        ByteBuffer bytes = LittleEndian.bytes(256);
+        try (StoreProjector projector = new StoreProjector(journal, follower)) {
+            for (int start = 1; journal.firstSequence() == 1; start++) {
+                journal.append(new BootRecord().encode(bytes, createdMillis, start, Hash256.ZERO, "x".repeat(30)));
+                if (start % 5_000 == 0) {
+                    journal.flush();
+                    projector.catchUp();
+                }
+            }
+            journal.flush();
+            projector.catchUp();
+        }
+        return journal;
+    }
+
+    @Test
+    void prunedJournalRejectsTheSchemaOfAnEarlierPoolAndAcceptsItsOwn() {
+        InMemoryJournal earlier = prunedJournal(1_000, store);
+        try (PostgresStore same = PostgresStore.at(url())) {
+            same.belongTo(prunedJournal(2_000, new InMemoryQueryStore()));
+            List<ThrowingCallable> operations =
+                    List.of(() -> same.query().rounds(PoolQuery.NEWEST, 1), () -> same.report("now", new byte[1]));
+            operations.forEach(operation -> assertThatThrownBy(operation)
+                    .isInstanceOf(StoreException.class)
+                    .hasMessageContaining("currentSchema"));
+
+            same.belongTo(earlier);
+            assertThat(same.query().rounds(PoolQuery.NEWEST, 1)).hasSize(1);
+        }
     }
 }
