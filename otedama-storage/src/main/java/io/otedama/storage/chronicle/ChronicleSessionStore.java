@@ -3,15 +3,18 @@ package io.otedama.storage.chronicle;
 import io.otedama.error.SessionStoreException;
 import io.otedama.internal.Calls;
 import io.otedama.internal.CheckedFile;
+import io.otedama.internal.WholeFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
 import io.otedama.storage.internal.SessionFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChronicleSessionStore implements SessionStore {
     private static final int AVERAGE_NAME_BYTES = 48;
+    private static final int MAX_HEADER_BYTES = 8_192;
 
     /** How far the map may grow when names are longer than expected. */
     private static final double MAX_BLOAT_FACTOR = 8;
@@ -87,17 +91,46 @@ public final class ChronicleSessionStore implements SessionStore {
         }
     }
 
-    private ChronicleMap<byte[], byte[]> build(Path path) throws IOException {
-        ChronicleMapBuilder<byte[], byte[]> builder = ChronicleMapBuilder.of(byte[].class, byte[].class)
+    private ChronicleMapBuilder<byte[], byte[]> builder() {
+        return ChronicleMapBuilder.of(byte[].class, byte[].class)
                 .name("otedama-sessions")
-                // Its own shutdown hook would close the map before a stopping pool has saved to it. This is stored
-                // in the file, so a file that was created without it keeps the hook.
+                // Its own shutdown hook would close the map before a stopping pool has saved to it.
                 .skipCloseOnExitHook(true)
                 .entries(maxWorkers)
                 .averageKeySize(AVERAGE_NAME_BYTES)
                 .constantValueSizeBySample(new byte[WorkerEntry.BYTES])
                 .maxBloatFactor(MAX_BLOAT_FACTOR)
                 .checksumEntries(false); // With checksums, a torn write would also lose the value's intact copy.
+    }
+
+    private ChronicleMap<byte[], byte[]> build(Path path) throws IOException {
+        ChronicleMap<byte[], byte[]> opened = openOrRecover(path);
+        if (!hasExitHook(path)) {
+            return opened;
+        }
+        Path converted = path.resolveSibling(path.getFileName() + WholeFile.PART);
+        try (opened) {
+            Files.deleteIfExists(converted);
+            long capacity = Math.max(maxWorkers, opened.longSize());
+            try (ChronicleMap<byte[], byte[]> copy =
+                    builder().entries(capacity).createPersistedTo(converted.toFile())) {
+                opened.forEach(copy::put);
+            }
+        }
+        Files.move(converted, path, StandardCopyOption.ATOMIC_MOVE);
+        return builder().createPersistedTo(path.toFile());
+    }
+
+    /** Chronicle Map takes this option from the file's header, which is text, and ignores the builder's. */
+    private static boolean hasExitHook(Path path) throws IOException {
+        try (InputStream in = Files.newInputStream(path)) {
+            return new String(in.readNBytes(MAX_HEADER_BYTES), StandardCharsets.ISO_8859_1)
+                    .contains("skipCloseOnExitHook: false");
+        }
+    }
+
+    private ChronicleMap<byte[], byte[]> openOrRecover(Path path) throws IOException {
+        ChronicleMapBuilder<byte[], byte[]> builder = builder();
         boolean unclean = Files.exists(path) && file.lockChannel().size() > 0;
         file.lockChannel().write(ByteBuffer.wrap(new byte[] {1}), 0);
         try {

@@ -8,12 +8,16 @@ import io.otedama.error.SessionStoreException;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.SessionStoreContract;
 import io.otedama.spi.WorkerState;
+import io.otedama.storage.chronicle.ChronicleSessionStore.WorkerEntry;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import net.openhft.chronicle.map.ChronicleMap;
+import net.openhft.chronicle.map.ChronicleMapBuilder;
 import org.junit.jupiter.api.Test;
 
 class ChronicleSessionStoreIT extends SessionStoreContract {
@@ -63,5 +67,29 @@ class ChronicleSessionStoreIT extends SessionStoreContract {
             assertThat(files.map(f -> f.getFileName().toString()))
                     .anyMatch(name -> name.startsWith("sessions-100.map.damaged-"));
         }
+    }
+
+    /** The hook would close the map while a stopping pool still saves to it. */
+    @Test
+    void fileThatAsksForChroniclesExitHookIsConvertedWithItsWorkers() throws Exception {
+        Path file = directory.resolve("released.map");
+        try (ChronicleMap<byte[], byte[]> released = ChronicleMapBuilder.of(byte[].class, byte[].class)
+                .entries(100)
+                .averageKeySize(48)
+                .constantValueSizeBySample(new byte[WorkerEntry.BYTES])
+                .checksumEntries(false)
+                .createPersistedTo(file.toFile())) {
+            released.put(new byte[] {'a'}, new WorkerEntry().with(STATE));
+        }
+        assertThat(Files.readString(file, StandardCharsets.ISO_8859_1).contains("skipCloseOnExitHook: false"))
+                .isTrue();
+
+        try (SessionStore opened = ChronicleSessionStore.open(file, 100)) {
+            assertThat(opened.load("a")).isEqualTo(STATE);
+            assertThat(opened.size()).isEqualTo(1);
+        }
+
+        assertThat(Files.readString(file, StandardCharsets.ISO_8859_1).contains("skipCloseOnExitHook: true"))
+                .isTrue();
     }
 }
