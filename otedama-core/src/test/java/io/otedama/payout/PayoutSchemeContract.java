@@ -82,6 +82,7 @@ public abstract class PayoutSchemeContract {
             long before = bench.bytesAllocatedByShares();
             for (int share = 0; share < SHARES_PER_ROUND; share++) {
                 bench.pass(Duration.ofMillis(10));
+                bench.fees(share / 100 * 70L);
                 bench.share(FIRST_UNCACHED_INTEGER + share % 3, 10);
             }
             minAllocated = Math.min(minAllocated, bench.bytesAllocatedByShares() - before);
@@ -346,6 +347,7 @@ public abstract class PayoutSchemeContract {
         bench.terms(NetworkBits.ofWork(1000), SUBSIDY);
         for (int share = 0; share < SETTLED_SHARES; share++) {
             bench.pass(Duration.ofSeconds(1));
+            bench.fees(share % 2 * SUBSIDY / 50);
             bench.share(3 + share % 3, 10);
         }
         bench.terms(NetworkBits.ofWork(1000), SUBSIDY);

@@ -36,6 +36,7 @@ public final class SchemeBench implements ReserveAccount {
     private long balance;
     private int bits;
     private long subsidy;
+    private long fees;
     private long millis = BEGIN_MILLIS;
 
     public SchemeBench(PayoutScheme scheme, Map<String, String> parameters, int feeBasisPoints) {
@@ -64,6 +65,11 @@ public final class SchemeBench implements ReserveAccount {
         readableFrom = book.retainFrom();
     }
 
+    /** Sets the transaction fees of the job that later shares are for, in base units. They start at 0. */
+    public void fees(long feeUnits) {
+        fees = feeUnits;
+    }
+
     /** Advances the clock, or sets it back if the duration is negative. The clock moves only through this method. */
     public void pass(Duration time) {
         millis += time.toMillis();
@@ -86,7 +92,8 @@ public final class SchemeBench implements ReserveAccount {
 
     /** Submits a share on a job with the latest terms. */
     public void share(int account, String worker, BigInteger work) {
-        CreditedShare share = journal.share(new Worker(account, worker), Work.of(work), bits, subsidy, millis);
+        CreditedShare share = journal.share(new Worker(account, worker), Work.of(work), bits, subsidy, millis)
+                .withFees(fees);
         readableFrom = Math.min(readableFrom, share.sequence());
         long before = THREADS.getCurrentThreadAllocatedBytes();
         book.onShare(share);
@@ -142,6 +149,7 @@ public final class SchemeBench implements ReserveAccount {
         next.balance = balance;
         next.bits = bits;
         next.subsidy = subsidy;
+        next.fees = fees;
         next.millis = millis;
         return next;
     }

@@ -17,6 +17,9 @@ final class SchemeHistory {
     private static final List<Duration> BACKWARD_STEPS =
             List.of(Duration.ofMillis(1), Duration.ofSeconds(40), Duration.ofHours(2), YEAR);
 
+    /** The fees of jobs: none, as in a coinbase-only job, and then up to far more than the subsidy. */
+    private static final long[] FEES = {0, 1, 4_321_987, 25_000_000, 312_500_000, 9_000_000_000L};
+
     private final List<Step> steps;
 
     private SchemeHistory(List<Step> steps) {
@@ -90,7 +93,10 @@ final class SchemeHistory {
             switch (step.kind) {
                 case TERMS -> bench.terms(NetworkBits.ofWork((long) step.work * scale), 312_500_000);
                 case RETURN -> bench.returns(step.miner, step.worker);
-                case SHARE -> bench.share(step.miner, step.worker, BigInteger.valueOf((long) step.work * scale));
+                case SHARE -> {
+                    bench.fees(FEES[(step.miner + step.work) % FEES.length]);
+                    bench.share(step.miner, step.worker, BigInteger.valueOf((long) step.work * scale));
+                }
                 case BLOCK -> blocks.add(bench.block(step.miner));
             }
         }

@@ -208,4 +208,24 @@ class SchemeMistakesTest {
             };
         }
     }
+
+    @Test
+    void detectsSchemeThatFailsOnTransactionFees() {
+        assertThat(relevantFailures(ExpectsNoFees.class)).contains("rewardPartsAreNonNegativeAndSumToBlockReward");
+    }
+
+    static class ExpectsNoFees extends SchemeUnderTest {
+        @Override
+        PayoutBook book() {
+            return new Book() {
+                @Override
+                public void onShare(CreditedShare share) {
+                    if (share.fees() > 0) {
+                        throw new IllegalStateException("a share with fees");
+                    }
+                    super.onShare(share);
+                }
+            };
+        }
+    }
 }
