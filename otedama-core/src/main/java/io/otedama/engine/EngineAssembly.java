@@ -317,7 +317,7 @@ final class EngineAssembly {
                 settings.config.versionMask() & rollable,
                 settings.extranonce.extranonce1Size(),
                 settings.extranonce.extranonce2Size(),
-                coinbases.decorate(settings.authenticator(mining.chain(), workers.accounts(), errors)),
+                coinbases.decorate(settings.authenticator(mining.chain(), workers.accounts(), errors, health::add)),
                 coinbases.splits().perOwner(),
                 workers,
                 settings.clock,

@@ -15,6 +15,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolListener;
 import io.otedama.family.CoinFamilies;
 import io.otedama.family.CoinFamily;
+import io.otedama.host.AddressOnlyLogins;
 import io.otedama.host.HostAuthenticator;
 import io.otedama.host.LoggedErrors;
 import io.otedama.host.NameAuthenticator;
@@ -48,6 +49,7 @@ import io.otedama.spi.ChainView;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FirmwareTable;
 import io.otedama.spi.GuardStore;
 import io.otedama.spi.InMemoryJournal;
@@ -69,7 +71,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -319,9 +323,13 @@ public final class PoolSetup implements Cloneable {
         return MergedCoins.minedCoin(coin, config, authenticator == null);
     }
 
-    /** Builds the chain of checks that decides who may log in. */
-    MinerAuthenticator authenticator(Network chain, AccountDirectory accounts, ErrorHandler errors) {
-        MinerAuthenticator primary = primaryAuthenticator(chain, accounts);
+    /** Builds the chain of checks that decides who may log in, and adds their health check if they have one. */
+    MinerAuthenticator authenticator(
+            Network chain,
+            AccountDirectory accounts,
+            ErrorHandler errors,
+            Consumer<Supplier<@Nullable ComponentHealth>> healthChecks) {
+        MinerAuthenticator primary = primaryAuthenticator(chain, accounts, healthChecks);
         Map<String, Network> chains = new LinkedHashMap<>();
         merged.forEach(coin -> chains.put(coin.ticker(), coin.chain()));
         shared().ifPresent(main -> main.mergedChains()
@@ -335,7 +343,8 @@ public final class PoolSetup implements Cloneable {
     }
 
     /** Returns the check that finds a login's account on the primary chain. */
-    private MinerAuthenticator primaryAuthenticator(Network chain, AccountDirectory accounts) {
+    private MinerAuthenticator primaryAuthenticator(
+            Network chain, AccountDirectory accounts, Consumer<Supplier<@Nullable ComponentHealth>> healthChecks) {
         Logins logins = config.accounts().logins();
         if (authenticator != null) {
             return new RegisteredOwners(authenticator, accounts, logins);
@@ -343,9 +352,12 @@ public final class PoolSetup implements Cloneable {
         if (logins.acceptsNames()) {
             return new NameAuthenticator(accounts, chain, logins);
         }
-        return hasScheme()
-                ? new AddressAuthenticator(chain)
-                : new RegisteredOwners(MinerAuthenticator.everybody(), accounts, logins);
+        if (!hasScheme()) {
+            return new RegisteredOwners(MinerAuthenticator.everybody(), accounts, logins);
+        }
+        AddressOnlyLogins addresses = new AddressOnlyLogins(new AddressAuthenticator(chain), accounts, clock);
+        healthChecks.accept(addresses::health);
+        return addresses;
     }
 
     /** Returns the output script of the pool's own address. */
