@@ -4,6 +4,8 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -40,6 +42,23 @@ public final class WorkerNames {
         } catch (AddressException e) {
             return name;
         }
+    }
+
+    /**
+     * Percent-encodes, as UTF-8, the non-ASCII characters that follow the first dot or underscore of a user name. The
+     * journal stores names as ASCII, and unlike a placeholder this keeps different workers apart. The account is left
+     * as it is, because it decides who is paid.
+     */
+    public static String withAsciiWorker(String user) {
+        int account = withDotSeparator(user).indexOf('.');
+        if (account < 0 || user.chars().allMatch(c -> c < 0x80)) {
+            return user;
+        }
+        StringBuilder encoded = new StringBuilder(user.substring(0, account));
+        for (byte b : user.substring(account).getBytes(StandardCharsets.UTF_8)) {
+            encoded.append(b < 0 ? "%" + HexFormat.of().withUpperCase().toHexDigits(b) : Character.toString(b));
+        }
+        return encoded.toString();
     }
 
     /**

@@ -9,6 +9,7 @@ import io.otedama.chain.Target;
 import io.otedama.job.Job;
 import io.otedama.security.MinerPassword;
 import io.otedama.security.PasswordList;
+import io.otedama.security.WorkerNames;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.Admission;
 import io.otedama.spi.ClientClass;
@@ -215,22 +216,23 @@ public final class MinerSession {
         }
         int maxLength = terms.authenticator().maxNameChars();
         // The name ends up in logs and database tables.
-        boolean printable = user.chars().allMatch(c -> c >= ' ' && c <= '~');
-        if (user.isEmpty() || user.length() > maxLength || !printable) {
+        String name = WorkerNames.withAsciiWorker(user);
+        boolean printable = name.chars().allMatch(c -> c >= ' ' && c <= '~');
+        if (name.isEmpty() || name.length() > maxLength || !printable) {
             loginFailed = true;
             return reject("user name must be 1 to " + maxLength + " printable ASCII characters");
         }
         if (workers.size() >= MAX_WORKERS) {
             return reject("more than " + MAX_WORKERS + " workers on one connection");
         }
-        Admission admission = terms.authenticator().admit(user, password);
+        Admission admission = terms.authenticator().admit(name, password);
         if (admission instanceof Admission.Refused rejection) {
             loginFailed = rejection.loginFailed();
             return reject(rejection.reason());
         }
         Admission.Admitted admitted = (Admission.Admitted) admission;
         remark = admitted.remark();
-        return admit(user, admitted.worker() == null ? user : admitted.worker(), admitted.owner());
+        return admit(user, admitted.worker() == null ? name : admitted.worker(), admitted.owner());
     }
 
     private @Nullable Worker admit(String user, String name, Owner requestedOwner) {

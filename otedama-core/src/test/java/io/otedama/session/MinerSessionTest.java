@@ -328,4 +328,19 @@ class MinerSessionTest {
         assertThat(workers.list()).as("credited for ever").containsExactly(longest);
         assertThat(session().authorize("d", "x")).isNotNull();
     }
+
+    @Test
+    void nonAsciiCharactersOfAWorkerNameArePercentEncoded() {
+        MinerSession s = session();
+
+        assertThat(s.authorize("alice.kü_矿🚀", "x"))
+                .isNotNull()
+                .extracting(Worker::name)
+                .isEqualTo("alice.k%C3%BC_%E7%9F%BF%F0%9F%9A%80");
+        assertThat(s.authorize("älice.rig", "x")).as("in the account").isNull();
+        assertThat(s.authorize("alice.a\nb", "x")).as("a control character").isNull();
+        assertThat(s.authorize("alice." + "矿".repeat(14), "x"))
+                .as("too long once encoded")
+                .isNull();
+    }
 }

@@ -217,4 +217,17 @@ class MalformedIT extends ServerTest {
         assertThat(logged.list).noneMatch(event -> event.getFormattedMessage().contains("hunter2"));
         assertThat(logged.list).anyMatch(event -> event.getFormattedMessage().contains("refused worker 'banned?[31m'"));
     }
+
+    @Test
+    void workerWithANonAsciiNameLogsInAndSubmitsUnderThatName() throws IOException {
+        start();
+        MinerSocket miner = connect();
+        miner.request("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}");
+        for (String user : new String[] {"addr.küche_矿机🚀", "addr.b\\u00fcro"}) {
+            assertThat(miner.request("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}"))
+                    .contains(OK);
+            assertThat(miner.request(MinerSocket.submit(3, user, "1", "00000355", "514f20ac", "01cdf8d0")))
+                    .contains(OK);
+        }
+    }
 }

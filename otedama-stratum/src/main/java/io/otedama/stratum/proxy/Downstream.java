@@ -10,6 +10,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.security.MinerPassword;
 import io.otedama.security.StrikeCounter;
 import io.otedama.security.StrikeVerdict;
+import io.otedama.security.WorkerNames;
 import io.otedama.session.PasswordOptions;
 import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.loop.PeerGuard;
@@ -204,7 +205,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
      * is open. Later users of the same account mine under the first user's name.
      */
     private void authorize(DownstreamRequest request) {
-        String user = MinerProfile.userIdentity(request.text(0), request.text(1));
+        String user = MinerProfile.userIdentity(WorkerNames.withAsciiWorker(request.text(0)), request.text(1));
         Uplink existing = uplink;
         if (user.isEmpty() || user.length() > MAX_USER_CHARS || !user.chars().allMatch(c -> c >= ' ' && c <= '~')) {
             rejectLogin(request, "user name must be 1 to 255 printable ASCII characters");
