@@ -332,16 +332,21 @@ class PrivateAccountsTest {
         List<String> ofCustomer = List.of(
                 "worker-silent " + CUSTOMER, "worker-resumed " + CUSTOMER, "payout-address-changed " + CUSTOMER);
 
-        assertThat(accountEvents(customersWatcher)).isEqualTo(ofCustomer);
-        assertThat(accountEvents(local.adminKey)).containsAll(ofCustomer).contains("worker-silent " + RigPool.ALICE);
-        assertThat(accountEvents(neighboursWatcher)).isEmpty();
-        assertThat(accountEvents(null))
-                .as("also of an address, whose page is public")
-                .isEmpty();
+        for (GatewayRig rig : List.of(local, remote)) {
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(accountEvents(rig, local.adminKey))
+                            .containsAll(ofCustomer)
+                            .contains("worker-silent " + RigPool.ALICE));
+            assertThat(accountEvents(rig, customersWatcher)).isEqualTo(ofCustomer);
+            assertThat(accountEvents(rig, neighboursWatcher)).isEmpty();
+            assertThat(accountEvents(rig, null))
+                    .as("also of an address, whose page is public")
+                    .isEmpty();
+        }
     }
 
-    private static List<String> accountEvents(@Nullable String credential) {
-        HttpResponse<String> response = local.getAs(credential, "/api/v1/events?limit=500");
+    private static List<String> accountEvents(GatewayRig rig, @Nullable String credential) {
+        HttpResponse<String> response = rig.getAs(credential, "/api/v1/events?limit=500");
         assertThat(response.statusCode()).isEqualTo(200);
         return GatewayRig.json(response).findParents("type").stream()
                 .filter(event -> event.path("type").asText().matches("(worker|payout)-.*"))

@@ -98,6 +98,10 @@ record PoolReport(
         static final Lists NONE = new Lists(List.of(), List.of(), List.of(), null, null);
     }
 
+    RecentEvents.Tail eventTail() {
+        return new RecentEvents.Tail(startedAt, events, newest);
+    }
+
     PoolSnapshot snapshot(Lists lists) {
         Figures currentFigures = figures;
         if (currentFigures == null) {

@@ -6,14 +6,13 @@ import io.otedama.PoolSnapshot;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
+import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventView;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.AccountIssue;
 import io.otedama.spi.ReportStore;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
@@ -33,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class PoolReporter implements PoolListener, AutoCloseable {
     static final String STATE_REPORT = "now";
     static final String LISTS_REPORT = "lists";
+    static final String ACCOUNT_EVENTS_REPORT = "account-events";
 
     private static final Logger LOG = LoggerFactory.getLogger(PoolReporter.class);
     private static final long PERIOD_MS = 1_000;
@@ -53,14 +53,17 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
     private final RepeatLog log = new RepeatLog(LOG);
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-report");
 
-    // The deque is the lock for itself and for the event count.
-    private final Deque<PoolEvent> recentEvents = new ArrayDeque<>();
-    private long eventCount;
+    private final RecentEvents publicEvents = new RecentEvents(MAX_EVENTS);
+
+    /** Kept apart, so that an outage at a large farm evicts no block, and written only when there is a new one. */
+    private final RecentEvents accountEvents = new RecentEvents(EventRing.CAPACITY);
+
     private volatile boolean blocksChanged = true;
 
     // Confined to the reporter thread.
     private final AccountReports accounts;
     private int secondsUntilLists;
+    private long publishedAccountEvents;
 
     private @Nullable PoolSnapshot lastSnapshot;
 
@@ -79,15 +82,11 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
 
     @Override
     public void onEvent(PoolEvent event) {
-        if (!EventView.isPublic(event)) {
-            return; // A non-public event must not be visible to readers of the store either.
-        }
-        synchronized (recentEvents) {
-            eventCount++;
-            recentEvents.addLast(event);
-            if (recentEvents.size() > MAX_EVENTS) {
-                recentEvents.removeFirst();
-            }
+        // The other events name IP addresses, which readers of the store must not see.
+        if (EventView.isPublic(event)) {
+            publicEvents.add(event);
+        } else if (event instanceof PoolEvent.AccountEvent) {
+            accountEvents.add(event);
         }
         if (EventView.changesBlocks(event)) {
             blocksChanged = true;
@@ -131,6 +130,11 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
             store.report(LISTS_REPORT, content);
             secondsUntilLists = Math.min(MAX_LISTS_INTERVAL_SECONDS, content.length / BYTES_PER_SECOND + 1);
         }
+        if (accountEvents.count() > publishedAccountEvents) {
+            RecentEvents.Tail tail = accountEvents.tail(state.startedAt());
+            store.report(ACCOUNT_EVENTS_REPORT, ReportFormat.write(tail));
+            publishedAccountEvents = tail.count();
+        }
         store.report(STATE_REPORT, ReportFormat.write(state));
     }
 
@@ -172,12 +176,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
 
     private PoolReport buildReport(@Nullable PoolSnapshot snapshot) {
         PoolSource.About self = about.get();
-        List<PoolEvent> eventsCopy;
-        long count;
-        synchronized (recentEvents) {
-            eventsCopy = List.copyOf(recentEvents);
-            count = eventCount;
-        }
+        RecentEvents.Tail events = publicEvents.tail(self.startedAt());
         return new PoolReport(
                 System.currentTimeMillis(),
                 self.startedAt(),
@@ -188,8 +187,8 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
                 snapshot == null ? null : PoolReport.Figures.of(snapshot),
                 pool.mergedCoins(),
                 pool.backupPools(),
-                count,
-                eventsCopy,
+                events.count(),
+                events.newest(),
                 pool.outlooks(),
                 pool.sources(),
                 pool.regions());

@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -68,6 +67,8 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     private long latestNumber;
     private long listsNumber;
     private long accountsNumber;
+    private long accountEventsNumber;
+    private RecentEvents.@Nullable Tail accountEvents;
 
     /**
      * @param store the store of the pool's main coin, used for reading; its owner closes it after closing this object
@@ -123,10 +124,23 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
             PoolReport previous = latest;
             PoolReport report = ReportFormat.read(newer.get().content(), PoolReport.class);
             latest = report;
-            eventsSince(previous, report).stream()
-                    .filter(Objects::nonNull) // Null is an event type that only a newer version knows.
-                    .forEach(event -> listeners.forEach(listener -> listener.onEvent(event)));
+            publish(report.eventTail().since(previous == null ? null : previous.eventTail()));
+            pollAccountEvents();
         }
+    }
+
+    private void pollAccountEvents() throws IOException {
+        Optional<ReportStore.Report> newer = reports.newest(PoolReporter.ACCOUNT_EVENTS_REPORT, accountEventsNumber);
+        if (newer.isPresent()) {
+            accountEventsNumber = newer.get().number();
+            RecentEvents.Tail tail = ReportFormat.read(newer.get().content(), RecentEvents.Tail.class);
+            publish(tail.since(accountEvents));
+            accountEvents = tail;
+        }
+    }
+
+    private void publish(List<PoolEvent> events) {
+        events.forEach(event -> listeners.forEach(listener -> listener.onEvent(event)));
     }
 
     private void pollAccounts() throws IOException {
@@ -142,13 +156,6 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     public KnownAccounts knownAccounts() {
         PoolReport report = latest;
         return report == null || report.figures() == null ? AbsentAccounts.UNKNOWN : accounts;
-    }
-
-    private static List<PoolEvent> eventsSince(@Nullable PoolReport previous, PoolReport report) {
-        long seen = previous == null || previous.startedAt() != report.startedAt() ? 0 : previous.events();
-        long unseen = report.events() - seen;
-        List<PoolEvent> newest = report.newest();
-        return newest.subList((int) Math.max(0, newest.size() - unseen), newest.size());
     }
 
     @Override
