@@ -240,7 +240,7 @@
         <version>${antrun.plugin.version}</version>
         <executions>
           <execution>
-            <!-- the directory to copy to a server: start scripts, JVM options, the runnable jar and its optional libraries -->
+            <!-- the directory to copy to a server: start scripts, JVM options, the runnable jar, its optional libraries and the manual -->
             <id>distribution</id>
             <phase>package</phase>
             <goals>
@@ -250,6 +250,7 @@
               <target>
                 <copy todir="${distribution}">
                   <fileset dir="${project.basedir}/packaging/otedama" />
+                  <fileset dir="${project.basedir}/.." includes="README.md SECURITY.md docs/*.md docs/images/*.png" />
                   <fileset dir="${runnable}" includes="otedama-replica/* otedama-kafka/* otedama-chronicle/*" />
                 </copy>
                 <copy file="${runnable}/otedama-pool.jar" todir="${distribution}" />

@@ -86,10 +86,13 @@ import picocli.CommandLine.ScopeType;
             "",
             "Standard output carries only results and lines for scripts. Logs and messages go to " + "standard error.",
             "",
-            "First steps:  java -jar otedama-pool.jar demo --blocks 3",
-            "With a node:  java -jar otedama-pool.jar init"
+            "First steps:  " + PoolMain.PROGRAM + " demo --blocks 3",
+            "With a node:  " + PoolMain.PROGRAM + " init"
         })
 public final class PoolMain extends CommandGroup {
+    /** How help texts name this program: as the start script that ran it, if there was one. Picocli expands it. */
+    static final String PROGRAM = "${sys:otedama.command:-java -jar otedama-pool.jar}";
+
     /** The system property that names a file of chain definitions. */
     private static final String CHAINS_PROPERTY = "otedama.chains";
 

@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
             "Open the recording with 'jfr' or JDK Mission Control. It contains no environment "
                     + "variables, command lines or network addresses.",
             "",
-            "First steps:  java -jar otedama-pool.jar profile --seconds 30"
+            "First steps:  " + PoolMain.PROGRAM + " profile --seconds 30"
         })
 final class ProfileCommand extends PoolCommand {
     private static final int MAX_SECONDS = 3_600;
