@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     addresses
  * @param from the first day
  * @param to the last day, which is included
- * @param reason kept in the journal; printable ASCII
+ * @param reason kept in the journal; one line of text
  * @param additional whether the miners are owed their parts in full. Otherwise the parts are reduced by what later
  *     payments, booked after a restore, paid beyond the balances
  */

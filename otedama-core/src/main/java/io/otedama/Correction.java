@@ -2,7 +2,6 @@ package io.otedama;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
-import io.otedama.spi.CorrectionRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     account whose name is not a payable address, or an address with an unpaid transfer from {@code to}
  * @param to an address, a named account or a pool account
  * @param amount base units, or null for the whole transferable balance
- * @param reason stored in the journal; printable ASCII
+ * @param reason stored in the journal; one line of text
  * @param additional whether the amount is owed in full. Otherwise it is taken to repeat a correction that a restored
  *     backup lacks, as far as booked payments paid the address more than its balance
  * @param reference a key of your own, or null. Repeating a correction with the same key moves nothing, so that a request
@@ -45,11 +44,7 @@ public record Correction(
                 "amount",
                 "is " + amount,
                 "Use at least 1 base unit, or omit the amount to transfer the whole balance");
-        checks.require(
-                !reason.isBlank() && RequestChecks.isText(reason, CorrectionRecord.MAX_REASON_CHARS),
-                "reason",
-                "is blank, too long or not printable ASCII",
-                "Give a one-line reason of 1 to " + CorrectionRecord.MAX_REASON_CHARS + " ASCII characters");
+        RequestChecks.checkReason(checks, reason);
         RequestChecks.checkReference(checks, reference);
         checks.throwIfAny();
     }

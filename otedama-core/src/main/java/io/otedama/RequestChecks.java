@@ -5,18 +5,29 @@ import io.otedama.internal.ConfigChecks;
 import io.otedama.spi.CorrectionRecord;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the arguments that several of the operator's requests have in common. */
 final class RequestChecks {
+    /**
+     * Matches what would break or disguise a line of a statement: controls, line separators and changes of the writing
+     * direction. Lone surrogates and the replacement character show that the text was damaged on its way here.
+     */
+    private static final Pattern UNPRINTABLE =
+            Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\p{Cs}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}\\x{fffd}]");
+
     private RequestChecks() {}
 
     static void checkReason(ConfigChecks checks, String reason) {
         checks.require(
-                !reason.isBlank() && isText(reason, CorrectionRecord.MAX_REASON_CHARS),
+                !reason.isBlank()
+                        && reason.length() <= CorrectionRecord.MAX_REASON_CHARS
+                        && !UNPRINTABLE.matcher(reason).find(),
                 "reason",
-                "cannot be stored in the journal",
-                "Write 1 to " + CorrectionRecord.MAX_REASON_CHARS + " ASCII characters on one line");
+                "is blank, too long, or has a line break or another unprintable character",
+                "Write 1 to " + CorrectionRecord.MAX_REASON_CHARS
+                        + " characters on one line. On the command line, letters beyond ASCII need a UTF-8 locale");
     }
 
     static void checkReference(ConfigChecks checks, @Nullable String reference) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request to take back the unpaid credits of a block that was lost to a reorganisation after it had matured.
  *
- * @param reason kept in the journal; printable ASCII
+ * @param reason kept in the journal; one line of text
  */
 public record Reversal(Hash256 block, String reason) {
     /**

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param account one of the pool's own accounts, usually {@link #FEE_ACCOUNT}
  * @param amount base units, including the transaction fee
- * @param reason kept in the journal, for example the transaction id; printable ASCII
+ * @param reason kept in the journal, for example the transaction id; one line of text
  * @param reference a key of your own, or null. Repeating a withdrawal with the same key books nothing, so that a request
  *     can be retried
  */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param address the earnings account; may be null unless several have unsettled work on those days
  * @param from the first day
  * @param to the last day, which is included
- * @param reason kept in the journal; printable ASCII
+ * @param reason kept in the journal; one line of text
  */
 public record WriteOff(@Nullable String address, LocalDate from, LocalDate to, String reason) {
 

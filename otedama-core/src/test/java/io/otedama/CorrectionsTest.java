@@ -169,7 +169,7 @@ class CorrectionsTest {
         assertThat(payable(BOB)).isEqualTo(FUNDS);
         assertThatThrownBy(() -> write(correction(LEGACY_ACCOUNT, BOB, null)))
                 .isInstanceOf(PoolException.class)
-                .hasMessage(LEGACY_ACCOUNT + " has 0 base units that can be moved");
+                .hasMessage(LEGACY_ACCOUNT + " has 0 BTC that can be moved");
     }
 
     @Test
@@ -190,7 +190,7 @@ class CorrectionsTest {
         "pool:reserve, old.farm, 1, to: old.farm is not a valid address on bitcoin-regtest",
         "pool:reserve, chain, 1, to: chain is not a valid address",
         "pool:reserve, pool:reserve, 1, to: is the same account",
-        "pool:reserve, BOB, 1001, 'pool:reserve has 1000 base units that can be moved, not 1001'",
+        "pool:reserve, BOB, 1001, 'pool:reserve has 0.00001 BTC that can be moved, not 0.00001001 BTC'",
     })
     void rejectsInvalidCorrectionWithReason(String from, String to, long amount, String message) {
         long before = journal.appends();
@@ -353,7 +353,7 @@ class CorrectionsTest {
         append(new ShareRecord().encode(bytes, 0, 1, 1, 0, Hash256.ZERO.toBytes(), target, bits));
 
         assertThatThrownBy(() -> write(correction(RESERVE, ALICE, FUNDS)))
-                .hasMessageContainingAll("has 700", "shares have earned another 300");
+                .hasMessageContainingAll("has 0.000007 BTC", "shares have earned another 0.000003 BTC");
         CorrectionReport all = write(correction(RESERVE, ALICE, null));
         assertThat(all.amount()).isEqualTo(700);
         assertThat(payable(BOB)).isEqualTo(300);

@@ -6,6 +6,7 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import java.util.Map;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The references of the most recent corrections and withdrawals, so that a repeated request moves nothing. Not thread-safe. */
@@ -26,10 +27,10 @@ public final class CorrectionReferences {
         }
 
         /** Returns the error for another request with the same reference. */
-        public ConfigurationException conflict(AccountTable accounts) {
+        public ConfigurationException conflict(AccountTable accounts, LongFunction<String> coins) {
             return new ConfigurationException(
                     "reference",
-                    "was already used to " + (from == to ? "withdraw " : "move ") + amount + " base units from "
+                    "was already used to " + (from == to ? "withdraw " : "move ") + coins.apply(amount) + " from "
                             + accounts.name(from) + (from == to ? "" : " to " + accounts.name(to)),
                     "Give each correction, deposit and withdrawal a reference of its own");
         }

@@ -7,6 +7,7 @@ import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
 import io.otedama.spi.CorrectionRecord;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +46,8 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
         String reason = correction.reason();
         String from = plan.from().account();
         String to = plan.to().account();
-        ByteBuffer bytes = LittleEndian.bytes(64 + from.length() + to.length() + reason.length());
+        ByteBuffer bytes =
+                LittleEndian.bytes(64 + from.length() + to.length() + reason.getBytes(StandardCharsets.UTF_8).length);
         CorrectionRecord record = new CorrectionRecord().encode(bytes, epochMillis, plan.amount(), from, to, reason);
         if (ledger.gate().ask(accounting -> new CorrectionRules(accounting, ledger.chain()).isReturn(from, to))) {
             return record.asReturn();

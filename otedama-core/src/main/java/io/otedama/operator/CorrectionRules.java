@@ -25,10 +25,12 @@ import org.jspecify.annotations.Nullable;
 final class CorrectionRules {
     private final Accounting accounting;
     private final Network chain;
+    private final CoinText coins;
 
     CorrectionRules(Accounting accounting, Network chain) {
         this.accounting = accounting;
         this.chain = chain;
+        this.coins = new CoinText(chain);
     }
 
     /**
@@ -64,11 +66,13 @@ final class CorrectionRules {
                 : accounting.overpayments().alreadyPaid(target, amount, accounting.customers());
         long returned = from == AccountTable.POOL ? alreadyPaid : 0;
         if (amount - returned > Math.max(0, owed) || amount <= 0) {
-            throw new PoolException(correction.from() + " has " + Math.max(0, owed) + " base units that can be moved"
-                    + (correction.amount() == null ? "" : ", not " + amount)
-                    + (earned > 0 ? "; its shares have earned another " + earned + " that is not credited yet" : "")
+            throw new PoolException(correction.from() + " has " + coins.of(Math.max(0, owed)) + " that can be moved"
+                    + (correction.amount() == null ? "" : ", not " + coins.of(amount))
+                    + (earned > 0
+                            ? "; its shares have earned another " + coins.of(earned) + " that is not credited yet"
+                            : "")
                     + (immature(from) > 0
-                            ? "; " + immature(from) + " more become available when their blocks mature"
+                            ? "; " + coins.of(immature(from)) + " more become available when their blocks mature"
                             : ""));
         }
         long credited = amount - alreadyPaid;
@@ -88,7 +92,7 @@ final class CorrectionRules {
                 && isAccount(target, earlier.to())
                 && (correction.amount() == null || correction.amount() == earlier.amount());
         if (!isSame) {
-            throw earlier.conflict(accounting.accounts());
+            throw earlier.conflict(accounting.accounts(), coins::of);
         }
         return new CorrectionReport(from, to, earlier.amount(), earlier.sequence(), 0, true);
     }
@@ -115,8 +119,8 @@ final class CorrectionRules {
         long amount = Objects.requireNonNullElse(correction.amount(), unpaid);
         if (amount > unpaid || amount == 0) {
             throw new PoolException(
-                    correction.from() + " has " + unpaid + " base units from " + correction.to()
-                            + " that no payment includes, and only those can be returned. If a payment is pending, cancel it first");
+                    correction.from() + " has " + coins.of(unpaid) + " from " + correction.to()
+                            + " that no payment includes, and only that can be returned. If a payment is pending, cancel it first");
         }
         long repaid = Math.min(amount, accounting.carries().advance(source));
         return new CorrectionReport(

@@ -12,7 +12,7 @@ import io.otedama.spi.WithdrawalRecord;
 public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<Withdrawal.Report> {
     @Override
     public Withdrawal.Report preview(CoinLedger ledger) {
-        return ledger.gate().ask(this::check);
+        return ledger.gate().ask(accounting -> check(accounting, new CoinText(ledger.chain())));
     }
 
     @Override
@@ -28,7 +28,7 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
         return new Withdrawal.Report(plan.account(), plan.amount(), plan.before(), plan.after(), record);
     }
 
-    private Withdrawal.Report check(Accounting accounting) {
+    private Withdrawal.Report check(Accounting accounting, CoinText coins) {
         JournalFormat.require(accounting.takesReversals(), "withdrawals");
         int account = accounting.accounts().find(withdrawal.account());
         long balance = accounting.ledger().balance(account, Bucket.PAYABLE);
@@ -37,7 +37,7 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
             CorrectionReferences.Use earlier = accounting.correctionReferences().find(withdrawal.reference());
             if (earlier != null) {
                 if (earlier.from() != account || earlier.to() != account || earlier.amount() != withdrawal.amount()) {
-                    throw earlier.conflict(accounting.accounts());
+                    throw earlier.conflict(accounting.accounts(), coins::of);
                 }
                 return new Withdrawal.Report(
                         withdrawal.account(), earlier.amount(), balance, balance, earlier.sequence(), true);
@@ -46,8 +46,9 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
         long available = balance
                 - (account == AccountTable.RESERVE ? accounting.schemes().unsettled() : 0);
         if (withdrawal.amount() > available) {
-            throw new PoolException("cannot withdraw " + withdrawal.amount() + " base units from "
-                    + withdrawal.account() + ": only " + Math.max(0, available) + " are available. Immature rewards and"
+            throw new PoolException("cannot withdraw " + coins.of(withdrawal.amount()) + " from "
+                    + withdrawal.account() + ": only " + coins.of(Math.max(0, available))
+                    + " are available. Immature rewards and"
                     + " what miners have earned cannot be withdrawn");
         }
         return new Withdrawal.Report(

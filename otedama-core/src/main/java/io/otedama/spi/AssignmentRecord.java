@@ -3,6 +3,8 @@ package io.otedama.spi;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A journal record of the operator's decision about a payment from an upstream pool that is not yet assigned to any
@@ -10,7 +12,7 @@ import java.nio.ByteBuffer;
  * ends are included.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
- * followed by that many ASCII characters.
+ * followed by that many bytes of UTF-8.
  *
  * <pre>
  * offset  bytes   field
@@ -27,10 +29,15 @@ public final class AssignmentRecord extends RecordView {
 
     public AssignmentRecord() {}
 
+    @Override
+    Charset charset() {
+        return StandardCharsets.UTF_8;
+    }
+
     /** Creates a record in a buffer of its own. */
     public static AssignmentRecord of(
             long epochMillis, Hash256 txid, String address, long firstDay, long lastDay, String reason) {
-        ByteBuffer bytes = LittleEndian.bytes(ADDRESS_OFFSET + textBytes(address) + textBytes(reason));
+        ByteBuffer bytes = LittleEndian.bytes(ADDRESS_OFFSET + textBytes(address) + utf8Bytes(reason));
         AssignmentRecord record = new AssignmentRecord();
         record.beginWithTexts(bytes, RecordType.ASSIGNMENT, epochMillis, ADDRESS_OFFSET, address, reason);
         record.putHash(24, txid);

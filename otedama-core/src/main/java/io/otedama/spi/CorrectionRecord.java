@@ -3,13 +3,15 @@ package io.otedama.spi;
 import io.otedama.annotation.Internal;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A journal record of a manual ledger correction: a transfer between the payable balances of two accounts, with the
  * operator's reason.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
- * followed by that many ASCII characters.
+ * followed by that many bytes of UTF-8.
  *
  * <pre>
  * offset  bytes   field
@@ -29,6 +31,11 @@ public final class CorrectionRecord extends RecordView {
     private static final byte RETURN_FORMAT = 3;
 
     public CorrectionRecord() {}
+
+    @Override
+    Charset charset() {
+        return StandardCharsets.UTF_8;
+    }
 
     /**
      * Encodes the record into the buffer.
@@ -95,7 +102,7 @@ public final class CorrectionRecord extends RecordView {
 
     /** Returns the key by which the ledger recognises a repeated correction; empty if there is none. */
     public String reference() {
-        int position = FROM_OFFSET + textBytes(from()) + textBytes(to()) + textBytes(reason());
+        int position = textOffset(FROM_OFFSET, 3);
         return position < length() ? text(position) : "";
     }
 }

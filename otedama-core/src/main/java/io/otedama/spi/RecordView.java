@@ -4,6 +4,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -124,18 +125,31 @@ public class RecordView {
         return Short.BYTES + buffer.getShort(offset + at);
     }
 
-    /** Writes an ASCII text, prefixed with its 2-byte length. */
+    /** Like {@link #textBytes}, for a record whose {@link #charset} is UTF-8. */
+    static int utf8Bytes(String text) {
+        return Short.BYTES + text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /**
+     * Returns the encoding of this record's texts. UTF-8 is only for records whose non-ASCII texts stay out of the
+     * ledger state, because earlier versions read every text as ASCII.
+     */
+    Charset charset() {
+        return StandardCharsets.US_ASCII;
+    }
+
+    /** Writes a text, prefixed with its 2-byte length. */
     protected final void putText(int at, String text) {
-        byte[] ascii = text.getBytes(StandardCharsets.US_ASCII);
-        buffer.putShort(offset + at, (short) ascii.length);
-        buffer.put(offset + at + Short.BYTES, ascii);
+        byte[] encoded = text.getBytes(charset());
+        buffer.putShort(offset + at, (short) encoded.length);
+        buffer.put(offset + at + Short.BYTES, encoded);
     }
 
     /** Reads a text written by {@link #putText}. */
     protected final String text(int at) {
-        byte[] ascii = new byte[buffer.getShort(offset + at)];
-        buffer.get(offset + at + Short.BYTES, ascii);
-        return new String(ascii, StandardCharsets.US_ASCII);
+        byte[] encoded = new byte[buffer.getShort(offset + at)];
+        buffer.get(offset + at + Short.BYTES, encoded);
+        return new String(encoded, charset());
     }
 
     /** Like {@link #begin}, for a record that ends with these texts, stored consecutively from offset {@code at}. */
@@ -143,18 +157,26 @@ public class RecordView {
         begin(
                 bytes,
                 type,
-                at + Arrays.stream(texts).mapToInt(RecordView::textBytes).sum(),
+                at
+                        + Arrays.stream(texts)
+                                .mapToInt(text -> Short.BYTES + text.getBytes(charset()).length)
+                                .sum(),
                 epochMillis);
         int next = at;
         for (String text : texts) {
             putText(next, text);
-            next += textBytes(text);
+            next += textBytesAt(next);
         }
     }
 
     /** Reads the text with the given zero-based index from the consecutive texts at offset {@code at}. */
     final String text(int at, int index) {
-        return index == 0 ? text(at) : text(at + textBytesAt(at), index - 1);
+        return text(textOffset(at, index));
+    }
+
+    /** Returns the offset that follows the first {@code count} of the consecutive texts at offset {@code at}. */
+    final int textOffset(int at, int count) {
+        return count == 0 ? at : textOffset(at + textBytesAt(at), count - 1);
     }
 
     protected final void putHash(int at, Hash256 hash) {

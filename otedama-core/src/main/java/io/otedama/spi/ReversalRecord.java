@@ -4,6 +4,8 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
  * expense.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
- * followed by that many ASCII characters.
+ * followed by that many bytes of UTF-8.
  *
  * <pre>
  * offset  bytes   field
@@ -54,10 +56,15 @@ public final class ReversalRecord extends RecordView {
 
     public ReversalRecord() {}
 
+    @Override
+    Charset charset() {
+        return StandardCharsets.UTF_8;
+    }
+
     /** Creates a record in a buffer of its own. */
     public static ReversalRecord of(long epochMillis, Hash256 block, List<Credit> credits, String reason) {
         int reasonOffset = CREDITS_OFFSET + credits.size() * CREDIT_BYTES;
-        ByteBuffer bytes = LittleEndian.bytes(reasonOffset + textBytes(reason));
+        ByteBuffer bytes = LittleEndian.bytes(reasonOffset + utf8Bytes(reason));
         ReversalRecord record = new ReversalRecord();
         record.beginWithTexts(bytes, RecordType.REVERSAL, epochMillis, reasonOffset, reason);
         record.putHash(24, block);

@@ -3,12 +3,14 @@ package io.otedama.spi;
 import io.otedama.annotation.Internal;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A journal record of money that the operator withdrew from one of the pool's own accounts.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
- * followed by that many ASCII characters.
+ * followed by that many bytes of UTF-8.
  *
  * <pre>
  * offset  bytes   field
@@ -23,13 +25,18 @@ public final class WithdrawalRecord extends RecordView {
 
     public WithdrawalRecord() {}
 
+    @Override
+    Charset charset() {
+        return StandardCharsets.UTF_8;
+    }
+
     /**
      * Creates a record in a buffer of its own.
      *
      * @param amount base units, greater than 0
      */
     public static WithdrawalRecord of(long epochMillis, long amount, String account, String reason) {
-        ByteBuffer bytes = LittleEndian.bytes(ACCOUNT_OFFSET + textBytes(account) + textBytes(reason));
+        ByteBuffer bytes = LittleEndian.bytes(ACCOUNT_OFFSET + textBytes(account) + utf8Bytes(reason));
         WithdrawalRecord record = new WithdrawalRecord();
         record.beginWithTexts(bytes, RecordType.WITHDRAWAL, epochMillis, ACCOUNT_OFFSET, account, reason);
         bytes.putLong(24, amount);
@@ -62,7 +69,7 @@ public final class WithdrawalRecord extends RecordView {
 
     /** Returns the key by which the ledger recognises a repeated withdrawal; empty if there is none. */
     public String reference() {
-        int position = ACCOUNT_OFFSET + textBytes(account()) + textBytes(reason());
+        int position = textOffset(ACCOUNT_OFFSET, 2);
         return position < length() ? text(position) : "";
     }
 }

@@ -3,13 +3,15 @@ package io.otedama.spi;
 import io.otedama.annotation.Internal;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A journal record of the operator's decision that an upstream pool will never pay for a range of days. Days are
  * counted from 1970-01-01, and both ends are included.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
- * followed by that many ASCII characters.
+ * followed by that many bytes of UTF-8.
  *
  * <pre>
  * offset  bytes   field
@@ -25,9 +27,14 @@ public final class WriteOffRecord extends RecordView {
 
     public WriteOffRecord() {}
 
+    @Override
+    Charset charset() {
+        return StandardCharsets.UTF_8;
+    }
+
     /** Creates a record in a buffer of its own. */
     public static WriteOffRecord of(long epochMillis, String address, long firstDay, long lastDay, String reason) {
-        ByteBuffer bytes = LittleEndian.bytes(ADDRESS_OFFSET + textBytes(address) + textBytes(reason));
+        ByteBuffer bytes = LittleEndian.bytes(ADDRESS_OFFSET + textBytes(address) + utf8Bytes(reason));
         WriteOffRecord record = new WriteOffRecord();
         record.beginWithTexts(bytes, RecordType.WRITE_OFF, epochMillis, ADDRESS_OFFSET, address, reason);
         bytes.putLong(24, firstDay).putLong(32, lastDay);

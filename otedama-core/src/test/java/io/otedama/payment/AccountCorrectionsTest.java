@@ -67,7 +67,7 @@ class AccountCorrectionsTest {
 
         assertThatThrownBy(
                         () -> correct(new Correction("pool:reserve", "alice", 1L, "rebate").withReference("invoice 7")))
-                .hasMessageContaining("already used to move 20000");
+                .hasMessageContaining("already used to move 0.0002 BTC");
         assertThatThrownBy(() -> correct(
                         new Correction("pool:reserve", address(2), 20_000L, "rebate").withReference("invoice 7")))
                 .hasMessageContaining("already used");
@@ -104,7 +104,7 @@ class AccountCorrectionsTest {
         accounts.pay();
 
         assertThatThrownBy(() -> correct(new Correction(address(1), "mallory", null, "redirect")))
-                .hasMessageContaining("has 0 base units from mallory");
+                .hasMessageContaining("has 0 BTC from mallory");
         assertThatThrownBy(() -> correct(new Correction("pool:reserve", "nobody", 1L, "typo")))
                 .hasMessageContaining("registered account");
         AccountPayout alice = accounts.apply(new AccountPayoutQuery("alice"));

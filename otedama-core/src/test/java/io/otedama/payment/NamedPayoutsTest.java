@@ -260,7 +260,7 @@ class NamedPayoutsTest {
 
         assertThatThrownBy(() -> accounts.apply(new CorrectionAction(
                         new Correction(address(2), "alice", 20_001L, "more than was transferred"))))
-                .hasMessageContaining("has 20000 base units from alice");
+                .hasMessageContaining("has 0.0002 BTC from alice");
         accounts.payTo("alice", to(1));
         assertThat(accounts.apply(new CorrectionAction(new Correction(address(2), "alice", null, "returned")))
                         .amount())

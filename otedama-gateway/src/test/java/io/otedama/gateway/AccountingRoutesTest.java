@@ -12,6 +12,7 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.PoolClock;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.InMemoryQueryStore;
+import java.math.BigDecimal;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -155,7 +156,9 @@ class AccountingRoutesTest {
         assertThat(second.path("repeated").asBoolean()).as("%s", second).isTrue();
         assertThat(second.get("record")).isEqualTo(first.get("record"));
         assertThat(otherAmount.statusCode()).isEqualTo(400);
-        assertThat(otherAmount.body()).contains("already used to withdraw " + fees);
+        assertThat(otherAmount.body())
+                .contains("already used to withdraw "
+                        + BigDecimal.valueOf(fees, 8).stripTrailingZeros().toPlainString() + " BTC");
         assertThat(finances().path("withdrawn").asLong()).isEqualTo(fees);
     }
 

@@ -24,7 +24,7 @@ final class RigCorrections implements LedgerCorrections {
 
     private static CorrectionReport report(Correction correction, long record) {
         if (!correction.from().equals("pool:reserve")) {
-            throw new PoolException(correction.from() + " has 0 base units that can be moved");
+            throw new PoolException(correction.from() + " has 0 BTC that can be moved");
         }
         long amount = Objects.requireNonNullElse(correction.amount(), RESERVE);
         return new CorrectionReport(

@@ -299,7 +299,7 @@ class ReleasedDataIT extends ReleasedDirectories {
         assertThat(asOperator(http, "GET", "bans", "").statusCode()).isEqualTo(200);
         String correction = "{\"from\":\"pool:fee\",\"to\":\"" + ALICE + "\",\"reason\":\"a present\"}";
         assertThat(asOperator(http, "POST", "ledger/correct", correction).body())
-                .contains("pool:fee has 0 base units that can be moved; 10400030252 more");
+                .contains("pool:fee has 0 BTC that can be moved; 104.00030252 BTC more");
         Map<String, List<Long>> before = balances(data);
         try (StepMiner miner = new StepMiner(stratum, new Sha256dProofOfWork(), ALICE + ".rig", "NiceHash/1.0")) {
             miner.mine(1);

@@ -88,7 +88,7 @@ class LedgerCorrectCommandTest {
 
         CommandRun tooMuch = correct("pool:reserve", "--amount", "150000001");
         assertThat(tooMuch.exitCode()).isEqualTo(ExitCode.FAILURE);
-        assertThat(tooMuch.err()).contains("pool:reserve has 150000000 base units that can be moved, not 150000001");
+        assertThat(tooMuch.err()).contains("pool:reserve has 1.5 BTC that can be moved, not 1.50000001 BTC");
     }
 
     @Test
