@@ -10,6 +10,10 @@ import { fact } from "./parts.js";
 const MAX_ADDRESSES = 20;
 const WHOLE_BASIS_POINTS = 10_000;
 const NEW_ACCOUNT = { version: 0, address: false, feeBasisPoints: null, schedule: "EVERY_RUN", payouts: {} };
+/** The options of a button that a sign-up service's key may use too. */
+export const ACCOUNT_ACTION = { scope: "accounts:write" };
+const ADDRESSES_ONLY = "This pool's accounts.logins setting accepts only addresses, so miners cannot log in with a name unless a login plug-in admits them. "
+  + "Set it to both or names, and restart the pool.";
 
 export function accountPath(name) {
   return "admin/accounts/" + encode(name);
@@ -22,6 +26,11 @@ export function accountHref(name) {
 /** The account's entry for a coin in a map by ticker, such as `payouts`. The API writes those tickers in upper case. */
 export function forCoin(byTicker, coin) {
   return byTicker[coin.ticker.toUpperCase()];
+}
+
+/** The warning about an account's delayed change of addresses in this coin. */
+export function accountAddressAlert(account, coin, action) {
+  return addressChangeAlert({ addressChange: forCoin(account.addressChanges, coin), payTo: forCoin(account.payouts, coin)?.payTo }, coin, action);
 }
 
 export function accountFacts(account, coins) {
@@ -54,7 +63,7 @@ export function withAccountPreview(coins, request, refresh) {
     async preview(values) {
       const draft = request(values);
       const account = await putAccount({ ...draft, dryRun: true }).finally(refresh);
-      const delays = coins.filter((coin) => forCoin(account.addressChanges, coin)).map((coin) => addressChangeAlert(forCoin(account.addressChanges, coin), coin));
+      const delays = coins.filter((coin) => forCoin(account.addressChanges, coin)).map((coin) => accountAddressAlert(account, coin));
       return { request: draft, summary: [h("p", null, "Settings of ", h("strong", null, sanitize(account.name)), ":"), accountFacts(account, coins), delays] };
     },
     run: (draft) => putAccount(draft).finally(refresh),
@@ -67,7 +76,7 @@ export function createAccountButton(context) {
     const { preview, run } = withAccountPreview(coins, (values) => ({ ...values, version: NEW_ACCOUNT.version }));
     return {
       title: "Create an account",
-      text: "Miners log in to it as NAME.WORKER. A name can never be changed or deleted.",
+      text: (context.pool()?.logins === "addresses" ? ADDRESSES_ONLY : "Miners log in to it as NAME.WORKER.") + " A name can never be changed or deleted.",
       action: "Create",
       fields: [
         textField({ name: "name", label: "Name", hint: "Lower-case letters, digits, hyphens and underscores. Or an address, to give it its own fee or minimum payout." }),
@@ -78,7 +87,7 @@ export function createAccountButton(context) {
         location.hash = accountHref((await run(request)).name);
       },
     };
-  });
+  }, ACCOUNT_ACTION);
 }
 
 export function editAccountButton(account, coins, refresh) {
@@ -89,7 +98,7 @@ export function editAccountButton(account, coins, refresh) {
     action: "Save",
     fields: settingsFields(account, coins),
     ...withAccountPreview(coins, (values) => ({ ...values, name, version }), refresh),
-  }), { primary: true });
+  }), { ...ACCOUNT_ACTION, primary: true });
 }
 
 function settingsFields(account, coins) {
@@ -97,7 +106,7 @@ function settingsFields(account, coins) {
   return [
     nullIfEmpty(percentField({ name: "feeBasisPoints", label: "Fee", optional: true, value: account.feeBasisPoints, hint: "Leave it empty for the pool's fee." })),
     !account.address && selectField({ name: "schedule", label: "Schedule", choices: Object.entries(SCHEDULES), value: account.schedule }),
-    { name: "payouts", node: coinGroups.map((group) => group.node), read: () => readFields(coinGroups) }];
+    { name: "payouts", node: h("div", { class: "fields", name: "payouts" }, coinGroups.map((group) => group.node)), read: () => readFields(coinGroups) }];
 }
 
 /** An omitted setting would keep its value; null clears it. */

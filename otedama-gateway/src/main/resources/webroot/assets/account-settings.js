@@ -33,24 +33,38 @@ export function payoutFacts({ payTo = [], threshold = null }, isNamed, coin) {
 }
 
 /** Warns of a change of payout addresses that is still delayed. `action` is what the reader can do about it. */
-export function addressChangeAlert({ previous, effectiveAt }, coin, action) {
+export function addressChangeAlert({ addressChange: { previous, effectiveAt }, payTo = [] }, coin, action) {
   const ticker = sanitize(coin.ticker);
   return h("div", { class: "trouble address-change" },
     h("p", null, h("strong", null, "New " + ticker + " payout addresses take effect on " + dateTime(effectiveAt) + "."), " No " + ticker + " is paid or settled until then."),
-    previous.length > 0 ? [h("p", null, "Previously paid to:"), addressList(previous, coin)] : h("p", null, "There were none before."),
-    action);
+    payTo.length > 0 ? [h("p", null, h("strong", null, "It will then be paid to:")), addressList(payTo, coin)] : h("p", null, h("strong", null, "The account will then have no payout address.")),
+    action,
+    previous.length > 0 ? [h("p", null, "Before the change, it was paid to:"), addressList(previous, coin)] : h("p", null, "Before the change, there was no address."));
 }
 
 /** The same warning for the account's owner, if its `settings` for this coin have such a change. */
 export function ownersAddressAlert(settings, coin) {
-  return settings?.addressChange && addressChangeAlert(settings.addressChange, coin, h("p", null, "If you did not ask for this change, contact the operator now."));
+  return settings?.addressChange && addressChangeAlert(settings, coin, h("p", null, "If you did not ask for this change, contact the operator now."));
 }
 
-/** What the owner of an account must know about its `settings`. */
+/** What the miner of an address must know about its `terms`, which need no credential. */
+export function termsAlerts(terms, coin) {
+  const ticker = sanitize(coin?.ticker);
+  return terms && [
+    terms.feeBasisPoints !== null && h("p", { class: "trouble" }, h("strong", null, "Your " + ticker + " fee is " + basisPointsAsPercent(terms.feeBasisPoints) + "."),
+      " The operator has set it above the pool's fee for this address."),
+    terms.held && holdAlert(ticker + " payouts")];
+}
+
+function holdAlert(subject) {
+  return h("p", { class: "trouble" }, h("strong", null, subject + " are on hold."), " Your balance is kept. Ask the operator why.");
+}
+
+/** What the owner of a named account must know about its `settings`. */
 export function settingsAlerts(settings, coin) {
   return [
     ownersAddressAlert(settings, coin),
-    settings.held && h("p", { class: "trouble" }, h("strong", null, "Payouts are on hold."), " Your balance is kept. Ask the operator why."),
+    settings.held && holdAlert("Payouts"),
     settings.closed && h("p", { class: "trouble" }, h("strong", null, "This account is closed."), " Its miners cannot log in.")];
 }
 

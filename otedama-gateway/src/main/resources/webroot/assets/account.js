@@ -1,6 +1,5 @@
 // The operator's page of one customer account: its settings, pending address changes, settlements and watcher link.
-import { accountFacts, accountPath, editAccountButton, forCoin, putAccount, withAccountPreview } from "./account-form.js";
-import { addressChangeAlert } from "./account-settings.js";
+import { ACCOUNT_ACTION, accountAddressAlert, accountFacts, accountPath, editAccountButton, forCoin, putAccount, withAccountPreview } from "./account-form.js";
 import { amount, isPositive, sum, toBaseUnits } from "./amounts.js";
 import { post, remove } from "./api.js";
 import { actionButton } from "./ask.js";
@@ -34,19 +33,19 @@ function pendingChange(account, coin, coins, refresh) {
   const { name, version } = account;
   const change = forCoin(account.addressChanges, coin);
   if (change && !change.reversible) {
-    return addressChangeAlert(change, coin, h("p", null, "The previous addresses come from a restored backup, so returning to them does not end the delay."));
+    return accountAddressAlert(account, coin, h("p", null, "The previous addresses come from a restored backup, so returning to them does not end the delay."));
   }
-  return change && addressChangeAlert(change, coin, h("p", { class: "toolbar" }, actionButton("Undo the change", "undo-change", () => ({
+  return change && accountAddressAlert(account, coin, h("p", { class: "toolbar" }, actionButton("Undo the change", "undo-change", () => ({
     title: "Undo the " + sanitize(coin.ticker) + " address change",
     text: "Restores the previous addresses, which ends the delay.",
     ...withAccountPreview(coins, () => ({ name, version, payouts: { [coin.ticker.toUpperCase()]: { payTo: change.previous } } }), refresh),
-  }))));
+  }), ACCOUNT_ACTION)));
 }
 
 function settingsPanel(account, coins, refresh) {
   const { name, version } = account;
   const changeButton = (label, order, text, changes) => actionButton(label, order, () => ({
-    title: label + " (" + sanitize(name) + ")", text, run: () => putAccount({ name, version, ...changes }).finally(refresh) }));
+    title: label + " (" + sanitize(name) + ")", text, run: () => putAccount({ name, version, ...changes }).finally(refresh) }), ACCOUNT_ACTION);
   const holdButton = account.held
     ? changeButton("Resume payouts", "release-account", "The next payout run pays this account if it is due.", { held: false })
     : changeButton("Hold payouts", "hold-account", "The account keeps earning, but is not paid until you resume its payouts.", { held: true });
@@ -103,7 +102,7 @@ function watcherPanel({ name, watcher: hasLink }, refresh) {
         run: () => post(path).finally(refresh),
         // Relative to this page, because a reverse proxy may serve the dashboard below a path.
         result: ({ secret }) => shownOnce("link", new URL("#/watch/" + secret, document.baseURI).href),
-      })),
+      }), ACCOUNT_ACTION),
       hasLink && actionButton("Revoke the link", "revoke-watcher", () => ({
-        title: "Revoke the link", text: "It stops working immediately.", run: () => remove(path).finally(refresh) }))));
+        title: "Revoke the link", text: "It stops working immediately.", run: () => remove(path).finally(refresh) }), ACCOUNT_ACTION)));
 }

@@ -2,6 +2,8 @@
 // number or, above 2^53, as a string of digits. Floating point never touches either.
 
 const NONE = "–";
+/** 1,500 is either 1.5 or 1500, as this page prints it. */
+const THOUSANDS_OR_DECIMAL_COMMA = /^[1-9]\d{0,2},\d{3}$/;
 const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
 
 /** Like JSON.parse, but an integer that a double cannot hold becomes a string of digits. */
@@ -67,10 +69,10 @@ export function about(value, coin) {
   return "≈\u00a0" + amount((baseUnits + step / 2n) / step * step, coin);
 }
 
-/** Parses input such as 1.5 into a BigInt with this many implied decimal places; null unless it is an unambiguous number of that precision. */
+/** Parses input such as 1.5 or 1,5 into a BigInt with this many implied decimal places; null unless it is an unambiguous number of that precision. */
 export function parseDecimal(text, decimals) {
-  const [match, integerPart, fraction = ""] = /^(\d*)(?:\.(\d+))?$/.exec(text.trim()) ?? [];
-  return match && fraction.length <= decimals ? BigInt(integerPart + fraction.padEnd(decimals, "0")) : null;
+  const [match, integerPart, fraction = ""] = /^(\d*)(?:[.,](\d+))?$/.exec(text.trim()) ?? [];
+  return match && !THOUSANDS_OR_DECIMAL_COMMA.test(match) && fraction.length <= decimals ? BigInt(integerPart + fraction.padEnd(decimals, "0")) : null;
 }
 
 /** Parses input such as 1.5 into base units; null unless it is an unambiguous positive amount of this coin. */

@@ -9,14 +9,18 @@ export const NO_STORE_MESSAGE = "This history is unavailable because the pool ru
 
 /** Without storage, a sign-in lasts until the page is reloaded. */
 let unstoredToken = null;
+/** The `{id, scopes}` of the key or token in use; null while they are unknown. */
+let ownCredential = null;
 
 export class Problem extends Error {
-  constructor(status, title, detail, type = "") {
+  /** `errors` are the invalid fields of the request, each `{field, detail}`. */
+  constructor(status, title, detail, type = "", errors = []) {
     super(detail || title);
     this.status = status;
     this.title = title;
     this.detail = detail;
     this.type = type;
+    this.errors = errors;
   }
 
   /** A retry may succeed: the pool is unreachable, busy or starting. */
@@ -72,6 +76,24 @@ export function watcherSecret() {
 /** Whether the visitor has entered a key or token, rather than opened a watcher link. */
 export function hasKeyOrToken() {
   return Boolean(token()) && watcherSecret() === null;
+}
+
+/** Reads what the key or token in use may do, for `hasScope` and `isOwnCredential`. Never fails. */
+export async function loadOwnCredential() {
+  const credential = token();
+  const loaded = hasKeyOrToken() ? await get("admin/credential").catch((problem) => (problem.status === 403 ? { scopes: [] } : null)) : null;
+  if (credential === token()) {
+    ownCredential = loaded;
+  }
+}
+
+/** For the two scopes that change something. True while the scopes are unknown, which leaves the decision to the pool. */
+export function hasScope(scope) {
+  return ownCredential?.scopes.some((own) => own === scope || own === "admin:write") ?? true;
+}
+
+export function isOwnCredential(id) {
+  return ownCredential?.id === id;
 }
 
 export function apiUrl(path) {
@@ -167,5 +189,5 @@ async function problemOf(response) {
   const title = typeof body.title === "string" ? body.title : "Error " + response.status;
   const detail = typeof body.detail === "string" ? body.detail : "";
   const type = typeof body.type === "string" ? body.type : "";
-  return new Problem(response.status, title, detail, type);
+  return new Problem(response.status, title, detail, type, Array.isArray(body.errors) ? body.errors : []);
 }

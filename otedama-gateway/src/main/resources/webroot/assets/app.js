@@ -1,5 +1,5 @@
 // The application shell: header, footer, routing, the live connection and error messages.
-import { get, hasKeyOrToken, Problem, setToken, token, watcherSecret } from "./api.js";
+import { get, hasKeyOrToken, loadOwnCredential, Problem, setToken, token, watcherSecret } from "./api.js";
 import { rememberedAccount } from "./connect.js";
 import { fill, h, outLink, redraw, setText } from "./dom.js";
 import { eventsPage } from "./events.js";
@@ -214,13 +214,18 @@ function notFoundPage() {
   return { title: "Page not found", node: [h("p", { class: "empty" }, "There is no such page. ", h("a", { href: "#/" }, "Go to the overview"))] };
 }
 
+/** Waits for a module whose buttons depend on the visitor's scopes, and for those scopes. */
+function withOwnCredential(imported) {
+  return Promise.all([imported, loadOwnCredential()]).then(([module]) => module);
+}
+
 function operatorPage(context) {
-  return { title: "Operator", node: loadOnDemand(context, import("./operator.js"), ({ operatorPanels }) => operatorPanels(context)) };
+  return { title: "Operator", node: loadOnDemand(context, withOwnCredential(import("./operator.js")), ({ operatorPanels }) => operatorPanels(context)) };
 }
 
 function accountPage(context, name) {
   const subject = h("p", { class: "subject" }, h("strong", null, safeName(name)));
-  return { title: "Account", subject, node: loadOnDemand(context, import("./account.js"), ({ accountPanels }) => accountPanels(context, name)) };
+  return { title: "Account", subject, node: loadOnDemand(context, withOwnCredential(import("./account.js")), ({ accountPanels }) => accountPanels(context, name)) };
 }
 
 // theme and token

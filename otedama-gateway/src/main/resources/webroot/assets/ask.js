@@ -1,7 +1,8 @@
 // The dialog of an operator's action: a form, then an optional preview, then an optional result. An error is shown in the dialog, so
 // nothing that was typed is lost.
+import { hasScope } from "./api.js";
 import { fill, h, setText, uniqueId } from "./dom.js";
-import { readFields } from "./fields.js";
+import { asInvalidInput, readFields } from "./fields.js";
 import { sanitize, withFullStop } from "./format.js";
 
 const OUTCOME_UNKNOWN = "The pool did not confirm this request, so it may or may not have been carried out. ";
@@ -14,10 +15,12 @@ const OUTCOME_UNKNOWN = "The pool did not confirm this request, so it may or may
  * - `run(request)`: performs the action. Without a preview it receives the fields' values.
  * - `result(response)`, optional: what to show afterwards. Without it the dialog closes.
  * - `ifUnconfirmed`, for an action that is unsafe to repeat: how to find out whether it was carried out. No retry is offered then.
+ *
+ * The button is hidden from a credential that lacks its `scope`.
  */
-export function actionButton(label, order, describe, { primary, subject } = {}) {
+export function actionButton(label, order, describe, { primary, subject, scope = "admin:write" } = {}) {
   const open = () => new ActionDialog({ action: label, ...describe() }).open();
-  return h("button", { type: "button", class: primary ? "primary" : null, "data-order": order, "aria-label": subject ? label + " " + sanitize(subject) : null, click: open }, label);
+  return h("button", { type: "button", hidden: !hasScope(scope), class: primary ? "primary" : null, "data-order": order, "aria-label": subject ? label + " " + sanitize(subject) : null, click: open }, label);
 }
 
 class ActionDialog {
@@ -68,16 +71,24 @@ class ActionDialog {
     }
     this.#setBusy(true);
     setText(this.#error, "");
+    this.#inputs.querySelectorAll("[aria-invalid]").forEach((input) => input.removeAttribute("aria-invalid"));
     try {
       await this.#onSubmit();
     } catch (problem) {
-      this.#reveal();
-      setText(this.#error, sanitize(problem.message));
-      this.#error.scrollIntoView({ block: "nearest" });
-      problem.input?.focus();
+      this.#showError(problem);
     } finally {
       this.#setBusy(false);
     }
+  }
+
+  #showError(problem) {
+    const rejected = this.#inputs.hidden ? [] : (problem.errors ?? []).map((error) => asInvalidInput(this.#inputs, error));
+    const shown = rejected.length > 0 && rejected.every(Boolean) ? rejected : [problem];
+    this.#reveal();
+    setText(this.#error, shown.map(({ message }) => sanitize(shown.length > 1 ? withFullStop(message) : message)).join(" "));
+    this.#error.scrollIntoView({ block: "nearest" });
+    shown.forEach(({ input }) => input?.setAttribute("aria-invalid", "true"));
+    shown[0].input?.focus();
   }
 
   /** The buttons are not `disabled`, which would drop the keyboard focus. */

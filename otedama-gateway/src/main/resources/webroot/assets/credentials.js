@@ -1,6 +1,6 @@
 // The operator's lists of API keys and tokens, with buttons to create and revoke them.
 import { adminList } from "./admin-list.js";
-import { post, remove } from "./api.js";
+import { isOwnCredential, post, remove } from "./api.js";
 import { actionButton } from "./ask.js";
 import { h } from "./dom.js";
 import { checkField, fieldGroup, selectField, textField } from "./fields.js";
@@ -50,7 +50,8 @@ function credentialList(context, title, kind, { fields, body }) {
   }));
   const rowButton = ({ id }, refresh) => actionButton("Revoke", "revoke-" + kind, () => ({
     title: "Revoke " + kind + " " + sanitize(id),
-    text: "It stops working immediately, and so do the keys and tokens that were created with it. This cannot be undone.",
+    text: (isOwnCredential(id) ? "You are signed in with this " + kind + ", so revoking it signs you out. " : "")
+      + "It stops working immediately, and so do the keys and tokens that were created with it. This cannot be undone.",
     run: () => remove(path + "/" + encode(id)).finally(refresh),
   }), { subject: kind + " " + id });
   return adminList(context, {

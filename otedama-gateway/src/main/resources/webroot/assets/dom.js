@@ -1,6 +1,6 @@
 // Builds the page. Miner-supplied strings reach the document as text or as a checked attribute, never as markup.
 
-const ATTRIBUTES = /^(aria-[a-z]+|class|colspan|data-[a-z-]+|datetime|dir|disabled|download|for|href|id|inputmode|maxlength|name|open|placeholder|required|role|scope|selected|spellcheck|autocomplete|tabindex|title|type|value)$/;
+const ATTRIBUTES = /^(aria-[a-z]+|class|colspan|data-[a-z-]+|datetime|dir|disabled|download|for|hidden|href|id|inputmode|maxlength|name|open|placeholder|required|role|scope|selected|spellcheck|autocomplete|tabindex|title|type|value)$/;
 
 const renderedStates = new WeakMap();
 

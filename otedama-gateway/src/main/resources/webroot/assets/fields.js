@@ -15,6 +15,19 @@ export class InvalidInput extends Error {
   }
 }
 
+/**
+ * Restates the pool's rejection of a field, `{field, detail}`, with the label of its input. Returns null if the form has no such input.
+ * The field is a path such as `payouts.BTC.payTo[1].address`, whose parts are the names of groups, rows and inputs.
+ */
+export function asInvalidInput(form, { field: path, detail }) {
+  let element = form;
+  for (const [, name, row] of path.matchAll(/([^.[\]]+)(?:\[(\d+)])?/g)) {
+    element = row === undefined ? element?.querySelector('[name="' + CSS.escape(name) + '"]') : element?.querySelectorAll(".row")[row];
+  }
+  const label = element?.dataset.label;
+  return label ? new InvalidInput(label + ": " + detail, element) : null;
+}
+
 export function readFields(fields) {
   return Object.fromEntries(fields.map((field) => [field.name, field.read()]));
 }
@@ -23,6 +36,7 @@ export function readFields(fields) {
 function field(input, { name, label, hint, optional, parse = (text) => text }) {
   const hintNode = hint ? h("span", { class: "hint", id: uniqueId("hint") }, hint) : null;
   input.name = name;
+  input.dataset.label = label;
   input.required = !optional;
   if (hintNode) {
     input.setAttribute("aria-describedby", hintNode.id);
@@ -87,7 +101,7 @@ export function amountField({ coin, label, value, ...options }) {
 /** Typed in percent; `value` and the result are basis points. */
 export function percentField({ label, value, ...options }) {
   const parse = (text) => {
-    const basisPoints = parseDecimal(text, 2);
+    const basisPoints = parseDecimal(text.replace(/%$/, ""), 2);
     if (basisPoints === null || basisPoints > WHOLE_BASIS_POINTS) {
       throw new Error("enter a number from 0 to 100 such as 2.5, with at most two decimal places.");
     }

@@ -6,6 +6,9 @@ import { amountField, linesField, requireCoins, textField } from "./fields.js";
 import { count, sanitize } from "./format.js";
 import { coinPath } from "./lists.js";
 
+/** An account, then a space, `=`, `;` or a comma, then an amount. After a comma, a second one could start another column. */
+const PAYMENT = /^(?<account>[^\s=,;]+)(?:(?:\s*[=;]\s*|\s+)(?<paid>[^\s=,;][^\s=;]*)|,\s*(?<paidAfterComma>[^\s=,;]+))$/;
+
 export function manualPaymentButton(coin, hasWallet, refresh) {
   const ticker = sanitize(coin.ticker);
   const describe = (report, { amounts, deductedFee }) => [
@@ -17,18 +20,19 @@ export function manualPaymentButton(coin, hasWallet, refresh) {
     action: "Record the payment",
     fields: [
       textField({ name: "txid", label: "Transaction ID" }),
-      linesField({ name: "amounts", label: "Payments", hint: "One per line: the account, a space, and the " + ticker + " that it received.", parse: (text) => parsePayments(text, coin) }),
+      linesField({ name: "amounts", label: "Payments", hint: "One per line: the account and the " + ticker + " that it received, such as alice=1.5 or alice,1.5.", parse: (text) => parsePayments(text, coin) }),
       amountField({ name: "deductedFee", label: "Transaction fee", coin, optional: true, hint: "Only if the miners bear it." })],
     ...withDryRun(coinPath("admin/payout/paid", coin), { describe, refresh }),
   }));
 }
 
-/** Returns the base units by account. */
+/** Returns the base units by account. Any line that is not a payment rejects the whole list, because a skipped miner would be paid again. */
 function parsePayments(text, coin) {
   const payments = new Map();
+  const decimalMarks = new Set();
   for (const line of text.split("\n").map((untrimmed) => untrimmed.trim()).filter(Boolean)) {
-    const [account, paid, ...rest] = line.split(/\s+/);
-    if (paid === undefined || rest.length > 0) {
+    const { account, paidAfterComma, paid = paidAfterComma } = PAYMENT.exec(line)?.groups ?? {};
+    if (paid === undefined) {
       throw new Error("\"" + line + "\" is not an account followed by an amount.");
     }
     if (payments.has(account)) {
@@ -39,6 +43,10 @@ function parsePayments(text, coin) {
     } catch (invalid) {
       throw new Error("for " + account + ", " + invalid.message);
     }
+    paid.match(/[.,]/g)?.forEach((mark) => decimalMarks.add(mark));
+  }
+  if (decimalMarks.size > 1) {
+    throw new Error("some amounts have a point and others a comma, so one of them may separate thousands. Use the same decimal mark in all.");
   }
   return Object.fromEntries(payments);
 }

@@ -1,5 +1,5 @@
 // A miner's page: its problems, hashrate, workers, earnings and history.
-import { ownersAddressAlert, settingsAlerts, settingsPanel } from "./account-settings.js";
+import { ownersAddressAlert, settingsAlerts, settingsPanel, termsAlerts } from "./account-settings.js";
 import { get } from "./api.js";
 import { chartPanel } from "./chart.js";
 import { connectPanel, lookupPanel, regionalServerPanel } from "./connect.js";
@@ -105,6 +105,8 @@ function minerView(context, initial, coin) {
   const notices = h("div", { class: "alerts account-notices" });
   const mergedNotices = h("div", { class: "alerts account-notices" });
   const accountAlerts = h("div", { class: "alerts" });
+  const terms = h("div", { class: "alerts terms" });
+  const mergedTerms = h("div", { class: "alerts terms" });
   const settings = h("div", { class: "column" });
   const problems = h("div", { class: "alerts silent" });
   const addressWarnings = h("div", { class: "alerts missing" });
@@ -123,7 +125,7 @@ function minerView(context, initial, coin) {
   const showSettings = () => {
     const byCoin = latest.settings && coin ? [{ settings: latest.settings, coin }, ...mergedSettings] : null;
     const state = byCoin?.map((item) => item.settings);
-    redraw(accountAlerts, state, () => byCoin && [settingsAlerts(latest.settings, coin), mergedSettings.map((item) => ownersAddressAlert(item.settings, item.coin))]);
+    redraw(accountAlerts, state, () => byCoin && latest.settings.named && [settingsAlerts(latest.settings, coin), mergedSettings.map((item) => ownersAddressAlert(item.settings, item.coin))]);
     redraw(settings, state, () => byCoin && settingsPanel(byCoin));
   };
   // The lists subscribe to updates, so they are rebuilt only when an address is added or removed, or the first balance appears.
@@ -138,6 +140,7 @@ function minerView(context, initial, coin) {
       mergedPanels = withAddress.map((item) => earningsPanel(item.account, item.coin, initial.settings?.named));
       return mergedPanels.map((panel) => panel.node);
     });
+    redraw(mergedTerms, withAddress.map((item) => item.terms), () => withAddress.map((item) => termsAlerts(item.terms, item.coin)));
     withAddress.forEach((item, index) => mergedPanels[index].show(item));
     mergedSettings = withAddress.filter((item) => item.settings?.named);
     showSettings();
@@ -155,13 +158,14 @@ function minerView(context, initial, coin) {
     showMerged([]);
   }
   return {
-    node: [accountAlerts, notices, mergedNotices, problems, addressWarnings, banner.node, chart.node, section("Workers", workers.node), primaryEarnings.node, mergedEarnings, settings, history, glossary()],
+    node: [accountAlerts, terms, mergedTerms, notices, mergedNotices, problems, addressWarnings, banner.node, chart.node, section("Workers", workers.node), primaryEarnings.node, mergedEarnings, settings, history, glossary()],
     show(miner) {
       const state = JSON.stringify([miner.connected, miner.silentCount, miner.droppedCount]);
       if (lastWorkerState !== null && lastWorkerState !== state) {
         workers.refresh();
       }
       lastWorkerState = state;
+      redraw(terms, miner.terms, () => termsAlerts(miner.terms, coin));
       showNotices(notices, miner.notices ?? []);
       redraw(problems, [miner.silent, miner.droppedCount], () => [workerProblems(miner), droppedWorkers(miner)]);
       banner.show(miner.hashrate, headline(miner, coin, context.pool()));

@@ -1,6 +1,6 @@
 // The Operator page. It and the modules that only it uses are loaded on demand, so miners never download them.
 import { accountsPanel } from "./accounts.js";
-import { get, hasKeyOrToken, query } from "./api.js";
+import { get, hasKeyOrToken, hasScope, query } from "./api.js";
 import { bansPanel } from "./bans.js";
 import { regionalServerPanel } from "./connect.js";
 import { keysPanel, tokensPanel } from "./credentials.js";
@@ -23,12 +23,13 @@ export function operatorPanels(context) {
   }
   const referral = regionalServerPanel(context.pool());
   const ledgerPanels = referral ? [referral] : [moneyPanels(context), accountsPanel(context)];
-  return [...ledgerPanels, healthPanels(context).node, difficultyPanel(), bansPanel(context), keysPanel(context), tokensPanel(context)];
+  const readOnlyNote = !hasScope("accounts:write") && h("p", { class: "quiet" }, "Your key or token is read-only. Making changes needs the admin:write scope.");
+  return [readOnlyNote, ...ledgerPanels, healthPanels(context).node, difficultyPanel(), bansPanel(context), keysPanel(context), tokensPanel(context)];
 }
 
 function signInPanel(context) {
   return section("Sign in",
-    h("p", null, "Finances, payouts and the causes of problems need the admin key, which the pool prints at its first start."),
+    h("p", null, "Finances, payouts and the causes of problems need the admin key, which the pool prints at its first start. An embedded pool writes it to first-admin-key.txt in its data directory instead."),
     h("p", { class: "more" }, h("button", { type: "button", class: "primary", click: context.openTokenDialog }, "Enter a key")));
 }
 

@@ -1,6 +1,6 @@
 // Describes a miner's next payout: when it comes, the minimum, and how much is still missing.
 import { amount, isPositive } from "./amounts.js";
-import { futureTime, integer, NONE } from "./format.js";
+import { dateTime, futureTime, integer, NONE } from "./format.js";
 
 /** Describes when the next payout run takes place. */
 export function nextRun({ state, at, needsApproval }) {
@@ -36,10 +36,13 @@ function remainderNote(next, balance, scheme, minimum) {
 }
 
 /** Returns `[when, details]` for what the API reports about one account and coin. */
-export function nextPayout({ nextPayout: next, balance, scheme, maturity, settings }, coin) {
+export function nextPayout({ nextPayout: next, balance, scheme, maturity, settings, terms }, coin) {
   const minimum = "Minimum payout " + amount(next?.threshold, coin);
-  if (settings?.held) {
+  if (settings?.held || terms?.held) {
     return ["On hold", "Until the operator resumes your payouts"];
+  }
+  if (settings?.addressChange) {
+    return ["Paused", "Until the address change takes effect on " + dateTime(settings.addressChange.effectiveAt)];
   }
   switch (next?.by) {
     case "WALLET":

@@ -22,7 +22,9 @@ import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.testkit.FakeWallet;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -371,5 +373,82 @@ class AccountRoutesTest {
         await().until(() -> GatewayRig.json(rig.get("/api/v1/pool"))
                 .at("/coins/0/dayFeesPercent")
                 .isNumber());
+    }
+
+    @Test
+    void signUpKeyCannotChangeAnAddressThatHasMined() {
+        start();
+        String key = send(201, "POST", "keys", "{'name':'sign-up','scopes':['accounts:write']}")
+                .path("key")
+                .asText();
+        String address = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
+        earn(address);
+        String change = "{'version':0,'feeBasisPoints':5000,'held':true}";
+
+        for (String spelling : List.of(address, address.toUpperCase(Locale.ROOT))) {
+            assertThat(sendAs(key, 403, "PUT", "accounts/" + spelling, change)
+                            .path("detail")
+                            .asText())
+                    .contains("admin:write");
+        }
+
+        assertThat(pool.pool.accounts().count()).isZero();
+        sendAs(key, 200, "PUT", "accounts/" + RigPool.BOB, change);
+    }
+
+    @Test
+    void minerIsToldOfARaisedFeeAndAHoldWithoutACredential() {
+        start(builder -> builder.payout(PayoutTerms.parse("prop:fee=2%")));
+        earn(RigPool.ALICE);
+        String page = "/api/v1/miners/" + RigPool.ALICE;
+
+        send(200, "PUT", "accounts/" + RigPool.ALICE, "{'version':0,'feeBasisPoints':100}");
+        assertThat(GatewayRig.json(rig.get(page)).path("terms").isNull())
+                .as("a discount stays private")
+                .isTrue();
+
+        send(200, "PUT", "accounts/" + RigPool.ALICE, "{'version':1,'feeBasisPoints':5000,'held':true}");
+        assertThat(GatewayRig.json(rig.get(page)).path("terms")).hasToString("{\"feeBasisPoints\":5000,\"held\":true}");
+    }
+
+    @Test
+    void lastAdminKeyIsDeletedOnlyByItsSuccessor() {
+        start();
+        String first = get("keys").at("/items/0/id").asText();
+        String scopes = "'scopes':['read','admin:read','admin:write']";
+
+        assertThat(send(409, "DELETE", "keys/" + first, null).path("detail").asText())
+                .contains("no admin key would remain");
+
+        String second = send(201, "POST", "keys", "{'name':'second'," + scopes + "}")
+                .path("key")
+                .asText();
+        assertThat(rig.send("DELETE", ADMIN + "keys/" + first, second, null).statusCode())
+                .isEqualTo(204);
+        assertThat(sendAs(second, 200, "GET", "credential", null).path("scopes"))
+                .hasToString("[\"read\",\"admin:read\",\"admin:write\"]");
+    }
+
+    @Test
+    void reasonMayBeInAnyLanguageButOnOneLine() {
+        start(builder -> builder.payout(PayoutTerms.parse("prop:fee=2%")));
+        earn(RigPool.ALICE);
+        String reason = "Rückerstattung für März, Alice’s 退款 🚀" + "退".repeat(400);
+        String correction =
+                "{'from':'pool:fee','to':'" + RigPool.ALICE + "','amount':7,'reference':'once','reason':'%s'}";
+
+        send(200, "POST", "ledger/correct", correction.formatted(reason));
+
+        assertThat(send(200, "POST", "ledger/correct", correction.formatted(reason))
+                        .path("repeated")
+                        .asBoolean())
+                .isTrue();
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> rig.admin("GET", "/api/v1/miners/" + RigPool.ALICE + "/statement", null)
+                        .body()
+                        .contains("für März, Alice’s 退款"));
+        for (String hidden : List.of("\\n", "\\u0085", "\\u2028", "\\u202e", "\\ud83d", "\\ufffd")) {
+            send(400, "POST", "ledger/correct", correction.formatted("a" + hidden + "b"));
+        }
     }
 }

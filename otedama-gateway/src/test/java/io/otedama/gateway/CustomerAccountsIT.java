@@ -51,12 +51,17 @@ class CustomerAccountsIT extends BrowserSession {
         page.phone(false);
         page.signIn(url(), rig.adminKey);
         DashboardDialog creation = DashboardDialog.open(page, "create-account")
-                .type(Map.of("name", CUSTOMER, "feeBasisPoints", "1.15", "threshold", "0.005"))
+                .type(Map.of("name", CUSTOMER, "feeBasisPoints", "1,15 %", "threshold", "0.005"))
                 .click(".add")
                 .type(Map.of("address", RigPool.ALICE, "basisPoints", "90"));
         assertThat(creation.submitForError()).contains("add up to 90%");
         creation.click(".add");
-        page.press(RigPool.BOB, Keys.TAB, "10");
+        page.press(RigPool.BOB + "x", Keys.TAB, "10");
+        assertThat(creation.submitForError()).startsWith("Address: ").doesNotContain("payTo");
+        assertThat(page.count(".ask .row:last-child [name=address][aria-invalid]:focus"))
+                .isEqualTo(1);
+        assertThat(page.count(".ask [aria-invalid]")).isEqualTo(1);
+        page.type(".ask [aria-invalid]", RigPool.BOB);
         page.assertFitsThePhone();
         assertThat(page.accessibilityViolations()).isEmpty();
         page.screenshot("accounts-create-phone");
@@ -77,6 +82,8 @@ class CustomerAccountsIT extends BrowserSession {
         assertThat(edit.submitForError()).contains("changed by someone else");
         edit.back();
         page.awaitText("main .address-change", "90% to " + RigPool.ALICE);
+        assertThat(page.text("main .address-change"))
+                .containsSubsequence("will then be paid to", RigPool.BOB, "Before the change", RigPool.ALICE);
         assertThat(page.accessibilityViolations()).isEmpty();
         page.screenshot("accounts-address-change");
         DashboardDialog undo = DashboardDialog.open(page, "undo-change");
@@ -161,5 +168,24 @@ class CustomerAccountsIT extends BrowserSession {
         DashboardDialog.open(page, "resume").finish();
         page.awaitText("main", text -> !text.contains("Resume them"));
         assertThat(accounts.resumeTransfers().join()).as("still suspended").isFalse();
+    }
+
+    @Test
+    void minersSeeWhatDelaysOrReducesTheirPayouts() {
+        start(new FaultyJournal(), PublicAccess.MINERS);
+        Account customer = accounts.put(Account.named(CUSTOMER).withPayout("BTC", Payout.to(RigPool.ALICE)))
+                .join();
+        accounts.put(customer.withPayout("BTC", Payout.to(RigPool.BOB))).join();
+        accounts.put(Account.named(RigPool.ALICE).withFee(5000).withHeld(true)).join();
+        pool.connect(RigPool.ALICE_RIG);
+
+        page.open(url() + "#/miner/" + RigPool.ALICE);
+        page.awaitText("main", "Your BTC fee is 50%");
+        page.awaitText("[data-tile=payout]", "On hold");
+
+        page.open(url() + "#/watch/" + accounts.newWatcherSecret(CUSTOMER).join());
+        page.awaitText("[data-tile=payout]", "Paused");
+        assertThat(page.text("main .address-change"))
+                .containsSubsequence(RigPool.BOB, "contact the operator", RigPool.ALICE);
     }
 }

@@ -161,6 +161,7 @@ class OpenApiTest {
         get(admin + "guard/{subject}", admin + "guard/" + RigControl.KNOWN, 200);
         get(admin + "guard/{subject}", admin + "guard/nobody", 404);
         get(admin + "alarms");
+        get(admin + "credential");
         get(admin + "balances");
         get(admin + "earnings");
         get(admin + "ledger/feed");

@@ -57,10 +57,12 @@ class OperatorConsoleIT extends BrowserSession {
     void correctionMovesThePreviewedAmountOnceAlthoughItsResponseIsLost() {
         signInToPoolWithFees();
         DashboardDialog dialog = DashboardDialog.open(page, "correct")
-                .type(Map.of("from", "pool:fee", "to", RigPool.BOB, "amount", "0,1", "reason", "refund"));
+                .type(Map.of("from", "pool:fee", "to", RigPool.BOB, "amount", "1,000", "reason", "Rückerstattung"));
         assertThat(dialog.submitForError()).startsWith("Amount in BTC: enter a positive amount");
 
-        dialog.type(Map.of("amount", "0.14500001")).submit().secondClickOfADoubleClick();
+        assertThat(dialog.type(Map.of("amount", "999")).submitForError())
+                .contains("has 0.5 BTC that can be moved, not 999 BTC");
+        dialog.type(Map.of("amount", "0,14500001")).submit().secondClickOfADoubleClick();
         assertThat(dialog.summary()).contains("Nothing has been changed", "from 0.5 BTC to 0.35499999 BTC");
         assertThat(page.accessibilityViolations()).isEmpty();
         page.screenshot("console-correction");
@@ -89,6 +91,18 @@ class OperatorConsoleIT extends BrowserSession {
         DashboardDialog payment = DashboardDialog.open(page, "paid")
                 .type(Map.of("txid", "ab".repeat(32), "amounts", RigPool.ALICE + " 1 000"));
         assertThat(payment.submitForError()).contains("is not an account followed by an amount");
+        for (String otherLine : List.of(
+                "account,amount", "carol,#VALUE!", "carol,1,5", "carol ,5", "carol,", "carol;1,5", "carol 1,500")) {
+            payment.type(Map.of("amounts", RigPool.ALICE + "=0.29\n" + otherLine));
+            assertThat(payment.submitForError()).as(otherLine).startsWith("Payments: ");
+        }
+        for (String paid : List.of("=0.29", ",0.29", "; 0,29")) {
+            assertThat(payment.type(Map.of("amounts", RigPool.ALICE + paid))
+                            .submit()
+                            .summary())
+                    .contains("0.29 BTC to 1 miner");
+            payment.back();
+        }
         payment.type(Map.of("amounts", RigPool.ALICE + " 0.29\n")).submit();
         assertThat(payment.summary()).contains("0.29 BTC to 1 miner", RigPool.ALICE);
         page.assertFitsThePhone();
@@ -249,5 +263,28 @@ class OperatorConsoleIT extends BrowserSession {
 
     private int statusOfAdminRead(String credential) {
         return rig.getAs(credential, "/api/v1/admin/bans").statusCode();
+    }
+
+    @Test
+    void onlyAdminKeyIsKeptAndAReadOnlyKeyGetsNoButtons() {
+        signInToPoolWithFees();
+        DashboardDialog revocation = DashboardDialog.open(page, "revoke-key");
+        assertThat(page.text(DashboardDialog.ROOT)).contains("You are signed in with this key");
+        assertThat(revocation.submitForError()).contains("no admin key would remain");
+        revocation.back();
+        DashboardDialog creation = DashboardDialog.open(page, "create-account");
+        assertThat(page.text(DashboardDialog.ROOT)).contains("accounts.logins").doesNotContain("NAME.WORKER");
+        creation.back();
+
+        String readOnly = GatewayRig.json(rig.admin(
+                        "POST", "/api/v1/admin/keys", "{\"name\":\"x\",\"scopes\":[\"read\",\"admin:read\"]}"))
+                .path("key")
+                .asText();
+        page.script("sessionStorage.setItem('token', arguments[0]); location.reload()", readOnly);
+
+        page.awaitText(
+                "main",
+                text -> text.contains("is read-only") && text.contains("0.5 BTC") && text.contains("admin:read"));
+        assertThat(page.count("[data-order]:not([hidden])")).isZero();
     }
 }

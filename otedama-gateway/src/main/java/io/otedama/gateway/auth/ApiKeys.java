@@ -88,7 +88,7 @@ public final class ApiKeys {
      *
      * @param requesterId the ID of the credential that requests the deletion; empty if there is none
      * @return the IDs of the deleted keys and tokens; empty if there was no such key
-     * @throws PoolException if the last admin key would be deleted as a side effect, or the change cannot be saved;
+     * @throws PoolException if the last admin key would be deleted, or the change cannot be saved;
      *     nothing is deleted then
      */
     public Set<String> delete(String id, String requesterId) {

@@ -169,7 +169,7 @@ final class CredentialStore {
      *
      * @param requesterId the ID of the credential that requests the deletion; empty if none is to be spared
      * @return the deleted IDs; empty if there was no such credential
-     * @throws PoolException if the last admin key would be deleted as a side effect, or the change cannot be saved;
+     * @throws PoolException if the last admin key would be deleted, or the change cannot be saved;
      *     nothing is deleted then
      */
     synchronized Set<String> delete(String id, String requesterId) {
@@ -182,11 +182,10 @@ final class CredentialStore {
         if (successor != null && !successor.isToken()) {
             toDelete.removeAll(withDescendants(requesterId));
         }
-        if (!hasAdmin(remaining -> !toDelete.contains(remaining))
-                && hasAdmin(other -> !other.equals(id) && toDelete.contains(other))) {
+        if (hasAdmin(toDelete::contains) && !hasAdmin(remaining -> !toDelete.contains(remaining))) {
             throw new PoolException(
-                    "Deleting key " + id
-                            + " also deletes the keys created with it, and no admin key would remain. Send this request with the key that should stay");
+                    "Without " + id
+                            + " and the keys created with it, no admin key would remain. Create another admin key if there is none, and send this request with the key that should stay");
         }
         Map<String, Entry> backup = new HashMap<>(entries);
         entries.keySet().removeAll(toDelete);

@@ -9,6 +9,7 @@ import io.otedama.account.RegisteredAccount;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StaleVersionException;
+import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.auth.Watchers;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
@@ -32,6 +33,7 @@ import io.otedama.spi.PoolQuery;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -140,11 +142,30 @@ public final class AccountRoutes {
         List<Account> accounts = List.of(changed.withVersion(version));
         try {
             PutAccountsAction action = new PutAccountsAction(accounts, request.bodyFlag("adopt"));
+            if (!request.caller().has(Scope.ADMIN_WRITE)) {
+                requireNoMinersAddress(request, action);
+            }
             PutAccountsAction.Result result =
                     perform(request, ledger(), action).accounts().get(0);
             return Reply.ok(new Stored(view(result.account()), result.isChanged()));
         } catch (ProblemException e) {
             throw e.type() == ProblemType.BAD_REQUEST && canBeAdopted(accounts) ? nameInLedger() : e;
+        }
+    }
+
+    /** An address that mines has signed up for nothing, so its fee and its payouts are not a sign-up service's to change. */
+    private void requireNoMinersAddress(ApiRequest request, PutAccountsAction action) {
+        // The preview has the canonical spelling.
+        PutAccountsAction.Result plan =
+                translated(() -> ledger().preview(action)).accounts().get(0);
+        String name = plan.account().name();
+        if (plan.isChanged()
+                && plan.account().isAddress()
+                && request.coins().all().stream()
+                        .anyMatch(coin -> coin.miner(name).isPresent())) {
+            throw new ProblemException(
+                    ProblemType.FORBIDDEN,
+                    "This address has mined or been paid here, so changing its settings needs admin:write");
         }
     }
 
@@ -202,8 +223,13 @@ public final class AccountRoutes {
     }
 
     private static <R> R perform(ApiRequest request, OperatorLedger ledger, OperatorAction<R> action) {
+        return translated(() -> request.bodyFlag("dryRun") ? ledger.preview(action) : ledger.apply(action));
+    }
+
+    /** Calls the ledger, and turns its rejections into problem responses. */
+    private static <R> R translated(Supplier<R> call) {
         try {
-            return request.bodyFlag("dryRun") ? ledger.preview(action) : ledger.apply(action);
+            return call.get();
         } catch (StaleVersionException e) {
             throw stale(e);
         } catch (ConfigurationException e) {

@@ -36,6 +36,8 @@ public final class KeyRoutes {
 
     public List<ApiRoute> routes() {
         return List.of(
+                // Every scope that opens an admin route includes this permission.
+                ApiRoute.get("/api/v1/admin/credential", Permission.ACCOUNTS_READ, KeyRoutes::ownCredential),
                 ApiRoute.list(
                         KEYS,
                         Permission.ADMIN_READ,
@@ -48,6 +50,14 @@ public final class KeyRoutes {
                         request -> authenticator.tokens().list()),
                 ApiRoute.post(TOKENS, List.of("scopes", "subject", "seconds"), this::issueToken),
                 ApiRoute.delete(TOKENS + "/{id}", this::revokeToken));
+    }
+
+    /** The key or token with which a request was sent. */
+    record OwnCredential(String id, List<String> scopes) {}
+
+    private static OwnCredential ownCredential(ApiRequest request) {
+        return new OwnCredential(
+                request.caller().id(), Scope.wireNames(request.caller().scopes()));
     }
 
     private Reply createKey(ApiRequest request) {

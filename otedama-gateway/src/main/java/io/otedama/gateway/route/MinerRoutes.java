@@ -263,6 +263,7 @@ public final class MinerRoutes {
      * @param workersWithoutAddress the miner's connected workers that have given no address for this coin
      * @param notices how failed outcome checks affect the address; empty if the caller may not see its balance
      * @param settings null unless the account is registered and the caller has a credential for it
+     * @param terms null unless the address has a raised fee or a hold, and the caller may see its balance
      */
     record MinerCoinView(
             String chain,
@@ -272,7 +273,8 @@ public final class MinerRoutes {
             @JsonUnwrapped Prospects prospects,
             int workersWithoutAddress,
             List<AccountNotice> notices,
-            AccountView.@Nullable Settings settings) {}
+            AccountView.@Nullable Settings settings,
+            AccountView.@Nullable Terms terms) {}
 
     /** Returns an account's addresses and balances for the merge-mined coins. */
     private List<MinerCoinView> merged(ApiRequest request) {
@@ -309,8 +311,8 @@ public final class MinerRoutes {
                 .count();
         if (byAddress.isEmpty()) {
             Prospects none = coinViews.prospects(MinerTotals.of("", List.of()), null);
-            return Stream.of(
-                    new MinerCoinView(coin.chain(), coin.ticker(), null, null, none, withoutAddress, List.of(), null));
+            return Stream.of(new MinerCoinView(
+                    coin.chain(), coin.ticker(), null, null, none, withoutAddress, List.of(), null, null));
         }
         return byAddress.entrySet().stream()
                 .filter(entry -> listed(request).test(entry.getKey()))
@@ -331,7 +333,8 @@ public final class MinerRoutes {
                 coin.prospects(miner, balance),
                 withoutAddress,
                 isVisible ? coin.notices(account) : List.of(),
-                request.access().hasCredentialFor(request.caller(), account) ? coin.settings(account) : null);
+                request.access().hasCredentialFor(request.caller(), account) ? coin.settings(account) : null,
+                isVisible ? coin.terms(account) : null);
     }
 
     /**

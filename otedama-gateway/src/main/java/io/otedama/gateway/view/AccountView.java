@@ -47,6 +47,21 @@ public record AccountView(
                 changes);
     }
 
+    /**
+     * The settings of a registered address that are worse than the pool's. They are as public as its balance, because
+     * its miner has no credential.
+     *
+     * @param feeBasisPoints null unless it is above the pool's fee
+     */
+    public record Terms(@Nullable Integer feeBasisPoints, boolean held) {
+        /** Returns null if the address has neither a higher fee nor a hold. */
+        static @Nullable Terms of(Account settings, int poolFeeBasisPoints) {
+            Integer fee = settings.feeBasisPoints();
+            Integer raisedFee = fee != null && fee > poolFeeBasisPoints ? fee : null;
+            return raisedFee == null && !settings.held() ? null : new Terms(raisedFee, settings.held());
+        }
+    }
+
     /** A change of payout addresses that has not taken effect yet. */
     public record Change(List<Payout.Part> previous, long effectiveAt, boolean reversible) {
         static Change of(AddressChange change) {

@@ -8,6 +8,7 @@ import io.otedama.PoolHealth;
 import io.otedama.RegionStatus;
 import io.otedama.account.AddressChange;
 import io.otedama.account.Logins;
+import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Schedule;
 import io.otedama.chain.CoinUnit;
@@ -217,6 +218,7 @@ public final class CoinViews {
                 notices(account),
                 picture.countDropped(totals.workers()),
                 settings(account),
+                terms(account),
                 clock.epochMillis()));
     }
 
@@ -229,6 +231,16 @@ public final class CoinViews {
     public AccountView.@Nullable Settings settings(String account) {
         RegisteredAccount registered = pool.knownAccounts().directory().find(account);
         return registered == null ? null : AccountView.Settings.of(registered, name().ticker(), clock.epochMillis());
+    }
+
+    /** Returns what the miner of a registered address must be told about its settings; null for any other account. */
+    public AccountView.@Nullable Terms terms(String account) {
+        RegisteredAccount registered = pool.knownAccounts().directory().find(account);
+        return registered == null || !registered.isAddress()
+                ? null
+                : AccountView.Terms.of(
+                        registered.settings(),
+                        outlook().map(CoinOutlook::feeBasisPoints).orElse(Payout.WHOLE));
     }
 
     /** Returns how failed outcome checks affect an account of this coin. */

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param notices how failed outcome checks affect this account
  * @param droppedCount how many of its workers have a {@link HashrateDrop}
  * @param settings null unless the account is registered and the caller has a credential for it
+ * @param terms null unless it is an address with a raised fee or a hold
  */
 public record MinerDetailView(
         @JsonUnwrapped MinerView miner,
@@ -22,7 +23,8 @@ public record MinerDetailView(
         int silentCount,
         List<AccountNotice> notices,
         int droppedCount,
-        AccountView.@Nullable Settings settings) {
+        AccountView.@Nullable Settings settings,
+        AccountView.@Nullable Terms terms) {
 
     private static final int MAX_INACTIVE_WORKERS = 100;
 
@@ -33,6 +35,7 @@ public record MinerDetailView(
             List<AccountNotice> notices,
             int droppedCount,
             AccountView.@Nullable Settings settings,
+            AccountView.@Nullable Terms terms,
             long nowMillis) {
         List<InactiveWorker> silent = workers.stream()
                 .map(worker -> InactiveWorker.of(worker, nowMillis))
@@ -47,11 +50,12 @@ public record MinerDetailView(
                 silent.size(),
                 notices,
                 droppedCount,
-                settings);
+                settings,
+                terms);
     }
 
     public MinerDetailView withoutSettings() {
-        return new MinerDetailView(miner, prospects, silent, silentCount, notices, droppedCount, null);
+        return new MinerDetailView(miner, prospects, silent, silentCount, notices, droppedCount, null, terms);
     }
 
     /**
