@@ -189,10 +189,10 @@ class FundsOutcomeTest {
                         .corrections()
                         .orElseThrow()
                         .write(new Correction("pool:unassigned", ALICE, COIN, "around the list")))
-                .isInstanceOf(PoolException.class);
+                .hasMessageContaining("ledger share");
         assertThat(payable(ALICE)).isZero();
 
-        treasury().share(RewardSharing.byList(block, Map.of(ALICE, 49 * COIN), "list"));
+        treasury().share(RewardSharing.byList(block, Map.of(ALICE, 49 * COIN), "Rückerstattung für März"));
         treasury().share(RewardSharing.writeOff("no records"));
         check();
         rig.assertPasses();

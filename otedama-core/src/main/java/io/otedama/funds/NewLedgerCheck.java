@@ -19,8 +19,7 @@ import org.slf4j.LoggerFactory;
  * the static methods.
  */
 public final class NewLedgerCheck {
-    /** What the operator should do about a new ledger beside a used wallet. */
-    public static final String REMEDY =
+    private static final String REMEDY =
             "If the pool has a ledger, stop it, and mount its data directory or restore a backup. If you mean to start"
                     + " without the earlier balances, run ledger confirm-new.";
 

@@ -58,7 +58,10 @@ final class CorrectionRules {
         checkPayments(from, correction.from());
 
         long earned = from == AccountTable.RESERVE ? accounting.schemes().unsettled() : 0;
-        long owed = owed(from) - earned;
+        long recovered = correction.from().equals(AccountTable.UNASSIGNED)
+                ? accounting.recoveredRewards().unassigned()
+                : 0;
+        long owed = owed(from) - earned - recovered;
         long amount = correction.amount() == null ? owed : correction.amount();
         int to = accounting.accounts().find(target);
         long alreadyPaid = correction.additional()
@@ -71,6 +74,7 @@ final class CorrectionRules {
                     + (earned > 0
                             ? "; its shares have earned another " + coins.of(earned) + " that is not credited yet"
                             : "")
+                    + (recovered > 0 ? "; use `ledger share` for its " + coins.of(recovered) + " of block rewards" : "")
                     + (immature(from) > 0
                             ? "; " + coins.of(immature(from)) + " more become available when their blocks mature"
                             : ""));
@@ -78,7 +82,7 @@ final class CorrectionRules {
         long credited = amount - alreadyPaid;
         long repaid = to < 0 ? 0 : Math.min(credited, accounting.carries().advance(to));
         return new CorrectionReport(
-                new Side(correction.from(), owed(from), owed - amount + returned, immature(from)),
+                new Side(correction.from(), owed(from), owed + recovered - amount + returned, immature(from)),
                 new Side(target, owed(to), Math.addExact(owed(to), credited - repaid), immature(to)),
                 amount,
                 0,

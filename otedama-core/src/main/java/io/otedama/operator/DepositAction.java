@@ -16,7 +16,7 @@ public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.R
 
     @Override
     public Deposit.Report preview(CoinLedger ledger) {
-        return ledger.gate().ask(this::check);
+        return ledger.gate().ask(accounting -> check(accounting, new CoinText(ledger.chain())));
     }
 
     @Override
@@ -34,7 +34,7 @@ public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.R
         return Objects.requireNonNullElse(deposit.reference(), "");
     }
 
-    private Deposit.Report check(Accounting accounting) {
+    private Deposit.Report check(Accounting accounting, CoinText coins) {
         JournalFormat.require(accounting.tracksFunds(), "deposits");
         int account = accounting.accounts().find(deposit.account());
         long balance = accounting.ledger().balance(account, Bucket.PAYABLE);
@@ -43,14 +43,14 @@ public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.R
             if (earlier.from() != AccountTable.CHAIN
                     || earlier.to() != account
                     || earlier.amount() != deposit.amount()) {
-                throw earlier.conflict(accounting.accounts());
+                throw earlier.conflict(accounting.accounts(), coins::of);
             }
             return new Deposit.Report(deposit.account(), deposit.amount(), balance, balance, earlier.sequence(), true);
         }
         if (deposit.amount()
                 > MAX_FUNDING + Math.min(0, accounting.ledger().balance(AccountTable.CHAIN, Bucket.PAYABLE))) {
-            throw new PoolException("a deposit of " + deposit.amount()
-                    + " base units is more than the ledger can hold. Check the amount");
+            throw new PoolException("a deposit of " + coins.of(deposit.amount())
+                    + " is more than the ledger can hold. Check the amount");
         }
         return new Deposit.Report(
                 deposit.account(), deposit.amount(), balance, balance + deposit.amount(), null, false);

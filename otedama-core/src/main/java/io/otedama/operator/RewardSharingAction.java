@@ -6,7 +6,6 @@ import io.otedama.Withdrawal;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RecoveredRewards.Reward;
 import io.otedama.chain.Address;
-import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -117,9 +116,9 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
         long rest = reward.amount();
         for (long amount : listed.values()) {
             if (amount > rest) {
-                throw new PoolException("the list adds up to more than the reward of "
-                        + CoinUnit.of(chain).format(reward.amount()) + " "
-                        + chain.rules().ticker() + ". Credit anything beyond it with `ledger correct`");
+                throw new PoolException(
+                        "the list adds up to more than the reward of " + new CoinText(chain).of(reward.amount())
+                                + ". Credit anything beyond it with `ledger correct`");
             }
             rest -= amount;
         }

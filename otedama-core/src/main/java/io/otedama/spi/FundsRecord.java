@@ -4,6 +4,8 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -12,7 +14,7 @@ import java.util.stream.Stream;
  * A journal record that ties the ledger to the coins in its wallet. It may follow a BOOT record of format 9.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
- * followed by that many ASCII characters. Fields that a {@link Kind} does not use are zero or empty.
+ * followed by that many bytes of UTF-8. Fields that a {@link Kind} does not use are zero or empty.
  *
  * <pre>
  * offset  bytes   field
@@ -67,6 +69,11 @@ public final class FundsRecord extends RecordView {
 
     public FundsRecord() {}
 
+    @Override
+    Charset charset() {
+        return StandardCharsets.UTF_8;
+    }
+
     /** @param reference the key by which the ledger recognises a repeated deposit; empty if there is none */
     public static FundsRecord deposit(long epochMillis, String account, long amount, String reason, String reference) {
         return of(epochMillis, Kind.DEPOSIT, Hash256.ZERO, 0, Map.of(account, amount), reason, reference);
@@ -110,7 +117,7 @@ public final class FundsRecord extends RecordView {
                 .toArray(String[]::new);
         int textsOffset = AMOUNTS_OFFSET + amounts.size() * Long.BYTES;
         ByteBuffer bytes = LittleEndian.bytes(
-                textsOffset + Stream.of(texts).mapToInt(RecordView::textBytes).sum());
+                textsOffset + Stream.of(texts).mapToInt(RecordView::utf8Bytes).sum());
         FundsRecord record = new FundsRecord();
         record.beginWithTexts(bytes, RecordType.FUNDS, epochMillis, textsOffset, texts);
         bytes.put(24, (byte) kind.code).putInt(28, height).putInt(64, amounts.size());
@@ -138,7 +145,7 @@ public final class FundsRecord extends RecordView {
     /** Returns the base units by account name, in the order in which they were written. */
     public Map<String, Long> amounts() {
         Map<String, Long> amounts = new LinkedHashMap<>();
-        int position = textsOffset() + textBytes(reason()) + textBytes(reference());
+        int position = textOffset(textsOffset(), 2);
         for (int i = 0; i < count(); i++) {
             amounts.put(text(position), buffer.getLong(offset + AMOUNTS_OFFSET + i * Long.BYTES));
             position += textBytesAt(position);

@@ -4,8 +4,13 @@ import io.otedama.OfflineCoin;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
+import io.otedama.funds.NewLedgerCheck;
+import io.otedama.internal.SafeClose;
+import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.WalletSettings;
+import io.otedama.spi.Wallet;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.io.IOException;
@@ -35,6 +40,28 @@ public final class EarlierDataCheck {
     /** Returns whether the pool has a payout scheme and its data directory has no ledger yet. */
     public static boolean startsNewLedger(PoolSettings settings) {
         return settings.payout() != null && settings.data() != null && !hasLedger(settings.data());
+    }
+
+    /** Warns if the pool would start a new ledger beside a wallet that has made a pool's payments. Blocks on the wallet. */
+    static void warnOfUsedWallet(PoolSettings settings, Network chain, Problems hints) {
+        WalletSettings configured = settings.coin().wallet();
+        // A cluster node gets its ledger from the others.
+        if (configured == null || settings.replica() != null || !startsNewLedger(settings)) {
+            return;
+        }
+        Wallet wallet = configured.open(null, chain);
+        try {
+            NewLedgerCheck.earlierPayment(wallet, Long.MAX_VALUE)
+                    .ifPresent(
+                            txid -> hints.add(
+                                    "data",
+                                    "has no ledger yet, but a pool has made payment " + txid + " from this wallet",
+                                    "If the pool has a ledger, mount its data directory or restore a backup. Otherwise start it, and run ledger confirm-new"));
+        } catch (PoolException e) {
+            LOG.debug("Cannot read the wallet's history: {}", e.toString()); // The wallet check has reported why.
+        } finally {
+            SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
+        }
     }
 
     /** Logs that the pool started a new ledger, with a warning if an existing ledger of the same chain lies nearby. */

@@ -68,6 +68,9 @@ public final class PoolCheck {
 
             contactPeers(settings.federation(), network);
             journalCheck.check(network).ifPresent(change -> output.printResult("check: payout: " + change));
+            if (network != null && problems.isEmpty()) {
+                EarlierDataCheck.warnOfUsedWallet(settings, network, hints);
+            }
             PayoutSchemeChange.declaredJobsNotice(settings.payout()).ifPresent(output::printMessage);
             Stream.concat(hints.list().stream(), portsInUse.list().stream())
                     .forEach(hint -> output.printMessage(hint.toString()));

@@ -2,16 +2,24 @@ package io.otedama.pool.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.node.wallet.CoreWallet;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pow.ScryptProofOfWork;
+import io.otedama.spi.FeeRate;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.PreparedTransaction;
+import io.otedama.spi.TransactionPlan;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.net.BindException;
@@ -82,6 +90,29 @@ class PoolCheckTest {
             CommandRun foreign = check(node);
             assertThat(foreign.exitCode()).as("it may be meant").isZero();
             assertThat(foreign.err()).contains("--address: does not belong to the payout wallet");
+        }
+    }
+
+    @Test
+    void warnsOfNewLedgerBesideWalletThatHasPaid() {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
+                CoreWallet wallet = CoreWallet.builder()
+                        .endpoint(node.url())
+                        .network(node.chain().network())
+                        .build();
+                JsonRpcClient rpc = new JsonRpcClient(NodeEndpoint.parse(node.url()), RpcLimits.DEFAULT)) {
+            rpc.call("generatetoaddress", 101, rpc.call("getnewaddress").asText());
+            String data = directory.resolve("unmounted").toString();
+            assertThat(check(node, "--data", data).err()).doesNotContain("has no ledger yet");
+
+            PaymentOutput payee = new PaymentOutput(
+                    Address.parse(ADDRESS, node.chain().network()).script(), 1_000_000);
+            PreparedTransaction payment = wallet.prepare(new TransactionPlan(
+                    List.of(payee), FeeRate.fixed(2_000), TransactionPlan.FeePayer.WALLET, 100_000));
+            wallet.broadcast(payment.raw(), payment.txid());
+
+            assertThat(check(node, "--data", data).err())
+                    .contains("--data: has no ledger yet", payment.txid().toString());
         }
     }
 
