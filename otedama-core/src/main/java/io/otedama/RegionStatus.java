@@ -11,6 +11,8 @@ package io.otedama;
  * @param onTip false if its tip has differed from the main pool's for more than a minute
  * @param lagMillis how far the ledger is behind the server's journal
  * @param bookedShares all shares of this server that the ledger has
+ * @param staleWorkRatio the part of its work on its last ten tips that came after the main pool's node had the next
+ *     block, from 0 to 1
  */
 public record RegionStatus(
         String name,
@@ -21,4 +23,20 @@ public record RegionStatus(
         int height,
         boolean onTip,
         long lagMillis,
-        long bookedShares) {}
+        long bookedShares,
+        double staleWorkRatio) {
+
+    /** Creates the status of a server without stale work. */
+    public RegionStatus(
+            String name,
+            String stratum,
+            boolean online,
+            int connections,
+            double hashrate,
+            int height,
+            boolean onTip,
+            long lagMillis,
+            long bookedShares) {
+        this(name, stratum, online, connections, hashrate, height, onTip, lagMillis, bookedShares, 0);
+    }
+}

@@ -223,7 +223,7 @@ public final class Accounting implements AutoCloseable {
             state.transfers.onNote(note);
         }
         if (state.rules.supportsRegions() && note.kind() == PaymentNoteRecord.Kind.RESTORED) {
-            state.regions.onRestored(state.accounts.size());
+            state.regions.onRestored(state.accounts.size(), note.epochMillis());
         }
     }
 
@@ -271,8 +271,13 @@ public final class Accounting implements AutoCloseable {
     }
 
     private void applyConfig(ConfigRecord config) {
+        boolean changesFee = state.rules.tracksFunds()
+                && config.feeBasisPoints()
+                        != terms().map(PayoutTerms::feeBasisPoints).orElse(0);
         if (state.rules.supportsRegions()
-                && !config.scheme().equals(terms().map(PayoutTerms::scheme).orElse(""))) {
+                && (changesFee
+                        || !config.scheme()
+                                .equals(terms().map(PayoutTerms::scheme).orElse("")))) {
             state.regions.onSchemeChanged(config.epochMillis());
         }
         state.decisions.apply(config);
@@ -307,7 +312,7 @@ public final class Accounting implements AutoCloseable {
         state.blocks.apply(block);
         int finder = state.workers.account(block.workerId());
         if (block.status() == Status.MATURE && block.jobNumber() == BlockRecord.REMOTE_JOB) {
-            remoteCredits.credit(block.height(), () -> state.lifecycle.onRecord(block, finder));
+            remoteCredits.creditBlock(block.height(), () -> state.lifecycle.onRecord(block, finder));
         } else if (block.status() == Status.MATURE) {
             state.overpayments.creditBlock(block.height(), () -> state.lifecycle.onRecord(block, finder));
         } else {

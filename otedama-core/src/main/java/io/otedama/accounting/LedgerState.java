@@ -23,10 +23,10 @@ final class LedgerState {
     final Customers customers = new Customers(accounts);
     final CoinbaseSplits splits = new CoinbaseSplits();
     final PayoutScripts scripts = new PayoutScripts();
-    final RegionBook regions = new RegionBook();
     final LedgerOrigin origin = new LedgerOrigin();
     final RecoveredRewards recovered = new RecoveredRewards(this);
     final LedgerRules rules = new LedgerRules();
+    final RegionBook regions = new RegionBook(rules::tracksFunds);
     final BlockBook blocks = new BlockBook(rules::keepsHistory);
 
     final Ledger ledger;
@@ -58,7 +58,7 @@ final class LedgerState {
         schemes = new ActiveSchemes(rules, accounts, ledger, journal, workers, ownFees, this::hasOpenRounds);
         carriedDebts = new CarriedDebts(ledger);
         reversals = new Reversals(ledger, carriedDebts);
-        overpayments = new Overpayments(accounts, ledger);
+        overpayments = new Overpayments(accounts, ledger, regions::maturity);
         restoreStatus = new RestoreStatus(journal);
         earnings = new Earnings(rules, accounts, ledger, schemes, ownFees, overpayments, recovered);
 

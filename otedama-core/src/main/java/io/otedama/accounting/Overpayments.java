@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>a correction, unless the operator marks it as additional;
  *   <li>a share of an upstream payment that could be spent before the payment was made;
- *   <li>the reward of a block that is older than the payment;
+ *   <li>the reward of a block that is older than the payment and, with regional servers, was mature by then;
  *   <li>the per-share credit for a regional server's shares that are older than the payment.
  * </ul>
  *
@@ -62,6 +63,7 @@ public final class Overpayments {
 
     private final AccountTable accounts;
     private final Ledger ledger;
+    private final IntSupplier maturity;
     private final Map<Long, Overpayment> byPayment = RecentMap.byAge(MAX_PAYMENTS);
 
     private final LateOffsets lateOffsets = new LateOffsets();
@@ -69,7 +71,8 @@ public final class Overpayments {
     /** An overpayment that is journaled while its payment is not yet. */
     private @Nullable Overpayment announced;
 
-    Overpayments(AccountTable accounts, Ledger ledger) {
+    Overpayments(AccountTable accounts, Ledger ledger, IntSupplier maturity) {
+        this.maturity = maturity;
         this.accounts = accounts;
         this.ledger = ledger;
     }
@@ -132,13 +135,18 @@ public final class Overpayments {
         return byPayment.isEmpty();
     }
 
-    /** Returns whether a recorded payment may have paid for work at this height. */
-    boolean mayHavePaid(int height) {
-        return !matching(isAfter(height)).isEmpty();
+    boolean hasAny(Predicate<Timing> mayHavePaid) {
+        return !matching(mayHavePaid).isEmpty();
     }
 
-    private static Predicate<Timing> isAfter(int height) {
+    /** Selects the payments that may have paid for shares that were mined on the block at this height. */
+    static Predicate<Timing> mayHavePaidShares(int height) {
         return timing -> height <= timing.newestPaidBlock();
+    }
+
+    /** Selects the payments that may have paid the reward of the block at this height. */
+    Predicate<Timing> mayHavePaidReward(int height) {
+        return timing -> height <= timing.newestPaidReward(maturity.getAsInt());
     }
 
     private Plan ofCredit(int account, long amount) {
@@ -174,12 +182,13 @@ public final class Overpayments {
                 .collect(Collectors.toSet());
     }
 
-    /**
-     * Runs the postings of a block's reward, or of the remote shares that were mined on a block, and offsets those that a
-     * recorded payment may have paid.
-     */
+    /** Runs the postings of a block's reward, and offsets those that a recorded payment may have paid. */
     void creditBlock(int height, Runnable postings) {
-        Predicate<Timing> mayHavePaid = isAfter(height);
+        credit(mayHavePaidReward(height), postings);
+    }
+
+    /** Runs postings, and offsets them against the selected payments. */
+    void credit(Predicate<Timing> mayHavePaid, Runnable postings) {
         Map<Integer, Long> credits = new HashMap<>();
         matching(mayHavePaid).stream()
                 .flatMap(overpayment -> overpayment.excess().keySet().stream())

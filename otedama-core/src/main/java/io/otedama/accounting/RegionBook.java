@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +29,14 @@ public final class RegionBook {
      *
      * @param id random, so that two copies of one data directory never share a run
      * @param isRestored whether it is the first run after a restore
-     * @param mainLedger the {@linkplain #firstBoot first boot number} of the ledger for which it accepts shares
+     * @param mainLedger the {@linkplain #identity identity} of the ledger for which it accepts shares
      */
-    public record OwnRun(long id, long firstSequence, boolean isRestored, long mainLedger) {}
+    public record OwnRun(long id, long firstSequence, boolean isRestored, long mainLedger) {
+
+        public boolean belongsTo(long ledger) {
+            return isSameLedger(mainLedger, ledger);
+        }
+    }
 
     private static final Set<RecordType> BACKLOG_ENDS =
             EnumSet.of(RecordType.REGION_BATCH, RecordType.BOOT, RecordType.JOB);
@@ -50,7 +56,17 @@ public final class RegionBook {
     private long lastSentMillis;
     private volatile long lossAcceptedMillis;
 
-    RegionBook() {}
+    // Set and stored only by ledgers that track funds.
+    private final BooleanSupplier tracksFunds;
+    private final Set<String> unreviewed = new TreeSet<>();
+    private long restoredMillis;
+    private long assignedIdentity;
+    private int unclaimedRuns;
+    private int maturity;
+
+    RegionBook(BooleanSupplier tracksFunds) {
+        this.tracksFunds = tracksFunds;
+    }
 
     void onFirstBoot(long bootNumber) {
         firstBoot = bootNumber;
@@ -58,6 +74,9 @@ public final class RegionBook {
 
     void onBatch(RegionBatchRecord batch) {
         RegionBatchRecord.Origin origin = batch.origin();
+        if (origin.untilMillis() < restoredMillis && server(origin.server()).untilMillis() == 0) {
+            unreviewed.add(origin.server()); // It was added after the backup.
+        }
         current = acquire(origin.server());
         current.onBatch(origin, batch.position());
         openBacklogHeight = batch.backlogHeight();
@@ -76,8 +95,17 @@ public final class RegionBook {
         openBacklogHeight = 0;
     }
 
-    void onRestored(int accounts) {
+    void onRestored(int accounts, long epochMillis) {
         accountsAtRestore = accounts;
+        if (tracksFunds.getAsBoolean()) {
+            restoredMillis = epochMillis;
+            unreviewed.addAll(servers.keySet());
+        }
+    }
+
+    /** Returns the servers that worked before the latest restore, and whose losses the operator has not accepted since. */
+    public List<String> unreviewedServers() {
+        return List.copyOf(unreviewed);
     }
 
     /** Returns the first account number that the latest restored backup lacks. */
@@ -89,7 +117,7 @@ public final class RegionBook {
         schemeChangedMillis = epochMillis;
     }
 
-    /** Returns when another payout scheme last took effect; 0 if that never happened. */
+    /** Returns when another payout scheme or fee last took effect; 0 if that never happened. */
     public long schemeChangedMillis() {
         return schemeChangedMillis;
     }
@@ -109,7 +137,7 @@ public final class RegionBook {
         switch (note.kind()) {
             case RUN_STARTED, RUN_RESTORED -> {
                 ownName = note.subject();
-                ownRuns.add(new OwnRun(
+                onRun(new OwnRun(
                         note.span().run(),
                         note.span().sequence(),
                         note.kind() == Kind.RUN_RESTORED,
@@ -122,8 +150,34 @@ public final class RegionBook {
             case LOSS_ACCEPTED -> {
                 server(note.subject()).onLossAccepted();
                 lossAcceptedMillis = note.epochMillis();
+                unreviewed.remove(note.subject());
             }
+            case IDENTITY -> assignedIdentity = note.span().run();
+            case LEDGER_JOINED -> unclaimedRuns = 0;
+            case MATURITY -> maturity = (int) note.span().sequence();
         }
+    }
+
+    private void onRun(OwnRun run) {
+        int claimed = ownRuns.size() - unclaimedRuns;
+        ownRuns.subList(claimed, ownRuns.size())
+                .replaceAll(own -> new OwnRun(own.id, own.firstSequence, own.isRestored, run.mainLedger));
+        boolean isForOtherLedger = claimed > 0 && !ownRuns.get(claimed - 1).belongsTo(run.mainLedger);
+        unclaimedRuns = isForOtherLedger && tracksFunds.getAsBoolean() ? unclaimedRuns + 1 : 0;
+        ownRuns.add(run);
+    }
+
+    /**
+     * Returns the runs for a ledger that has not taken this server over yet. No ledger has booked them, so they pass to
+     * the ledger of the next run, such as the server's own once its backup is found.
+     */
+    public List<OwnRun> unclaimedRuns() {
+        return List.copyOf(ownRuns.subList(ownRuns.size() - unclaimedRuns, ownRuns.size()));
+    }
+
+    /** Returns the confirmations at which this coin's blocks mature; 0 unless a main pool has journaled that. */
+    public int maturity() {
+        return maturity;
     }
 
     private BookedServer acquire(String name) {
@@ -146,11 +200,16 @@ public final class RegionBook {
     }
 
     /**
-     * Returns the boot number with which this ledger began; 0 if an older version began it. A ledger that begins again from
-     * nothing has a higher one, and does not know what its predecessor has paid.
+     * Returns what tells this ledger from all others, and stays the same in its backups. That is the boot number with
+     * which it began. If an older version began it, it is 0 until a main pool assigns a negative number.
      */
-    public long firstBoot() {
-        return firstBoot;
+    public long identity() {
+        return firstBoot == 0 ? assignedIdentity : firstBoot;
+    }
+
+    /** Compares two {@linkplain #identity identities}, of which the earlier may date from before it was assigned. */
+    public static boolean isSameLedger(long earlier, long present) {
+        return earlier == present || (earlier == 0 && present < 0);
     }
 
     /** Returns when the latest booked batch was sent; 0 if there is none. */
@@ -186,6 +245,10 @@ public final class RegionBook {
                         .putLong(run.firstSequence)
                         .putBoolean(run.isRestored)
                         .putLong(run.mainLedger));
+        if (tracksFunds.getAsBoolean()) {
+            out.putAll(unreviewed, out::putText).putLong(restoredMillis);
+            out.putLong(assignedIdentity).putInt(unclaimedRuns).putInt(maturity);
+        }
     }
 
     void read(StateReader in) {
@@ -202,5 +265,12 @@ public final class RegionBook {
         accountsAtRestore = in.getInt();
         schemeChangedMillis = in.getLong();
         ownRuns.addAll(in.getList(() -> new OwnRun(in.getLong(), in.getLong(), in.getBoolean(), in.getLong())));
+        if (tracksFunds.getAsBoolean()) {
+            unreviewed.addAll(in.getList(in::getText));
+            restoredMillis = in.getLong();
+            assignedIdentity = in.getLong();
+            unclaimedRuns = in.getInt();
+            maturity = in.getInt();
+        }
     }
 }

@@ -1,10 +1,12 @@
 package io.otedama.accounting;
 
 import io.otedama.ledger.Bucket;
+import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.RegionBatchRecord;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -22,7 +24,7 @@ final class RemoteCredits {
     void before(RecordView record) {
         int height = state.regions.backlogCreditedBy(record);
         if (height > 0) {
-            credit(height, state.schemes::publishTerms);
+            credit(Overpayments.mayHavePaidShares(height), state.schemes::publishTerms);
             state.regions.onBacklogCredited();
         }
     }
@@ -35,18 +37,22 @@ final class RemoteCredits {
         }
     }
 
+    void creditBlock(int height, Runnable postings) {
+        credit(state.overpayments.mayHavePaidReward(height), postings);
+    }
+
     /**
-     * Runs the postings for work at this height, and offsets what was paid. The payments to a named account that the backup
+     * Runs the postings, and offsets what was paid. The payments to a named account that the backup
      * lacks may have been booked on its addresses, so the rest of its credit is offset when it is transferred there.
      */
-    void credit(int height, Runnable postings) {
+    private void credit(Predicate<Timing> mayHavePaid, Runnable postings) {
         Map<Integer, Long> before = new TreeMap<>();
-        if (state.overpayments.mayHavePaid(height)) {
+        if (state.overpayments.hasAny(mayHavePaid)) {
             IntStream.range(state.regions.accountsAtRestore(), state.accounts.size())
                     .filter(state.transfers::isNamed)
                     .forEach(account -> before.put(account, payable(account)));
         }
-        state.overpayments.creditBlock(height, postings);
+        state.overpayments.credit(mayHavePaid, postings);
         before.forEach((account, balance) -> state.decisions.onRepeatableCredit(account, payable(account) - balance));
     }
 

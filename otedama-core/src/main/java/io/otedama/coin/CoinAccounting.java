@@ -35,6 +35,7 @@ import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TargetRecord;
+import io.otedama.spi.WalletReceipt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +122,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         this.observer = observer;
         this.unpaidBalances = new UnpaidBalances(coin, gate, clock);
         ErrorHandler coinErrors = (where, error, fatal) -> errors.onError(coin.labelled(where), error, fatal);
-        this.remoteCoinbases = new RemoteCoinbases(context, accounting.regions()::lossAcceptedMillis);
+        this.remoteCoinbases = new RemoteCoinbases(context, accounting.regions()::lossAcceptedMillis, this::receipts);
         this.tracker = new BlockTracker(remoteCoinbases, this, coinErrors, coin.maturity());
         this.payouts = coin.wallet() == null
                 ? null
@@ -189,6 +190,10 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         entries.forEach(entry -> blocks.put(entry.hash(), entry.status()));
         resolvedLosses = accounting.decidedLosses();
         watch(entries);
+    }
+
+    private CompletableFuture<List<WalletReceipt>> receipts(Set<String> addresses, int depth) {
+        return payouts == null ? CompletableFuture.completedFuture(List.of()) : payouts.receipts(addresses, depth);
     }
 
     /** Writes the startup records, which are durable on return. The pipeline must be running. */

@@ -5,6 +5,8 @@ import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
+import io.otedama.error.PoolException;
+import io.otedama.internal.FutureResults;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payout.PayoutBook;
 import io.otedama.pipeline.BooksGate;
@@ -13,6 +15,8 @@ import io.otedama.spi.ChainView;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.traits.FamilyTraits;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -20,34 +24,52 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The block tracker's view of the chain, in which a block of a regional server appears only if its coinbase pays what
  * the server has claimed. A block that fails this check ends as an orphan. Thread-safe.
  */
 final class RemoteCoinbases implements ChainView {
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteCoinbases.class);
     private static final String NAME = "regional blocks";
+    /** How far the wallet's chain may be ahead of the nodes' by the time it is asked. */
+    private static final int WALLET_LEAD_BLOCKS = 100;
 
     private final MinedCoin coin;
     private final BooksGate gate;
+    private final PoolClock clock;
     private final LongSupplier lossAcceptedMillis;
+    private final Receipts wallet;
     private final Map<Hash256, TrackedBlock> unverified = new ConcurrentHashMap<>();
 
     /** The unverified blocks whose latest check failed. */
     private final Set<Hash256> undetermined = ConcurrentHashMap.newKeySet();
 
-    /** Those of them that are in the chain, but that no node supplies. */
-    private final Set<Hash256> unavailable = ConcurrentHashMap.newKeySet();
+    /** Those of them that are in the chain, but that no node supplies, with the time since which that is reported. */
+    private final Map<Hash256, Long> unavailable = new ConcurrentHashMap<>();
+    /** The confirmations that each of those had when the wallet was last asked, which can be slow. */
+    private final Map<Hash256, Integer> askedWalletAt = new ConcurrentHashMap<>();
 
     /** The blocks that pay less than claimed, with the time at which each was booked. */
     private final Map<Hash256, Long> underpaying = new ConcurrentHashMap<>();
 
-    /** @param lossAcceptedMillis blocks that were booked until this time are no longer reported */
-    RemoteCoinbases(CoinContext context, LongSupplier lossAcceptedMillis) {
+    /** Asks the pool's wallet for its {@linkplain io.otedama.spi.Wallet#receipts receipts}; none without a wallet. */
+    interface Receipts {
+        CompletableFuture<List<WalletReceipt>> of(Set<String> addresses, int depth);
+    }
+
+    /** @param lossAcceptedMillis when the operator last accepted what health reported */
+    RemoteCoinbases(CoinContext context, LongSupplier lossAcceptedMillis, Receipts wallet) {
+        this.clock = context.clock();
+        this.wallet = wallet;
         this.coin = context.coin();
         this.gate = context.gate();
         this.lossAcceptedMillis = lossAcceptedMillis;
@@ -96,7 +118,7 @@ final class RemoteCoinbases implements ChainView {
         BlockPosition position = coin.view().find(hash);
         TrackedBlock block = unverified.get(hash);
         if (block != null && position.state() == State.IN_CHAIN) {
-            if (paidBy(block) < block.coinbaseValue()) {
+            if (!paysAsClaimed(block, position.confirmations())) {
                 BlockBook.Entry entry =
                         gate.ask(accounting -> accounting.blocks().find(hash));
                 underpaying.put(hash, entry == null ? Long.MAX_VALUE : entry.foundMillis());
@@ -104,6 +126,7 @@ final class RemoteCoinbases implements ChainView {
             unverified.remove(hash);
         }
         unavailable.remove(hash);
+        askedWalletAt.remove(hash);
         return underpaying.containsKey(hash) ? BlockPosition.STALE : position;
     }
 
@@ -112,12 +135,48 @@ final class RemoteCoinbases implements ChainView {
         return coin.view().find(hash, height);
     }
 
-    /** Returns what the coinbase pays to the claimed payees. A coin family's block shows at most its total. */
-    private long paidBy(TrackedBlock block) {
+    /** A coin family's block shows at most its total. For a pruned block, the wallet's or the operator's word counts. */
+    private boolean paysAsClaimed(TrackedBlock block, int confirmations) {
+        long claimed = block.coinbaseValue();
         if (!FamilyTraits.of(coin.chain()).supports(FamilyTraits.Feature.COINBASE_PAYOUTS)) {
-            return coin.view().coinbaseValue(block.hash()).orElse(block.coinbaseValue());
+            return coin.view().coinbaseValue(block.hash()).orElse(claimed) >= claimed;
         }
-        List<PaymentOutput> outputs = outputsOf(block.hash());
+        try {
+            return paidToPayees(block, outputsOf(block.hash())) >= claimed;
+        } catch (NodeException e) {
+            long reportedMillis = unavailable.computeIfAbsent(block.hash(), hash -> clock.epochMillis());
+            if (lossAcceptedMillis.getAsLong() > reportedMillis || walletHasReceived(block, confirmations)) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    private boolean walletHasReceived(TrackedBlock block, int confirmations) {
+        if (askedWalletAt.getOrDefault(block.hash(), 0) == confirmations) {
+            return false;
+        }
+        askedWalletAt.put(block.hash(), confirmations);
+        Set<String> addresses = gate.ask(accounting -> accounting.regions().addresses()).stream()
+                .flatMap(address -> Address.tryParse(address, coin.chain()).stream())
+                .map(Address::canonical)
+                .collect(Collectors.toSet());
+        try {
+            long received = FutureResults.await(
+                            wallet.of(addresses, confirmations + WALLET_LEAD_BLOCKS),
+                            "could not list the wallet's receipts")
+                    .stream()
+                    .filter(receipt -> receipt.coinbase() && receipt.block().equals(block.hash()))
+                    .mapToLong(WalletReceipt::amount)
+                    .sum();
+            return received >= block.coinbaseValue();
+        } catch (PoolException e) {
+            LOG.debug("The wallet cannot verify block {}: {}", block.hash(), e.getMessage());
+            return false;
+        }
+    }
+
+    private long paidToPayees(TrackedBlock block, List<PaymentOutput> outputs) {
         List<Predicate<byte[]>> payees = gate.ask(accounting -> payeesOf(block, accounting)).stream()
                 .map(this::scriptsOf)
                 .toList();
@@ -128,15 +187,10 @@ final class RemoteCoinbases implements ChainView {
     }
 
     private List<PaymentOutput> outputsOf(Hash256 block) {
-        try {
-            return coin.view()
-                    .block(block)
-                    .flatMap(raw -> ChainCoinbase.outputsOf(raw, !gate.journal().isPoolPaid()))
-                    .orElseThrow(() -> new NodeException("no node has the transactions of block " + block));
-        } catch (NodeException e) {
-            unavailable.add(block);
-            throw e;
-        }
+        return coin.view()
+                .block(block)
+                .flatMap(raw -> ChainCoinbase.outputsOf(raw, !gate.journal().isPoolPaid()))
+                .orElseThrow(() -> new NodeException("no node has the transactions of block " + block));
     }
 
     private static Set<String> payeesOf(TrackedBlock block, Accounting accounting) {
@@ -172,16 +226,19 @@ final class RemoteCoinbases implements ChainView {
                                         "If it pays an earlier address of the pool, start the pool once with that address. Otherwise the"
                                                 + " log names the server that reported the block. Check that host and its nodes, and"
                                                 + " replace its key if it was compromised. Then run 'regions accept-loss NAME'."))
-                .or(() -> unavailable.stream()
-                        .findFirst()
-                        .map(block -> ComponentHealth.degraded(
-                                        NAME,
-                                        "block " + block + " is not credited yet: no node supplies its coinbase."
-                                                + " Under a scheme with rounds, later blocks do not mature meanwhile")
-                                .because(
-                                        "REGION_BLOCK_UNVERIFIED",
-                                        "a regional server's block cannot be verified",
-                                        "Add a node that has not pruned the block to nodes, and restart the pool.")))
+                .or(
+                        () -> unavailable.keySet().stream()
+                                .findFirst()
+                                .map(
+                                        block -> ComponentHealth.degraded(
+                                                        NAME,
+                                                        "block " + block
+                                                                + " is not credited yet: no node supplies its coinbase, and no wallet shows its reward."
+                                                                + " Under a scheme with rounds, later blocks do not mature meanwhile")
+                                                .because(
+                                                        "REGION_BLOCK_UNVERIFIED",
+                                                        "a regional server's block cannot be verified",
+                                                        "If the nodes have an rpcwhitelist, add getblock to it. If they have pruned the block, add a node that has it, or check its coinbase in a block explorer and run 'regions accept-loss NAME' on the running pool, which credits it as claimed.")))
                 .orElse(null);
     }
 }

@@ -4,6 +4,7 @@ import io.otedama.MergedCoin;
 import io.otedama.RegionStatus;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
+import io.otedama.region.LedgerIdentity;
 import io.otedama.region.MainConfig;
 import io.otedama.region.MainLedger;
 import io.otedama.region.RecentTips;
@@ -54,7 +55,7 @@ final class MainPoolRole implements RegionRole {
         Network chain = primary.coin().chain();
         PoolSetup settings = engine.settings();
         return new SharedSettings(
-                primary.gate().ask(ledger -> ledger.regions().firstBoot()),
+                LedgerIdentity.acquire(primary.gate(), config.key().publicKey(), settings.clock),
                 chain.name(),
                 chain.id(),
                 settings.algorithm(chain).name(),

@@ -50,6 +50,10 @@ final class RegionalServerRole implements RegionRole {
         SharePipeline pipeline = accounting.pipeline();
         ShareEvidence shares = outcomes.shares();
         journalRun(pipeline, journal.restoredSequence());
+        link.onceBooked(
+                pipeline.ask(ledger -> ledger.regions().unclaimedRuns()),
+                () -> pipeline.write(
+                        RegionNoteRecord.of(clock.epochMillis(), Kind.LEDGER_JOINED, link.name(), Span.NONE)));
         link.startExport(
                 pipeline.ask(ledger -> new JournalExport(journal, ledger)),
                 () -> report(pipeline, shares),
@@ -58,6 +62,7 @@ final class RegionalServerRole implements RegionRole {
         accounting.forEachCoin(coin -> engine.health().add(coin::lateBlocksHealth));
         engine.health().add(link::health);
         engine.health().add(link::transportHealth);
+        engine.health().add(link::duplicateHealth);
         missingCoins().ifPresent(problem -> engine.health().add(() -> problem));
         engine.meters()
                 .gauge(

@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * Gives up the shares that a regional server has lost, so that its later ones are booked and health stops reporting the
- * loss. It also ends the report of blocks that do not pay the pool. Run it on the primary coin's ledger.
+ * loss. It also ends the reports of a restore and of blocks that are not credited, and credits the blocks that no node
+ * can verify. Run it on the primary coin's ledger.
  */
 public record AcceptRegionLossAction(String server) implements OperatorAction<AcceptRegionLossAction.Report> {
     /**

@@ -141,8 +141,12 @@ final class LaterEarnings implements AutoCloseable {
 
     /** Returns when the transaction was made, as far as the journal and the chain show it. */
     Timing timing(WalletSend send) {
-        Tally tally = tally(send);
-        return new Timing(tally.newestPaidBlock, tally.chainHeight, tally.completeUntilMillis);
+        return tally(send).timing();
+    }
+
+    /** Returns the height of the newest block whose reward the transaction may have paid. */
+    int newestPaidReward(WalletSend send) {
+        return tally(send).newestPaidReward();
     }
 
     /** Whether the transaction falls into a gap of the journal, or after its end. */
@@ -257,14 +261,14 @@ final class LaterEarnings implements AutoCloseable {
             if (paysFromReserve) {
                 reward.replaceAll((account, units) -> Math.min(units, -immature.getOrDefault(account, 0L)));
             }
-            tallies.values().forEach(tally -> tally.addIf(block.height() > tally.newestPaidBlock, reward));
+            tallies.values().forEach(tally -> tally.addIf(block.height() > tally.newestPaidReward(), reward));
             reward.forEach((account, units) -> add(payable, account, -units));
         } else if (record.type() == RecordType.REVERSAL) {
             Hash256 lost = ((ReversalRecord) new ReversalRecord().wrap(record)).block();
             int height = Objects.requireNonNull(replay.blocks().find(lost)).height();
             Map<Integer, Long> reversed = new HashMap<>(payable);
             reversed.values().removeIf(units -> units > 0);
-            tallies.values().forEach(tally -> tally.addIf(height > tally.newestPaidBlock, reversed));
+            tallies.values().forEach(tally -> tally.addIf(height > tally.newestPaidReward(), reversed));
             payable.keySet().removeAll(reversed.keySet());
         }
         if (paysFromReserve) {
@@ -306,6 +310,7 @@ final class LaterEarnings implements AutoCloseable {
         private final Map<Integer, Long> earned = new HashMap<>();
         private final List<Transfer> charges = new ArrayList<>();
         private final int chainHeight;
+        private final int firstSeenHeight;
         private long boundary;
         private int newestPaidBlock;
         private long completeUntilMillis;
@@ -315,9 +320,21 @@ final class LaterEarnings implements AutoCloseable {
         Tally(WalletSend send, UnbookedTransactions.Sighting firstSeen, int chainHeight) {
             this.send = send;
             this.chainHeight = chainHeight;
+            this.firstSeenHeight = firstSeen.height();
             this.boundary = firstSeen.sequence() + 1;
             this.newestPaidBlock =
                     send.height() > 0 ? Math.min(firstSeen.height(), send.height() - 1) : firstSeen.height();
+        }
+
+        Timing timing() {
+            // With regional servers, the first sighting has the height of the wallet's chain, whatever the nodes lack.
+            boolean isBoundedBySighting = send.height() <= 0 && replay.regions().hasServers();
+            int height = isBoundedBySighting ? Math.max(chainHeight, firstSeenHeight) : chainHeight;
+            return new Timing(newestPaidBlock, height, completeUntilMillis);
+        }
+
+        int newestPaidReward() {
+            return timing().newestPaidReward(replay.regions().maturity());
         }
 
         void onJob() {

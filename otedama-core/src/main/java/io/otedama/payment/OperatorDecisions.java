@@ -253,7 +253,7 @@ final class OperatorDecisions {
         if (accounts.isEmpty()) {
             return;
         }
-        if (ledger.mayOweMore(accounts, laterEarnings.timing(send).newestPaidBlock())) {
+        if (ledger.mayOweMore(accounts, laterEarnings.newestPaidReward(send))) {
             throw new PoolException("transaction " + send.txid()
                     + " may have paid for blocks that are not mature in this ledger yet. Run the pool until they"
                     + " mature (payouts stay on hold), then book it");

@@ -14,10 +14,12 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolComponent;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -264,6 +266,12 @@ public final class PayoutRun implements PoolComponent {
     @Internal
     public <T> CompletableFuture<T> inspect(Function<WalletAccess, T> task) {
         return request(() -> task.apply(new WalletAccess(context, sends)));
+    }
+
+    /** Queries the wallet's {@linkplain Wallet#receipts receipts} on the payment thread. */
+    @Internal
+    public CompletableFuture<List<WalletReceipt>> receipts(Set<String> addresses, int depth) {
+        return request(() -> context.wallet().receipts(addresses, depth));
     }
 
     /** Returns the status after the last round. Does not block. */

@@ -21,6 +21,7 @@ enum Envelope {
     TO_MAIN(0x5352544f), // "OTRS"
     TO_SERVER(0x4d52544f); // "OTRM"
 
+    /** A reader ignores bytes after the fields that it knows, so a field is added at the end without a new version. */
     private static final int VERSION = 1;
 
     private final int magic;

@@ -79,11 +79,11 @@ public final class JournalExport implements AutoCloseable {
         openBatch();
     }
 
-    /** Returns where the runs end that the main pool rejects because its ledger is newer than theirs. */
+    /** Returns where the runs for other ledgers end, which the main pool would reject. */
     private long firstBookable() {
         long ledger = runs.lastEntry().getValue().mainLedger();
         return runs.descendingMap().values().stream()
-                .takeWhile(run -> run.mainLedger() >= ledger)
+                .takeWhile(run -> run.belongsTo(ledger))
                 .mapToLong(OwnRun::firstSequence)
                 .min()
                 .orElseThrow();

@@ -11,7 +11,7 @@ import io.otedama.ledger.StateWriter;
  * @param previousRun the run that ends where this one starts; 0 if there is none
  * @param untilMillis the time of the next record, or the time of sending if there is none yet
  * @param followsGap whether the main pool has asked for earlier records, which the server no longer has or
- *     accepted for an earlier ledger
+ *     accepted for another ledger
  * @param isAtEnd whether the journal had no further record
  */
 record JournalRange(

@@ -17,12 +17,15 @@ import java.util.function.Function;
 public record MainLedger(SharePipeline pipeline, WorkerTable workers, List<CoinAccounting> coins, PoolClock clock) {
     /** Returns the coin that a block names; empty if the pool no longer mines it. */
     Optional<CoinAccounting> coinOf(BatchEntry.Block block) {
-        return block.chain().isEmpty()
-                ? Optional.of(coins.get(0))
-                : coins.stream()
-                        .skip(1)
-                        .filter(coin -> coin.coin().chain().name().equals(block.chain()))
-                        .findFirst();
+        return block.chain().isEmpty() ? Optional.of(coins.get(0)) : mergedCoin(block.chain());
+    }
+
+    /** Returns the merge-mined coin of this chain; empty if the pool does not mine it. */
+    Optional<CoinAccounting> mergedCoin(String chain) {
+        return coins.stream()
+                .skip(1)
+                .filter(coin -> coin.coin().chain().name().equals(chain))
+                .findFirst();
     }
 
     /** Reads what is booked of a server, once the ledger has applied every earlier record. */

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ final class MainPoolCopy {
     private volatile boolean isReserveSpent;
     private volatile long contactMillis;
     private volatile long retainFrom = 1;
+    private OptionalLong savedLedger = OptionalLong.empty();
     private boolean hasChanged;
     private long savedMillis;
 
@@ -107,6 +109,18 @@ final class MainPoolCopy {
         return contactMillis;
     }
 
+    /** A time that was saved while the clock was ahead must not extend {@code region.maxLag}. */
+    void limitContactTo(long nowMillis) {
+        if (contactMillis > nowMillis) {
+            contactMillis = nowMillis;
+        }
+    }
+
+    /** Returns the identity of the ledger in the file, whatever its key; empty if there was no file. */
+    OptionalLong savedLedger() {
+        return savedLedger;
+    }
+
     void saveIfDue(long nowMillis) {
         if (hasChanged || Math.abs(nowMillis - savedMillis) >= SAVE_INTERVAL_MS) {
             hasChanged = false;
@@ -136,12 +150,19 @@ final class MainPoolCopy {
     }
 
     private void read(StateReader in) {
-        if (in.getText().equals(config.mainKey().hex())) {
-            isReserveSpent = in.getBoolean();
-            contactMillis = in.getLong();
-            unbookedAt.putAll(in.getMap(in::getLong, in::getLong));
-            accounts.apply(AccountNames.Update.read(in));
-            settings = SharedSettings.read(in);
+        String key = in.getText();
+        boolean wasReserveSpent = in.getBoolean();
+        long lastContactMillis = in.getLong();
+        Map<Long, Long> marks = in.getMap(in::getLong, in::getLong);
+        AccountNames.Update names = AccountNames.Update.read(in);
+        SharedSettings saved = SharedSettings.read(in);
+        savedLedger = OptionalLong.of(saved.ledger());
+        if (key.equals(config.mainKey().hex())) {
+            isReserveSpent = wasReserveSpent;
+            contactMillis = lastContactMillis;
+            unbookedAt.putAll(marks);
+            accounts.apply(names);
+            settings = saved;
         }
     }
 }

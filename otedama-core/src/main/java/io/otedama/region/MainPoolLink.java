@@ -1,6 +1,8 @@
 package io.otedama.region;
 
 import io.otedama.account.AccountDirectory;
+import io.otedama.accounting.RegionBook;
+import io.otedama.accounting.RegionBook.OwnRun;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
@@ -8,6 +10,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.RegionTransport;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,24 +47,30 @@ public final class MainPoolLink implements AutoCloseable {
     private final MainPoolCopy copy;
     private final RegionTransport.Endpoint endpoint;
     private final MessageSender sender; // guarded by this
+    private final ReplySources sources;
     private final RecentProblem rejectedReplies;
     private final RecentProblem exportFailures;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-region-export");
     private final CompletableFuture<Void> outdated = new CompletableFuture<>();
     private final AtomicReference<@Nullable SharedSettings> inUse = new AtomicReference<>();
     private Consumer<Boolean> reserveListener = isSpent -> {}; // guarded by this
+    private List<OwnRun> awaitedRuns = List.of(); // guarded by this
+    private Runnable onAwaitedRun = () -> {}; // guarded by this
     private long answeredNumber; // guarded by this
     private long firstUnbooked; // guarded by this
     private volatile long bookedUntilMillis;
     private volatile long bookedShares;
+    private volatile long clockOffsetMillis;
     private volatile boolean isClosed;
 
     private MainPoolLink(ServerConfig config, PoolClock clock) {
         this.config = config;
         this.clock = clock;
         this.copy = new MainPoolCopy(config);
+        copy.limitContactTo(clock.epochMillis());
         this.endpoint = config.transport().openServer(config.name());
         this.sender = new MessageSender(config, endpoint, run, copy.accounts().digests(), clock);
+        this.sources = new ReplySources(clock);
         this.rejectedReplies = new RecentProblem(clock);
         this.exportFailures = new RecentProblem(clock);
         this.bookedUntilMillis = clock.epochMillis();
@@ -77,6 +86,12 @@ public final class MainPoolLink implements AutoCloseable {
     /** Returns the saved copy of the settings, without contacting the main pool or writing anything. */
     public static Optional<SharedSettings> savedSettings(ServerConfig config) {
         return Optional.ofNullable(new MainPoolCopy(config).settings());
+    }
+
+    /** Returns whether the saved copy came from another ledger than these settings, whichever key signed it. */
+    public static boolean lastServedOtherLedger(ServerConfig config, SharedSettings present) {
+        return new MainPoolCopy(config)
+                .savedLedger().stream().anyMatch(saved -> !RegionBook.isSameLedger(saved, present.ledger()));
     }
 
     /**
@@ -131,6 +146,12 @@ public final class MainPoolLink implements AutoCloseable {
         return Math.max(0, clock.epochMillis() - bookedUntilMillis);
     }
 
+    /** Runs an action when the main pool's ledger first knows one of these runs, before their shares are sent again. */
+    public synchronized void onceBooked(List<OwnRun> runs, Runnable action) {
+        awaitedRuns = runs;
+        onAwaitedRun = action;
+    }
+
     /** @param reserveSpent is told, now and after each reply, whether the main pool's reserve is exhausted */
     public synchronized void startExport(
             JournalExport export, Supplier<ServerReport> reports, Consumer<Boolean> reserveSpent) {
@@ -158,7 +179,9 @@ public final class MainPoolLink implements AutoCloseable {
                     bytes,
                     server -> server.equals(name()) ? config.mainKey() : null,
                     (server, in) -> MainReply.read(in));
-            if (reply.message().sender() == run && reply.message().number() > answeredNumber) {
+            if (reply.message().sender() == run
+                    && sources.admit(reply, copy.settings())
+                    && reply.message().number() > answeredNumber) {
                 answeredNumber = reply.message().number();
                 onReply(reply);
             }
@@ -168,6 +191,11 @@ public final class MainPoolLink implements AutoCloseable {
     }
 
     private void onReply(MainReply reply) {
+        if (awaitedRuns.stream().map(OwnRun::id).anyMatch(reply.progress().positions()::containsKey)) {
+            onAwaitedRun.run();
+            awaitedRuns = List.of();
+        }
+        clockOffsetMillis = reply.clockOffsetAt(clock.epochMillis());
         boolean hasAllAccounts = copy.onReply(reply);
         reserveListener.accept(reply.isReserveSpent());
         bookedShares = reply.progress().shares();
@@ -202,6 +230,21 @@ public final class MainPoolLink implements AutoCloseable {
         return endpoint.health();
     }
 
+    /** Returns a problem while more than one main pool replies; otherwise null. */
+    public @Nullable ComponentHealth duplicateHealth() {
+        List<Instant> starts =
+                sources.rivalBoots().stream().map(Instant::ofEpochMilli).toList();
+        return starts.isEmpty()
+                ? null
+                : RegionIssue.DUPLICATE_MAIN.degraded(
+                        "main pools", "replies come from pools that started at " + starts);
+    }
+
+    /** Returns a problem if the latest reply proves that this host's clock differs from the main pool's. */
+    public Optional<ComponentHealth> clockHealth() {
+        return RegionIssue.ofClock(NAME, clockOffsetMillis);
+    }
+
     public ComponentHealth health() {
         return exportFailures
                 .detail()
@@ -209,7 +252,8 @@ public final class MainPoolLink implements AutoCloseable {
                 .or(() -> rejectedReplies.detail().map(detail -> RegionIssue.REJECTED_REPLIES.degraded(NAME, detail)))
                 .orElseGet(this::contactHealth)
                 .with("server", name())
-                .with("lagMillis", lagMillis());
+                .with("lagMillis", lagMillis())
+                .with("settingsPending", sources.hasPendingSettings());
     }
 
     private ComponentHealth contactHealth() {
@@ -223,9 +267,11 @@ public final class MainPoolLink implements AutoCloseable {
             return RegionIssue.NO_CONTACT.down(
                     NAME, "the main pool has booked nothing for " + silenceMillis() / 1_000 + " s");
         }
-        return lagMillis() > RegionIssue.TOLERANCE_MS
-                ? RegionIssue.MAIN_LAGS.degraded(NAME, "the main pool's ledger is " + lagMillis() / 1_000 + " s behind")
-                : ComponentHealth.up(NAME, "the main pool books this server's shares");
+        if (lagMillis() > RegionIssue.TOLERANCE_MS) {
+            return RegionIssue.MAIN_LAGS.degraded(
+                    NAME, "the main pool's ledger is " + lagMillis() / 1_000 + " s behind");
+        }
+        return clockHealth().orElseGet(() -> ComponentHealth.up(NAME, "the main pool books this server's shares"));
     }
 
     /** Exports the last records at shutdown, waits briefly for their confirmation, and closes the link. */

@@ -33,6 +33,7 @@ final class MessageSender implements AutoCloseable {
     private Supplier<ServerReport> report = () -> ServerReport.NONE;
     private List<Long> accountDigests;
     private long mainBoot;
+    private long clockOffsetMillis;
     private long lastNumber;
     private long answeredNumber;
     private long answeredNs;
@@ -90,6 +91,7 @@ final class MessageSender implements AutoCloseable {
      */
     OptionalLong onReply(MainReply reply, List<Long> differingDigests) {
         mainBoot = reply.mainBoot();
+        clockOffsetMillis = reply.clockOffsetAt(clock.epochMillis());
         answeredNumber = reply.message().number();
         answeredNs = clock.nanoTime();
         accountDigests = differingDigests;
@@ -139,7 +141,7 @@ final class MessageSender implements AutoCloseable {
 
     private void send(ServerMessage.@Nullable Batch batch) {
         ServerMessage.Stamp stamp = new ServerMessage.Stamp(run, ++lastNumber, clock.epochMillis());
-        ServerMessage message = new ServerMessage(stamp, mainBoot, accountDigests, batch);
+        ServerMessage message = new ServerMessage(stamp, mainBoot, accountDigests, batch, clockOffsetMillis);
         byte[] bytes = Envelope.TO_MAIN.seal(config.name(), config.key(), message::write);
         dueNs = clock.nanoTime() + INTERVAL_NS;
         if (batch != null) {

@@ -8,6 +8,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.StateReader;
 import io.otedama.outcome.RegionTally;
+import io.otedama.region.ServerMonitor.Outcome;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.PoolClock;
@@ -47,7 +48,7 @@ public final class RegionIntake implements AutoCloseable {
     private final MainConfig config;
     private final SharedSettings settings;
     private final MainLedger ledger;
-    private final RecentTips tips;
+    private final LedgerFindings findings;
     private final PoolClock clock;
     private final long boot;
     private final RegionTransport.Endpoint endpoint;
@@ -82,7 +83,7 @@ public final class RegionIntake implements AutoCloseable {
         this.config = config;
         this.settings = settings;
         this.ledger = ledger;
-        this.tips = tips;
+        this.findings = new LedgerFindings(ledger, config);
         this.limits = new BatchLimits(ledger);
         this.clock = ledger.clock();
         this.boot = ledger.pipeline().ask(Accounting::bootNumber);
@@ -92,7 +93,10 @@ public final class RegionIntake implements AutoCloseable {
                 "Messages from regional servers that were skipped for their name, signature, size or content");
         this.retryNs = clock.nanoTime();
         this.refreshNs = retryNs;
-        config.servers().forEach(server -> monitors.put(server.name(), new ServerMonitor(server, clock)));
+        config.servers()
+                .forEach(server -> monitors.put(
+                        server.name(),
+                        new ServerMonitor(server, ledger.read(server.name(), BookedServer::untilMillis), tips, clock)));
         long lastSentMillis =
                 ledger.pipeline().ask(accounting -> accounting.regions().lastSentMillis());
         this.endpoint = config.transport().openMain(Math.max(0, lastSentMillis - REREAD_MS));
@@ -107,6 +111,7 @@ public final class RegionIntake implements AutoCloseable {
                         coin,
                         settings.mergedAddresses()
                                 .getOrDefault(coin.coin().chain().name(), "")));
+        ledger.coins().forEach(this::noteMaturity);
         refreshMonitors();
         var unused = scheduler.scheduleWithFixedDelay(this::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
     }
@@ -119,6 +124,21 @@ public final class RegionIntake implements AutoCloseable {
             coin.gate()
                     .write(RegionNoteRecord.of(
                             clock.epochMillis(), RegionNoteRecord.Kind.ADDRESS, address, RegionNoteRecord.Span.NONE));
+        }
+    }
+
+    /** A restored ledger needs it to tell which of the blocks that servers send again a lost payment may have paid. */
+    private void noteMaturity(CoinAccounting coin) {
+        int maturity = coin.coin().maturity();
+        if (coin.gate()
+                .ask(accounting ->
+                        accounting.tracksFunds() && accounting.regions().maturity() != maturity)) {
+            coin.gate()
+                    .write(RegionNoteRecord.of(
+                            clock.epochMillis(),
+                            RegionNoteRecord.Kind.MATURITY,
+                            "",
+                            new RegionNoteRecord.Span(0, maturity, 0, 0)));
         }
     }
 
@@ -199,17 +219,19 @@ public final class RegionIntake implements AutoCloseable {
             return true;
         }
         JournalRange range = batch.range();
+        if (!range.run()
+                .belongsTo(settings.ledger())) { // That ledger may have paid for it, and this one would not know.
+            received.monitor.onBatch(received.message, batch, Outcome.OTHER_LEDGER);
+            return false;
+        }
         boolean isBacklog = settings.payout().usesReserve()
                 && caughtUp.getOrDefault(received.server(), 0L) != range.run().id();
-        // An earlier ledger may have paid for its runs, and this one would not know.
-        boolean isBooked = range.run().mainLedger() >= settings.ledger()
-                && new BatchBooking(ledger, received.server(), range, stamp.sentMillis(), isBacklog)
-                        .book(received.entries);
+        boolean isBooked = new BatchBooking(ledger, received.server(), range, stamp.sentMillis(), isBacklog)
+                .book(received.entries);
         if (isBooked && range.isAtEnd() && received.message.mainBoot() == boot) {
             caughtUp.put(received.server(), range.run().id());
         }
-        received.monitor.onBatch(
-                stamp, batch, isBooked, tips.contains(batch.report().tip()));
+        received.monitor.onBatch(received.message, batch, isBooked ? Outcome.BOOKED : Outcome.EARLY);
         return isBooked;
     }
 
@@ -222,7 +244,8 @@ public final class RegionIntake implements AutoCloseable {
                 progress,
                 ledger.pipeline().refusals().isReserveSpent(),
                 settings,
-                accounts.updateFor(accountDigests));
+                accounts.updateFor(accountDigests),
+                clock.epochMillis());
         // A lost reply needs no retry, because the server's next message gets a newer one.
         var unused = endpoint.send(server, Envelope.TO_SERVER.seal(server, config.key(), reply::write));
     }
@@ -246,14 +269,17 @@ public final class RegionIntake implements AutoCloseable {
     private void refreshMonitors() {
         refreshNs = clock.nanoTime() + SECOND_NS;
         ledger.pipeline()
-                .ask(accounting -> monitors.values().stream()
-                        .collect(Collectors.toMap(
-                                monitor -> monitor,
-                                monitor -> ServerMonitor.Booked.of(
-                                        accounting
-                                                .regions()
-                                                .server(monitor.server().name()),
-                                        monitor.sender()))))
+                .ask(accounting -> {
+                    findings.refresh(accounting.regions());
+                    return monitors.values().stream()
+                            .collect(Collectors.toMap(
+                                    monitor -> monitor,
+                                    monitor -> ServerMonitor.Booked.of(
+                                            accounting
+                                                    .regions()
+                                                    .server(monitor.server().name()),
+                                            monitor.sender())));
+                })
                 .forEach(ServerMonitor::onLedger);
     }
 
@@ -278,6 +304,8 @@ public final class RegionIntake implements AutoCloseable {
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
         health.accept(this::health);
         health.accept(endpoint::health);
+        health.accept(findings::restoreHealth);
+        health.accept(findings::removedCoinHealth);
         monitors.values().forEach(monitor -> health.accept(monitor::health));
     }
 

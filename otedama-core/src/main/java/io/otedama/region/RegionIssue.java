@@ -1,6 +1,7 @@
 package io.otedama.region;
 
 import io.otedama.spi.ComponentHealth;
+import java.util.Optional;
 
 /** The health issues of regional servers and their main pool, each with its public cause and remedy. */
 enum RegionIssue {
@@ -12,6 +13,18 @@ enum RegionIssue {
             "REGION_ON_OTHER_TIP",
             "a regional server mines on another tip than the main pool",
             "Compare the nodes of both, and restart the daemon that is behind."),
+    STALE_WORK(
+            "REGION_STALE_WORK",
+            "a regional server learns of new blocks late, so part of its work cannot win",
+            "Check the peers, the network and the load of that server's node, and its block notifications. The figure covers the server's last ten tips."),
+    CLOCK_DIFFERS(
+            "REGION_CLOCK_DIFFERS",
+            "the clocks of a regional server and its main pool differ",
+            "Synchronise the clocks of both hosts and their nodes with NTP. The network rejects the blocks of a host whose clock is far ahead."),
+    OTHER_LEDGER(
+            "REGION_OTHER_LEDGER",
+            "a regional server sends shares that it accepted for another ledger",
+            "If that ledger is the right one, restore it, or point the server back at its own main pool. Otherwise upgrade and restart the server, and accept the gap that is then reported."),
     SERVER_UNHEALTHY(
             "REGION_UNHEALTHY",
             "a regional server reports a health issue",
@@ -30,8 +43,16 @@ enum RegionIssue {
             "If its previous data directory still exists, run the server on it until its lag is gone. Otherwise compensate its miners for that period with 'ledger correct' if you wish. Then run 'regions accept-loss NAME'."),
     REPRICED(
             "REGION_REPRICED",
-            "a regional server's earlier work is credited under a later payout scheme",
+            "a regional server's earlier work is credited under a later payout scheme or fee",
             "Check the blocks of that period with 'ledger explain', and compensate miners with 'ledger correct' if you wish. Then run 'regions accept-loss NAME'."),
+    RESTORE_UNREVIEWED(
+            "REGION_RESTORE_UNREVIEWED",
+            "after a restore, regional work may be missing or divided differently than before",
+            "List and run every server that has worked since the backup, also a retired one, until none lags. Then book the lost payments, check the blocks since the backup with 'ledger explain', and correct balances if you wish. Finally run 'regions accept-loss NAME' for each server in the detail."),
+    COIN_REMOVED(
+            "REGION_BLOCK_COIN_REMOVED",
+            "a regional server has found a block of a coin that is no longer merge-mined",
+            "To credit the block, add the coin to merged again until it is paid. To give it up, run 'regions accept-loss NAME' with any server's name."),
     REJECTED_MESSAGES(
             "REGION_MESSAGES_REJECTED",
             "messages from regional servers are rejected",
@@ -48,6 +69,10 @@ enum RegionIssue {
             "MAIN_POOL_NO_CONTACT",
             "the main pool has booked nothing for region.maxLag, so the mining ports are closed",
             MAIN_LAGS.remedy),
+    DUPLICATE_MAIN(
+            "MAIN_POOL_DUPLICATE",
+            "two main pools book this server's shares, and both may pay for them",
+            "Stop the copy that should not run, such as an old host or a test copy. Then check its wallet for payments that the other copy has also made."),
     REJECTED_REPLIES(
             "MAIN_POOL_REPLIES_REJECTED",
             "replies from the main pool are rejected",
@@ -61,7 +86,7 @@ enum RegionIssue {
             "the main pool's settings have changed, so the mining ports are closed",
             "Restart this server, unless it restarts by itself.");
 
-    /** A longer lag, or a longer time on another tip, is an issue. */
+    /** A longer lag, a longer time on another tip, or a larger difference between clocks is an issue. */
     static final long TOLERANCE_MS = 60_000;
 
     private final String code;
@@ -72,6 +97,16 @@ enum RegionIssue {
         this.code = code;
         this.cause = cause;
         this.remedy = remedy;
+    }
+
+    /** @param offsetMillis by how much a server's clock is ahead of the main pool's; negative if it is behind */
+    static Optional<ComponentHealth> ofClock(String component, long offsetMillis) {
+        String side = offsetMillis > 0 ? "ahead of" : "behind";
+        return Math.abs(offsetMillis) <= TOLERANCE_MS
+                ? Optional.empty()
+                : Optional.of(CLOCK_DIFFERS.degraded(
+                        component,
+                        "the server's clock is " + Math.abs(offsetMillis) / 1_000 + " s " + side + " the main pool's"));
     }
 
     ComponentHealth degraded(String component, String detail) {

@@ -11,12 +11,19 @@ import org.jspecify.annotations.Nullable;
  * @param mainBoot the boot number in the latest reply; 0 before the first
  * @param accountDigests the server's {@link AccountNames#digests}, if they differ from the main pool's; otherwise empty
  * @param batch null from a server that only asks for the settings
+ * @param clockOffsetMillis what the latest reply {@linkplain MainReply#clockOffsetAt proved}; 0 from an earlier version
  */
 record ServerMessage(
         Stamp stamp,
         long mainBoot,
         List<Long> accountDigests,
-        @Nullable Batch batch) {
+        @Nullable Batch batch,
+        long clockOffsetMillis) {
+
+    ServerMessage(Stamp stamp, long mainBoot, List<Long> accountDigests, @Nullable Batch batch) {
+        this(stamp, mainBoot, accountDigests, batch, 0);
+    }
+
     /**
      * Identifies a message.
      *
@@ -44,6 +51,7 @@ record ServerMessage(
             batch.range.write(out);
             out.putBytes(batch.entries);
         }
+        out.putLong(clockOffsetMillis);
     }
 
     static ServerMessage read(StateReader in) {
@@ -51,6 +59,7 @@ record ServerMessage(
                 Stamp.read(in),
                 in.getLong(),
                 in.getList(in::getLong),
-                in.getBoolean() ? new Batch(ServerReport.read(in), JournalRange.read(in), in.getBytes()) : null);
+                in.getBoolean() ? new Batch(ServerReport.read(in), JournalRange.read(in), in.getBytes()) : null,
+                in.hasMore() ? in.getLong() : 0);
     }
 }

@@ -17,7 +17,9 @@ final class ServerMonitor {
 
     private final MainConfig.Server server;
     private final PoolClock clock;
+    private final RecentTips tips;
     private final RecentProblem duplicates;
+    private final StaleWork staleWork = new StaleWork();
 
     /** The highest message number of each recent run. */
     private final Map<Long, Long> lastNumbers = RecentMap.byUse(MAX_SENDERS);
@@ -29,6 +31,17 @@ final class ServerMonitor {
     private long bookedUntilMillis;
     private long onTipMillis;
     private long currentSinceMillis;
+    private long receivedMillis;
+    private long clockOffsetMillis;
+    private boolean isForOtherLedger;
+
+    /** What became of a batch. */
+    enum Outcome {
+        BOOKED,
+        /** Earlier records are missing. */
+        EARLY,
+        OTHER_LEDGER
+    }
 
     /** @param runShares the booked shares of {@code run}; negative if the loss of some was accepted */
     record Booked(
@@ -49,12 +62,15 @@ final class ServerMonitor {
         }
     }
 
-    ServerMonitor(MainConfig.Server server, PoolClock clock) {
+    /** @param ledgerUntilMillis see {@link BookedServer#untilMillis} */
+    ServerMonitor(MainConfig.Server server, long ledgerUntilMillis, RecentTips tips, PoolClock clock) {
+        this.tips = tips;
         this.server = server;
         this.clock = clock;
         this.duplicates = new RecentProblem(clock);
-        this.bookedUntilMillis = clock.epochMillis();
-        this.currentSinceMillis = bookedUntilMillis;
+        this.currentSinceMillis = clock.epochMillis();
+        this.bookedUntilMillis =
+                ledgerUntilMillis == 0 ? currentSinceMillis : Math.min(currentSinceMillis, ledgerUntilMillis);
     }
 
     MainConfig.Server server() {
@@ -66,7 +82,8 @@ final class ServerMonitor {
         return sender;
     }
 
-    synchronized void onBatch(ServerMessage.Stamp stamp, ServerMessage.Batch batch, boolean isBooked, boolean isOnTip) {
+    synchronized void onBatch(ServerMessage message, ServerMessage.Batch batch, Outcome outcome) {
+        ServerMessage.Stamp stamp = message.stamp();
         Long lastNumber = lastNumbers.get(stamp.sender());
         if (lastNumber != null && stamp.number() <= lastNumber) {
             return;
@@ -80,11 +97,17 @@ final class ServerMonitor {
         sender = stamp.sender();
         report = batch.report();
         heardMillis = Math.min(now, stamp.sentMillis());
-        if (isOnTip || !wasOnline) {
+        receivedMillis = now;
+        // A message from the future is proof enough. One from the past may only be late, which the server can rule out.
+        long aheadMillis = stamp.sentMillis() - now;
+        clockOffsetMillis = aheadMillis > RegionIssue.TOLERANCE_MS ? aheadMillis : message.clockOffsetMillis();
+        isForOtherLedger = outcome == Outcome.OTHER_LEDGER;
+        staleWork.onReport(sender, report, tips.wasReplaced(report.tip(), stamp.sentMillis()));
+        if (tips.contains(report.tip()) || !wasOnline) {
             onTipMillis = now;
         }
         currentSinceMillis = currentSinceMillis();
-        if (isBooked) {
+        if (outcome == Outcome.BOOKED) {
             bookedUntilMillis = Math.min(now, batch.range().untilMillis());
         }
     }
@@ -120,7 +143,8 @@ final class ServerMonitor {
                 report.height(),
                 isOnTip(),
                 lagMillis(),
-                booked.totalShares);
+                booked.totalShares,
+                staleWork.ratio());
     }
 
     /** Returns the counts for the credit check; empty while they belong to different runs. */
@@ -137,21 +161,38 @@ final class ServerMonitor {
                 .map(gap -> RegionIssue.GAP.down(
                         component, "its shares and blocks " + period(gap) + " are missing, and its later ones wait"))
                 .or(() -> duplicates.detail().map(detail -> RegionIssue.DUPLICATE_NAME.degraded(component, detail)))
+                .or(() -> clockIssue(component))
                 .or(() -> liveIssue(component))
                 .or(() -> booked.replaced.map(span -> RegionIssue.JOURNAL_REPLACED.degraded(
                         component, "any shares and blocks that it accepted " + period(span) + " may be missing")))
                 .or(() -> booked.repriced.map(span -> RegionIssue.REPRICED.degraded(
-                        component, "its work " + period(span) + " counts under a scheme that took effect later")))
+                        component,
+                        "its work " + period(span) + " counts under a scheme or fee that took effect later")))
                 .or(() -> reportedIssue(component))
+                .or(() -> staleWorkIssue(component))
                 .orElseGet(() -> ComponentHealth.up(
                         component, sender == 0 ? "waiting for its first batch" : "its shares are booked"))
                 .with("lagMillis", lagMillis());
     }
 
+    private Optional<ComponentHealth> clockIssue(String component) {
+        boolean isSending = clock.epochMillis() - receivedMillis <= RegionIssue.TOLERANCE_MS;
+        return isSending ? RegionIssue.ofClock(component, clockOffsetMillis) : Optional.empty();
+    }
+
+    private Optional<ComponentHealth> staleWorkIssue(String component) {
+        return staleWork.isExcessive()
+                ? Optional.of(RegionIssue.STALE_WORK.degraded(
+                        component,
+                        Math.round(100 * staleWork.ratio()) + " % of its recent work was done on replaced tips"))
+                : Optional.empty();
+    }
+
     private Optional<ComponentHealth> liveIssue(String component) {
         if (lagMillis() > RegionIssue.TOLERANCE_MS) {
-            return Optional.of(RegionIssue.SERVER_LAGS.degraded(
-                    component, "the ledger is " + lagMillis() / 1_000 + " s behind its journal"));
+            RegionIssue issue = isForOtherLedger ? RegionIssue.OTHER_LEDGER : RegionIssue.SERVER_LAGS;
+            return Optional.of(
+                    issue.degraded(component, "the ledger is " + lagMillis() / 1_000 + " s behind its journal"));
         }
         if (!isOnTip()) {
             return Optional.of(RegionIssue.OTHER_TIP.degraded(

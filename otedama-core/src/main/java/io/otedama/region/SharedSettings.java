@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings that a regional server takes from its main pool.
  *
- * @param ledger the boot number with which the main pool's ledger began
+ * @param ledger the {@linkplain io.otedama.accounting.RegionBook#identity identity} of the main pool's ledger
  * @param chain the name of the primary chain
  * @param address the pool's address; empty if every coinbase pays its finder in full
  * @param mergedAddresses the pool's address on each merge-mined chain, by chain name

@@ -34,11 +34,21 @@ public final class OverpaymentRecord extends RecordView {
     /**
      * When a transaction was made, which decides the credits that it may have paid.
      *
-     * @param newestPaidBlock the height of the pool's newest block whose reward it may have paid
+     * @param newestPaidBlock the height of the newest block on which it may have paid for work
      * @param chainHeight an upper bound on the height of the chain at that moment
      * @param completeUntilMillis the journal contains all work from before this time, in epoch milliseconds
      */
-    public record Timing(int newestPaidBlock, int chainHeight, long completeUntilMillis) {}
+    public record Timing(int newestPaidBlock, int chainHeight, long completeUntilMillis) {
+
+        /**
+         * Returns the height of the newest block whose reward it may have paid, which must have been mature by then.
+         *
+         * @param maturity in confirmations; 0 if it is unknown
+         */
+        public int newestPaidReward(int maturity) {
+            return Math.min(newestPaidBlock, Math.max(newestPaidBlock, chainHeight) - maturity + 1);
+        }
+    }
 
     public OverpaymentRecord() {}
 

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  * offset  bytes   field
  * 24      8       run
  * 32      8       sequence in the server's journal
- * 40      8       start of a period; for a run, the first boot number of the main pool's ledger
+ * 40      8       start of a period; for a run, the identity of the main pool's ledger
  * 48      8       end of that period
  * 56      text    kind
  * next    text    subject: the server's name, or an address
@@ -35,10 +35,16 @@ public final class RegionNoteRecord extends RecordView {
         GAP,
         /** The server's journal was restored or wiped, and may have held shares that it had not exported. */
         REPLACED,
-        /** The server's work of a period is booked under a later payout scheme. */
+        /** The server's work of a period is booked under a later payout scheme or fee. */
         REPRICED,
         /** The operator has accepted the server's losses. */
-        LOSS_ACCEPTED
+        LOSS_ACCEPTED,
+        /** A ledger that an older version began has been given the identity in the run field. From BOOT format 9. */
+        IDENTITY,
+        /** In a regional server's journal: another ledger has taken the server over. From BOOT format 9. */
+        LEDGER_JOINED,
+        /** This coin's blocks mature at the number of confirmations in the sequence field. From BOOT format 9. */
+        MATURITY
     }
 
     /** A position in a server's journal, and the period before it whose records are missing. */

@@ -198,12 +198,6 @@ class ExactlyOnceTest extends RegionFixture {
         main.awaitUp("region eu");
     }
 
-    private void restartWithNewSettings() {
-        rig.await("new settings", eu.link.outdated()::isDone);
-        eu.kill();
-        eu.start();
-    }
-
     @Test
     void recordsAreKeptForTheRetentionAfterTheyAreBooked() throws Exception {
         rig.keepBooked = Duration.ofDays(2);

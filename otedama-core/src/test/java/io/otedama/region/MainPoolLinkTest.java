@@ -126,8 +126,8 @@ class MainPoolLinkTest extends RegionFixture {
     @Test
     void invalidMessagesAreCountedAndStopNobodyElse() throws Exception {
         start();
-        JournalRange range =
-                new JournalRange(new RegionBook.OwnRun(7, 1, false, Long.MAX_VALUE), 0, 1, 9, 1, false, true);
+        JournalRange range = new JournalRange(
+                new RegionBook.OwnRun(7, 1, false, eu.link.settings().ledger()), 0, 1, 9, 1, false, true);
         Hash256 chain = Network.BITCOIN_REGTEST.id();
         byte[] share = BatchCodecTest.oneShare();
         List<byte[]> messages = List.of(

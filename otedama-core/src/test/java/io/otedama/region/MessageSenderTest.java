@@ -99,7 +99,8 @@ class MessageSenderTest {
                         progress,
                         false,
                         SETTINGS,
-                        new AccountNames.Update(0, Map.of())),
+                        new AccountNames.Update(0, Map.of()),
+                        0),
                 List.of());
     }
 }

@@ -26,6 +26,12 @@ abstract class RegionFixture {
         eu.start();
     }
 
+    void restartWithNewSettings() {
+        rig.await("new settings", eu.link.outdated()::isDone);
+        eu.kill();
+        eu.start();
+    }
+
     @AfterEach
     void closeRig() {
         rig.close();

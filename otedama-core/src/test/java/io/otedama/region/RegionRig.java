@@ -22,6 +22,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.InMemoryRegionTransport;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.MiningJob;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.RegionTransport;
@@ -53,9 +54,10 @@ final class RegionRig implements AutoCloseable {
 
     final VirtualClock clock = new VirtualClock(1_700_000_100);
     final InMemoryRegionTransport broker = new InMemoryRegionTransport(clock);
-    final SigningKey mainKey = SigningKey.generate();
+    SigningKey mainKey = SigningKey.generate();
     final SigningKey serverKey = SigningKey.generate();
     final Host main = new Host("");
+    final Host secondMain = new Host("");
     final Host eu = new Host("eu");
     final Host us = new Host("us");
     final Host copyOfEu = new Host("eu");
@@ -109,7 +111,7 @@ final class RegionRig implements AutoCloseable {
     public void close() {
         broker.setAvailable(false);
         clock.advance(Duration.ofSeconds(10)); // The servers then do not wait for a confirmation.
-        Stream.of(eu, us, copyOfEu, main).forEach(Host::stop);
+        Stream.of(eu, us, copyOfEu, secondMain, main).forEach(Host::stop);
     }
 
     /** One pool, which can be stopped and started on its journal. */
@@ -117,6 +119,7 @@ final class RegionRig implements AutoCloseable {
         private final String name;
         FaultyJournal journal = new FaultyJournal();
         Consumer<PoolBuilder> settings = builder -> {};
+        volatile Duration clockOffset = Duration.ZERO;
         FakeNode node;
         FakeFrontEnd frontEnd;
         MainPoolLink link;
@@ -130,7 +133,7 @@ final class RegionRig implements AutoCloseable {
             node = new FakeNode(BITS);
             frontEnd = new FakeFrontEnd();
             PoolBuilder builder = PlainPool.builder(node, frontEnd)
-                    .clock(clock)
+                    .clock(ownClock())
                     .journal(journal)
                     .pipeline(PipelineConfig.forCores(1).withRingSize(256).withDuplicates(4_096, 1 << 16));
             if (name.isEmpty()) {
@@ -151,7 +154,7 @@ final class RegionRig implements AutoCloseable {
                                 null,
                                 keepBooked,
                                 directory.resolve(name)),
-                        clock);
+                        ownClock());
                 await(
                         "the main pool's settings",
                         () -> link.awaitSettings(Duration.ZERO).isPresent());
@@ -161,6 +164,20 @@ final class RegionRig implements AutoCloseable {
             pool = builder.build();
             pool.start();
             return this;
+        }
+
+        private PoolClock ownClock() {
+            return new PoolClock() {
+                @Override
+                public long nanoTime() {
+                    return clock.nanoTime();
+                }
+
+                @Override
+                public long epochMillis() {
+                    return clock.epochMillis() + clockOffset.toMillis();
+                }
+            };
         }
 
         void stop() {
@@ -245,6 +262,10 @@ final class RegionRig implements AutoCloseable {
             await(
                     issue.name(),
                     () -> health(component).cause().equals(issue.down("", "").cause()));
+        }
+
+        void awaitCode(String component, String code) {
+            await(code, () -> health(component).code().equals(code));
         }
 
         void awaitUp(String component) {

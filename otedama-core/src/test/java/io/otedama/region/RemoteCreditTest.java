@@ -13,11 +13,14 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.ledger.Bucket;
+import io.otedama.payment.PaymentPolicy;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.PlainPool;
 import io.otedama.testkit.Tags;
 import java.nio.charset.StandardCharsets;
@@ -67,6 +70,35 @@ class RemoteCreditTest extends RegionFixture {
         assertThat(rig.balance(ALICE, Bucket.PAYABLE)).isZero();
         assertThat(main.health("regional blocks").cause()).contains("does not pay the pool");
         main.acceptLoss("eu");
+        main.awaitUp("regional blocks");
+    }
+
+    @Test
+    void theWalletVerifiesABlockThatNoNodeSupplies() throws Exception {
+        FakeWallet wallet = new FakeWallet();
+        main.settings = builder -> builder.payments(wallet, PaymentPolicy.defaults());
+        start();
+        Hash256 block = BlockHeader.parse(eu.findBlock(ALICE), 0).hash();
+        synchronized (wallet) {
+            wallet.incoming.put(block, new WalletReceipt(block, PlainPool.ADDRESS, REWARD, block, 1, 0, true, 101));
+        }
+
+        main.node.setPosition(block, ChainView.BlockPosition.inChain(101));
+
+        rig.awaitStatus(block, Status.MATURE);
+    }
+
+    @Test
+    void theOperatorCanCreditABlockThatNoNodeSupplies() throws Exception {
+        start();
+        Hash256 block = BlockHeader.parse(eu.findBlock(ALICE), 0).hash();
+        main.node.setPosition(block, ChainView.BlockPosition.inChain(101));
+        main.awaitCode("regional blocks", "REGION_BLOCK_UNVERIFIED");
+        rig.clock.advance(Duration.ofSeconds(1));
+
+        main.acceptLoss("eu");
+
+        rig.awaitStatus(block, Status.MATURE);
         main.awaitUp("regional blocks");
     }
 

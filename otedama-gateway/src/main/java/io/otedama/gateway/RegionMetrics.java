@@ -24,6 +24,10 @@ final class RegionMetrics {
                     "lag_seconds",
                     "How far the ledger is behind the server's journal",
                     region -> region.lagMillis() / 1_000.0),
+            new Family(
+                    "stale_work_ratio",
+                    "Part of the server's recent work that was done on replaced tips",
+                    RegionStatus::staleWorkRatio),
             new Family("shares_booked_total", "Shares of the server in the ledger", RegionStatus::bookedShares));
 
     private RegionMetrics() {}

@@ -53,9 +53,15 @@ final class BrokerCheck {
                         : KafkaIssue.DENIED.down(subject + " does not allow " + needed));
         if (description.partitions().stream()
                 .anyMatch(partition -> partition.replicas().size() == 1)) {
+            findings.add(ComponentHealth.up(
+                    KafkaIssue.COMPONENT, subject + " has one replica, so booking waits while its broker is down"));
+        }
+        if (description.partitions().size() > 1 && topic.needsOrder()) {
             warn(
-                    subject + " has one replica, so no regional shares are booked while its broker is down",
-                    "Use three brokers and a replication factor of 3 if that delay matters.");
+                    subject + " has " + description.partitions().size()
+                            + " partitions. This version uses only the first, but earlier ones spread their messages, so "
+                            + topic.costOfLoss(),
+                    "Upgrade every regional server, or create the topic with one partition.");
         }
         try {
             checkConfig(subject, topic, admin.config(topic));
@@ -70,17 +76,28 @@ final class BrokerCheck {
                 .ifPresent(bytes ->
                         findings.add(KafkaIssue.MESSAGE_LIMIT.down(subject + " has max.message.bytes=" + bytes)));
         if (value(config, "cleanup.policy").orElse("").contains("compact")) {
-            warn(
-                    subject + " is compacted, so unread messages may have to be sent again",
-                    "Set its cleanup.policy to delete.");
+            warn(subject + " is compacted, so " + topic.costOfLoss(), "Set its cleanup.policy to delete.");
         }
-        long usefulMs = topic.retention().toMillis();
+        long usefulMs = topic.leastRetention().toMillis();
         value(config, "retention.ms")
                 .map(Long::parseLong)
                 .filter(millis -> millis >= 0 && millis < usefulMs)
                 .ifPresent(millis -> warn(
-                        subject + " has retention.ms=" + millis + ", so unread messages may have to be sent again",
+                        subject + " has retention.ms=" + millis + ", so " + topic.costOfLoss(),
                         "Set its retention.ms to at least " + usefulMs + "."));
+        value(config, "retention.bytes")
+                .filter(bytes -> Long.parseLong(bytes) >= 0 && topic.needsOrder())
+                .ifPresent(bytes -> warn(
+                        subject + " has retention.bytes=" + bytes + ", so " + topic.costOfLoss(),
+                        "Set its retention.bytes to -1."));
+        value(config, "message.timestamp.type")
+                .filter(type -> !type.equals(Topic.TIMESTAMP_TYPE))
+                .ifPresent(
+                        type -> warn(
+                                subject + " has message.timestamp.type=" + type
+                                        + ", so a host with a wrong clock may have its messages rejected or removed early",
+                                "Set it to " + Topic.TIMESTAMP_TYPE
+                                        + ". If the broker has created the topic by itself, also set auto.create.topics.enable=false."));
     }
 
     private static Optional<String> value(Config config, String name) {

@@ -2,7 +2,6 @@ package io.otedama.kafka;
 
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.RegionTransport;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -29,8 +28,8 @@ public final class KafkaTransport implements RegionTransport {
                     + "' is invalid; use 1 to 240 letters, digits, dots, underscores and hyphens");
         }
         this.settings = new ClientSettings(bootstrapServers, clientProperties);
-        this.shares = new Topic(topicPrefix + ".shares", Duration.ofDays(1));
-        this.replies = new Topic(topicPrefix + ".replies", Duration.ofMinutes(10));
+        this.shares = Topic.shares(topicPrefix);
+        this.replies = Topic.replies(topicPrefix);
     }
 
     @Override

@@ -40,12 +40,12 @@ final class TopicWriter implements AutoCloseable {
         }
     }
 
-    /** The server's name is the key, which keeps its messages in one partition and so in order. */
+    /** Writes to the first partition. A restored main pool must read all servers' messages in their original order. */
     CompletableFuture<?> send(String server, byte[] message) {
         CompletableFuture<Void> stored = new CompletableFuture<>();
         Thread caller = Thread.currentThread();
         try {
-            var unused = producer.send(new ProducerRecord<>(topic, server, message), (metadata, error) -> {
+            var unused = producer.send(new ProducerRecord<>(topic, 0, server, message), (metadata, error) -> {
                 if (error == null) {
                     stored.complete(null);
                     return;

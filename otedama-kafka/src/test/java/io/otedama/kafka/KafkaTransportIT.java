@@ -95,6 +95,34 @@ class KafkaTransportIT extends RegionTransportContract {
     }
 
     @Test
+    void keepsTheOrderOfAllServersInATopicWithSeveralPartitions() {
+        broker.administer(admin ->
+                admin.createTopics(List.of(new NewTopic(shares, 6, (short) 1))).all());
+        List<String> servers = List.of("eu1", "asia1", "us1", "eu1", "us1", "asia1");
+        try (Endpoint sender = newTransport().openServer("eu1")) {
+            servers.forEach(server -> store(sender, server, server));
+        }
+
+        try (Endpoint main = newTransport().openMain(0)) {
+            assertThat(Stream.generate(() -> next(main)).limit(servers.size())).containsExactlyElementsOf(servers);
+        }
+    }
+
+    @Test
+    void checkAcceptsOneBrokerAndWarnsOfSettingsThatARestoreDependsOn() {
+        NewTopic risky = new NewTopic(shares, 6, (short) 1).configs(Map.of("retention.bytes", "1000000"));
+        broker.administer(admin -> admin.createTopics(List.of(risky)).all());
+
+        await().untilAsserted(
+                        () -> assertThat(newTransport().checkMain()).asString().contains("exists"));
+        assertThat(newTransport().checkMain())
+                .filteredOn(finding -> finding.status() != Status.UP)
+                .asString()
+                .contains("6 partitions", "retention.bytes=1000000", "message.timestamp.type=CreateTime", "restore")
+                .doesNotContain("one replica");
+    }
+
+    @Test
     void slowReaderLeavesMessagesOnTheBrokerAndSkipsExpiredOnes() {
         try (Endpoint main = newTransport().openMain(0);
                 Endpoint eu = newTransport().openServer("eu")) {

@@ -15,14 +15,6 @@ import org.junit.jupiter.api.Test;
 @Tag(Tags.LONG)
 @NeedsBitcoind
 class RegionsGuideIT extends GuideRunner {
-    /** The operator's part of "Kafka in production". */
-    private static final String SECURE_BROKER = """
-            ssl.keystore.type=PEM
-            ssl.keystore.location=broker.pem
-            sasl.enabled.mechanisms=SCRAM-SHA-512
-            listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config=\
-            org.apache.kafka.common.security.scram.ScramLoginModule required;
-            """;
 
     private final Excerpt brokerSettings = block("process.roles");
     private final Excerpt startBroker = block("kafka-server-start");
@@ -34,7 +26,8 @@ class RegionsGuideIT extends GuideRunner {
     private final Excerpt serverSettings = block("mainKey:");
     private final Excerpt serverCheck = block("check: region eu1");
     private final Excerpt status = block("bookedShares");
-    private final Excerpt clientProperties = block("security.protocol");
+    private final Excerpt secureListener = block("advertised.listeners");
+    private final Excerpt clientProperties = block("truststore");
     private final Excerpt acceptLoss = block("accept-loss");
 
     RegionsGuideIT() {
@@ -105,9 +98,8 @@ class RegionsGuideIT extends GuideRunner {
         host.save("bin/kafka-storage.sh", addUser + java + "kafka.tools.StorageTool \"$@\"\n");
         host.save("bin/kafka-server-start.sh", java + "kafka.Kafka \"$@\"\n");
         host.run("chmod +x bin/*; cat tls/privkey.pem tls/fullchain.pem > broker.pem");
-        String listeners = "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL\n"
-                + "listeners=SASL_SSL://127.0.0.1:9093,";
-        host.save("broker.properties", brokerSettings.text().replace("listeners=", listeners) + SECURE_BROKER);
+        String listener = secureListener.text().replaceAll("(0\\.0\\.0\\.0|kafka\\.example):", "127.0.0.1:");
+        host.save("broker.properties", brokerSettings.text() + "\n" + listener);
         return host.start(startBroker.text());
     }
 

@@ -45,7 +45,7 @@ public final class RpcRights {
     private static List<?> harmlessParams(String method) {
         return switch (method) {
             case "getblockhash" -> List.of(0);
-            case "getblockheader" -> List.of(Hash256.ZERO.toString());
+            case "getblock", "getblockheader" -> List.of(Hash256.ZERO.toString());
             case "getblocktemplate" -> List.of(Map.of("mode", "none"));
             case "submitblock" -> List.of("");
             default -> List.of(); // Without an address, createauxblock creates no block.
@@ -73,6 +73,11 @@ public final class RpcRights {
     /** Like {@link #forbiddenMethods}, for the daemon of a merge-mined chain. */
     public List<String> forbiddenMergedMethods() {
         return findForbidden(REQUIRED_MERGED_METHODS);
+    }
+
+    /** Returns whether the daemon permits {@code getblock}, with which a main pool verifies regional blocks. */
+    public boolean allowsReadingBlocks() {
+        return findForbidden(List.of("getblock")).isEmpty();
     }
 
     /**

@@ -1,9 +1,15 @@
 package io.otedama.pool.check;
 
 import io.otedama.chain.Network;
+import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.node.rpc.RpcRights;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.RegionalServer;
+import io.otedama.pool.settings.BitcoinSettings;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.KafkaSettings;
 import io.otedama.pool.settings.MainPoolSettings;
@@ -28,12 +34,15 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks a regional server or a main pool: its key, the broker, and whether a server fits its main pool. It changes no
  * file, and does not disturb a running server of the same name. Blocks; not thread-safe.
  */
 final class RegionCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(RegionCheck.class);
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(30);
 
     private final PoolSettings settings;
@@ -59,8 +68,7 @@ final class RegionCheck {
         }
         RegionSettings region = settings.region();
         if (region != null) {
-            Path copy = DataDirectory.MAIN_POOL_COPY.in(Objects.requireNonNull(settings.data()));
-            shared = serverConfig(region, copy)
+            shared = serverConfig(region, copyFile())
                     .flatMap(MainPoolLink::savedSettings)
                     .orElse(null);
         }
@@ -72,6 +80,10 @@ final class RegionCheck {
         if (main != null) {
             checkMain(main, lines);
             checkBroker(main.kafka(), lines);
+            if (settings.coin() instanceof BitcoinSettings coin) {
+                requireBlockAccess("nodes", coin.nodes());
+            }
+            settings.merged().forEach(coin -> requireBlockAccess(coin.key(), coin.nodes()));
         }
         RegionSettings region = settings.region();
         if (region != null) {
@@ -79,6 +91,40 @@ final class RegionCheck {
             if (checkBroker(region.kafka(), lines)) {
                 config.ifPresent(valid -> askMainPool(valid, lines));
             }
+            compareLedgers(region);
+        }
+    }
+
+    private Path copyFile() {
+        return DataDirectory.MAIN_POOL_COPY.in(Objects.requireNonNull(settings.data()));
+    }
+
+    private void requireBlockAccess(String key, List<NodeEndpoint> nodes) {
+        for (NodeEndpoint node : nodes) {
+            try (JsonRpcClient client = new JsonRpcClient(node, RpcLimits.DEFAULT)) {
+                if (!new RpcRights(client).allowsReadingBlocks()) {
+                    problems.add(
+                            key,
+                            node.name()
+                                    + ": the RPC user may not call getblock, which verifies the regional servers' blocks",
+                            "Add getblock to its rpcwhitelist");
+                }
+            } catch (NodeException e) {
+                LOG.debug("{}", e.getMessage()); // An unreachable node is reported elsewhere.
+            }
+        }
+    }
+
+    private void compareLedgers(RegionSettings region) {
+        SharedSettings main = shared;
+        if (main != null
+                && serverConfig(region, copyFile())
+                        .filter(config -> MainPoolLink.lastServedOtherLedger(config, main))
+                        .isPresent()) {
+            hints.add(
+                    "data",
+                    "has worked for another ledger. This main pool does not book those shares, and later ones wait for 'regions accept-loss'",
+                    "Check region.mainKey and topicPrefix, restore the main pool, or give this server an empty data directory");
         }
     }
 
@@ -160,6 +206,9 @@ final class RegionCheck {
             } else {
                 lines.accept("region " + config.name() + " chain=" + received.chain() + " address="
                         + (received.address().isEmpty() ? "none" : received.address()));
+                link.clockHealth()
+                        .ifPresent(clock -> problems.add(
+                                "region", clock.detail(), clock.remedy().replaceFirst("\\.$", "")));
             }
         }
     }

@@ -12,7 +12,9 @@ import io.otedama.region.SigningKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,7 +55,7 @@ public final class RegionCommands extends CommandGroup {
     @Command(
             name = "accept-loss",
             description =
-                    "Gives up the shares that a regional server has lost, so that its later ones are booked. Run it on the main pool. No balance changes.")
+                    "Gives up the shares that a regional server has lost, so that its later ones are booked. Run it on the main pool. It also confirms the other regional health issues that name it.")
     static final class AcceptLoss extends ActionCommand<AcceptRegionLossAction.Report> {
         @Parameters(index = "0", paramLabel = "NAME", description = "The regional server.")
         private String server = "";
@@ -79,7 +81,13 @@ public final class RegionCommands extends CommandGroup {
         @Override
         protected void print(AcceptRegionLossAction.Report report, Network chain) {
             if (isJson()) {
-                output().json(report);
+                // A record's untilMillis would be printed as until only. The HTTP route has the former name.
+                Map<String, Object> fields = new LinkedHashMap<>();
+                fields.put("server", report.server());
+                fields.put("fromMillis", report.fromMillis());
+                fields.put("until", report.untilMillis());
+                fields.put("untilMillis", report.untilMillis());
+                output().json(fields);
             } else {
                 output().printResult("accept-loss: server=" + report.server() + " from=" + time(report.fromMillis())
                         + " until=" + time(report.untilMillis()) + " recorded=" + !dryRun);

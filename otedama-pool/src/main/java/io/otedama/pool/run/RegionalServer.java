@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,7 @@ public final class RegionalServer {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
-    /** A reachable main pool replies sooner, so a normal first start neither warns nor opens HTTP twice. */
+    /** Once the broker is connected, a running main pool replies sooner, so a normal first start neither warns nor opens HTTP twice. */
     private static final Duration QUIET_WAIT = Duration.ofSeconds(5);
 
     private static final Duration REFRESH_WAIT = Duration.ofSeconds(20);
@@ -113,15 +114,23 @@ public final class RegionalServer {
         // An application's thread is blocked in start(), whereas the run command has nothing else to do.
         boolean isEmbedded = output.equals(CommandOutput.NONE);
         Duration timeout = settings.engine().startTimeout();
+        long startNs = System.nanoTime();
+        UnaryOperator<Duration> limited = wait ->
+                isEmbedded ? Collections.min(List.of(wait, timeout.minusNanos(System.nanoTime() - startNs))) : wait;
         if (await(hasCopy, Collections.min(List.of(QUIET_WAIT, timeout)))) {
             return;
         }
         try (GatewayRun http = new GatewayRun(settings)) {
             http.open(Objects.requireNonNull(status), output);
             http.announce(output);
+            // A first TLS or SASL handshake can take longer than the quiet wait.
+            var unused = await(() -> !isConnecting(link), limited.apply(LOG_INTERVAL));
+            if (await(hasCopy, limited.apply(QUIET_WAIT))) {
+                return;
+            }
             do {
                 LOG.warn("Miners cannot connect without the main pool's settings. {}", diagnose(link, ownKey));
-                if (await(hasCopy, isEmbedded ? timeout.minus(QUIET_WAIT) : LOG_INTERVAL)) {
+                if (await(hasCopy, isEmbedded ? limited.apply(timeout) : LOG_INTERVAL)) {
                     return;
                 }
             } while (!isEmbedded);
@@ -130,8 +139,18 @@ public final class RegionalServer {
                 + " s. " + diagnose(link, ownKey));
     }
 
+    /** Returns whether the transport has neither connected nor failed yet. */
+    private static boolean isConnecting(MainPoolLink link) {
+        ComponentHealth transport = link.transportHealth();
+        return transport.status() == ComponentHealth.Status.UP
+                && "false".equals(transport.facts().get("connected"));
+    }
+
     /** Returns the most likely reason why a link has no settings, with its remedy. */
     public static String diagnose(MainPoolLink link, VerifyingKey ownKey) {
+        if (isConnecting(link)) {
+            return "This host is still connecting to the broker. Check the network, or allow more time with startTimeout";
+        }
         ComponentHealth transport = link.transportHealth();
         ComponentHealth issue = transport.status() == ComponentHealth.Status.UP ? link.health() : transport;
         // A link that is merely waiting is down; one that has seen a cause is degraded.

@@ -23,8 +23,10 @@ import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.demo.DemoChain;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.InMemoryRegionTransport;
 import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.RegionTransport;
 import io.otedama.test.TestMiner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,6 +37,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -266,6 +269,67 @@ class EmbeddedRegionsIT {
     }
 
     @Test
+    void checkRequiresGetblockOfAMainPoolsNodes() {
+        node.forbid(Set.of("getblock"));
+
+        assertThatThrownBy(() -> check(mainPool())).hasMessageContaining("may not call getblock");
+    }
+
+    @Test
+    void checkWarnsThatAServerHasWorkedForAnotherLedger() {
+        try (Otedama main = mainPool().start();
+                Otedama server = server().start()) {
+            mine(server, "x", 1);
+            awaitBooked(main, 1);
+            check(server());
+            assertThat(printed()).doesNotContain("another ledger");
+        }
+        try (Otedama other = mainPool().data(directory.resolve("other")).start()) {
+            check(server().region(r -> r.mainKey(keyOf("other"))));
+            assertThat(printed()).contains("another ledger");
+            assertThat(other.pool().regions().get(0).bookedShares()).isZero();
+        }
+    }
+
+    @Test
+    void aServerThatIsStillConnectingDoesNotBlameItsMainPool() {
+        RegionTransport.Endpoint connecting = new RegionTransport.Endpoint() {
+            @Override
+            public CompletableFuture<?> send(String server, byte[] message) {
+                return CompletableFuture.failedFuture(new IOException("not connected"));
+            }
+
+            @Override
+            public byte[] poll() {
+                return null;
+            }
+
+            @Override
+            public ComponentHealth health() {
+                return ComponentHealth.up("kafka", "connecting").with("connected", false);
+            }
+
+            @Override
+            public void close() {}
+        };
+        OtedamaBuilder slow = server().startTimeout(Duration.ofSeconds(1)).regionTransport(new RegionTransport() {
+            @Override
+            public Endpoint openMain(long sinceMillis) {
+                return connecting;
+            }
+
+            @Override
+            public Endpoint openServer(String server) {
+                return connecting;
+            }
+        });
+
+        assertThatThrownBy(slow::start)
+                .hasMessageContaining("still connecting")
+                .hasMessageNotContaining("regions.servers");
+    }
+
+    @Test
     void commandsKnowWhichSideHasTheLedger() {
         assertThat(command("eu1", "regions", "key").out()).containsExactly(keyOf("eu1"));
         try (Otedama main = mainPool().start();
@@ -277,6 +341,8 @@ class EmbeddedRegionsIT {
         }
         assertThat(command("main", "regions", "accept-loss", "eu2").err()).contains("Use one of eu1");
         assertThat(command("main", "regions", "accept-loss", "eu1").exitCode()).isZero();
+        assertThat(command("main", "regions", "accept-loss", "eu1", "--json").out())
+                .containsExactly("{\"server\":\"eu1\",\"fromMillis\":0,\"until\":0,\"untilMillis\":0}");
         assertThat(command("main", "journal", "tail", "--from", "1").out())
                 .anyMatch(line -> line.contains("remoteSequence="));
         for (String words : List.of(

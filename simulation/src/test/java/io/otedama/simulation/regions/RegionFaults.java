@@ -1,5 +1,6 @@
 package io.otedama.simulation.regions;
 
+import io.otedama.simulation.oracle.Terms;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.World;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** The failures of the broker and of regional servers, the issues that they explain, and the remedies. */
 final class RegionFaults implements Feature {
@@ -21,10 +23,14 @@ final class RegionFaults implements Feature {
     /** The servers whose lost journal the operator has yet to accept. */
     private final Set<String> replaced = new HashSet<>();
 
-    /** A lag or a restore can move work from one of them to a later one. */
-    private final Set<String> schemes = new HashSet<>();
+    /** The servers that may have work from before the latest change of the scheme or fee that is not settled yet. */
+    private final Set<String> repriced = new HashSet<>();
+    /** The servers that the operator has yet to review after a restore. */
+    private final Set<String> unreviewed = new HashSet<>();
 
     private Set<String> replacedInBackup = Set.of();
+    private Set<String> repricedSinceBackup = Set.of();
+    private String price = "";
     private World world;
 
     RegionFaults(Broker broker, List<RegionalServer> servers) {
@@ -48,11 +54,21 @@ final class RegionFaults implements Feature {
                 servers.stream().filter(RegionalServer::isUp).forEach(RegionalServer::backUp);
             }
         });
-        world.on(World.Hook.BACKED_UP, () -> replacedInBackup = Set.copyOf(replaced));
-        world.on(World.Hook.RESTORED, () -> replaced.addAll(replacedInBackup));
+        world.on(World.Hook.BACKED_UP, () -> {
+            observePrice();
+            replacedInBackup = Set.copyOf(replaced);
+            repricedSinceBackup = Set.copyOf(repriced);
+        });
+        world.on(World.Hook.RESTORED, () -> {
+            replaced.addAll(replacedInBackup);
+            repriced.addAll(repricedSinceBackup);
+            unreviewed.addAll(names());
+        });
+        world.on(World.Hook.STARTED, this::observePrice);
         // A start runs the servers' checks before the broker has delivered the previous step
         world.on(World.Hook.STARTED, () -> world.excuses().allow(UNBOOKED, 0));
         world.on(World.Hook.STEP_BEGUN, () -> servers.forEach(this::excuseIssues));
+        world.operator().on("^List and run every server", this::reviewRestore);
 
         world.operator()
                 .on("^If its previous data directory still exists|^Check the blocks of that period", this::acceptLoss);
@@ -105,9 +121,14 @@ final class RegionFaults implements Feature {
                 world.excuses().allow("^(stratum|main pool): MAIN_POOL_NO_CONTACT", 0);
             }
         }
-        schemes.add(String.valueOf(world.oracle().terms().scheme()));
-        if (schemes.size() > 1) {
+        if (server.hasContact() && isReportedUp(server)) {
+            repriced.remove(server.name()); // All its earlier work is booked, and no alarm is pending.
+        }
+        if (repriced.contains(server.name())) {
             world.excuses().allow(component + "REGION_REPRICED", 0);
+        }
+        if (unreviewed.contains(server.name())) {
+            world.excuses().allow("^regional restore: REGION_RESTORE_UNREVIEWED", 0);
         }
         if (replaced.contains(server.name())) {
             world.excuses().allow(component + "REGION_JOURNAL_REPLACED", 0);
@@ -117,12 +138,46 @@ final class RegionFaults implements Feature {
         }
     }
 
+    private Set<String> names() {
+        return servers.stream().map(RegionalServer::name).collect(Collectors.toSet());
+    }
+
+    /** The scheme and the fee change only with a start of the pool. */
+    private void observePrice() {
+        Terms terms = world.oracle().terms();
+        String present = terms.scheme() + " " + terms.feeBasisPoints();
+        if (!price.isEmpty() && !price.equals(present)) {
+            repriced.addAll(names());
+            repricedSinceBackup = names();
+        }
+        price = present;
+    }
+
+    private boolean isReportedUp(RegionalServer server) {
+        return world.host().isUp()
+                && Issue.of(world.host().health()).stream()
+                        .noneMatch(issue -> issue.component().equals("region " + server.name()));
+    }
+
+    private void reviewRestore(Issue issue) {
+        List<String> listed = List.of(issue.detail().replaceFirst(".*: ", "").split(", "));
+        servers.stream()
+                .filter(server -> listed.contains(server.name())
+                        && server.hasContact()
+                        && world.host().isUp())
+                .forEach(server -> acceptLossOf(server.name()));
+    }
+
     private void acceptLoss(Issue issue) {
-        String name = issue.component().substring("region ".length());
+        acceptLossOf(issue.component().substring("region ".length()));
+    }
+
+    private void acceptLossOf(String name) {
         world.note("the operator accepts the loss of " + name);
         world.time().runWithTimers(() -> world.host().command("regions", "accept-loss", name));
         if (world.host().isUp()) {
             replaced.remove(name);
+            unreviewed.remove(name);
         }
     }
 }

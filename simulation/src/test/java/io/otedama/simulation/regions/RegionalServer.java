@@ -109,8 +109,9 @@ final class RegionalServer implements Site {
     boolean isInTouch() {
         return isRunning()
                 && health().components().stream()
-                        .anyMatch(part ->
-                                part.component().equals("main pool") && part.status() == ComponentHealth.Status.UP);
+                        .anyMatch(part -> part.component().equals("main pool")
+                                && part.status() == ComponentHealth.Status.UP
+                                && "false".equals(part.facts().get("settingsPending")));
     }
 
     PoolHealth health() {

@@ -1,0 +1,134 @@
+package io.otedama.region;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.block.BlockListener.TrackedBlock;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
+import io.otedama.coin.CoinAccounting;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.MergedRecord;
+import io.otedama.testkit.InMemoryLedgerStore;
+import io.otedama.testkit.Tags;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Health reports regional work that cannot win, or that may not be credited correctly. */
+@Tag(Tags.SLOW)
+class RegionHealthTest extends RegionFixture {
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, -3})
+    void aClockThatDiffersDegradesBothSides(int hours) {
+        eu.clockOffset = Duration.ofHours(hours);
+        start();
+
+        main.awaitCode("region eu", "REGION_CLOCK_DIFFERS");
+        eu.awaitCode(MainPoolLink.NAME, "REGION_CLOCK_DIFFERS");
+        assertThat(main.health("region eu").detail()).contains(hours > 0 ? "ahead" : "behind");
+
+        eu.clockOffset = Duration.ZERO;
+        main.awaitUp("region eu");
+    }
+
+    @Test
+    void repeatedDelaysOfANodeAddUp() throws Exception {
+        start();
+        for (int height = 2; height <= 4; height++) {
+            Hash256 tip = Sha256d.of(new byte[] {(byte) height});
+            main.push(main.node.template(height, tip));
+            rig.clock.advance(Duration.ofSeconds(20));
+            awaitReport();
+            eu.mine(ALICE, 2);
+            awaitReport();
+            eu.push(eu.node.template(height, tip));
+            awaitReport();
+        }
+
+        main.awaitCode("region eu", "REGION_STALE_WORK");
+        assertThat(main.health("region eu").detail()).contains("100 %");
+    }
+
+    private void awaitReport() {
+        long sinceMillis = rig.clock.epochMillis() + 1_000;
+        rig.await(
+                "a report",
+                () -> rig.clock.epochMillis() - main.pool.regions().get(0).lagMillis() > sinceMillis);
+    }
+
+    @Test
+    void theLagSurvivesARestartOfTheMainPool() throws Exception {
+        start();
+        eu.mine(ALICE, 1);
+        rig.assertAllBooked();
+        eu.kill();
+        main.stop();
+        rig.clock.advance(Duration.ofMinutes(5));
+        rig.broker.clear();
+
+        main.start();
+
+        assertThat(main.pool.regions().get(0).lagMillis()).isGreaterThanOrEqualTo(300_000);
+        assertThat(main.health("region eu").code()).isEqualTo("REGION_LAGGING");
+    }
+
+    @Test
+    void workFromLongBeforeAFeeChangeIsReported() throws Exception {
+        start();
+        eu.mine(ALICE, 1);
+        rig.assertAllBooked();
+        main.stop();
+        eu.mine(ALICE, 1);
+        rig.clock.advance(Duration.ofHours(1));
+        rig.payout = "pplns:fee=500";
+        main.start();
+
+        main.awaitIssue("region eu", RegionIssue.REPRICED);
+    }
+
+    @Test
+    void aRestoreIsReportedUntilEachServerIsAcceptedAlsoOneThatTheBackupLacks() throws Exception {
+        start();
+        eu.mine(ALICE, 1);
+        rig.assertAllBooked();
+        long backup = main.journal.durableSequence();
+        rig.us.start().mine(BOB, 1);
+        rig.assertAllBooked();
+        rig.clock.advance(Duration.ofSeconds(5));
+
+        main.restore(backup);
+        rig.assertAllBooked();
+        main.stop();
+        main.start();
+
+        main.awaitCode("regional restore", "REGION_RESTORE_UNREVIEWED");
+        main.acceptLoss("eu");
+        rig.await(
+                "the other server",
+                () -> main.health("regional restore").detail().endsWith(": us"));
+        main.acceptLoss("us");
+        main.awaitUp("regional restore");
+    }
+
+    @Test
+    void aBlockOfARemovedCoinIsReported() throws Exception {
+        main.settings = builder -> builder.ledgerStore(new InMemoryLedgerStore());
+        start();
+        eu.mine(ALICE, 1);
+        rig.assertAllBooked();
+        main.stop();
+        TrackedBlock block = new TrackedBlock(Sha256d.of(new byte[1]), 5, BlockRecord.REMOTE_JOB, -1, 50, 0);
+        main.journal.append(MergedRecord.of(
+                "namecoin-regtest",
+                CoinAccounting.recordOf(rig.clock.epochMillis(), block, BlockRecord.Status.FOUND, 0)));
+        main.journal.flush();
+
+        main.start().awaitCode("regional coins", "REGION_BLOCK_COIN_REMOVED");
+
+        main.acceptLoss("eu");
+        main.awaitUp("regional coins");
+    }
+}
