@@ -27,6 +27,17 @@ class WholePoolIT {
     }
 
     @Test
+    void workThatAnOutageOrARestoreMovesToALaterFeeIsReported() {
+        Result result = simulate(
+                1,
+                "scheme=pplns,regions=true,regionalServers=2,maxLagHours=0,miners=5,dustMiner=false,hardwareFloor=false,declaredMinimum=false,backups=true,backupHours=12",
+                "6:change-fee,12:broker-outage,16:change-fee,17:change-fee,60:change-scheme,66:restore,80:change-fee");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("REGION_REPRICED"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("REGION_RESTORE_UNREVIEWED"));
+    }
+
+    @Test
     void mergedMiningPoolPaysOnceDespiteKillsAndRestore() {
         Result result = simulate(
                 1,
