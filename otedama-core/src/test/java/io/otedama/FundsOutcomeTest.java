@@ -119,6 +119,19 @@ class FundsOutcomeTest {
     }
 
     @Test
+    void feeOfPendingPaymentIsNoShortfall() {
+        wallet.fund(10 * COIN);
+        start("pps:reserve=" + 8 * COIN);
+        rig.credit(ALICE, 2 * COIN);
+
+        rig.pool.payouts().orElseThrow().runNow().join();
+        check();
+
+        assertThat(wallet.transactions()).hasSize(1);
+        rig.assertPasses();
+    }
+
+    @Test
     void coldStorageIsCountedAndShownAsUnverified() {
         wallet.fund(COIN);
         start(rig, "pps:reserve=" + 8 * COIN, ON_REQUEST.withColdStorage(7 * COIN));

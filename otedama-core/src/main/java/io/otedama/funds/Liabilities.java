@@ -27,7 +27,11 @@ public record Liabilities(long balances, long reserve, long maturing, long total
         Ledger ledger = accounting.ledger();
         long balances =
                 sum(ledger, AccountTable.FIRST_MINER, accounting.accounts().size(), Bucket.PAYABLE);
-        long own = sum(ledger, AccountTable.POOL, AccountTable.CHAIN, Bucket.PAYABLE);
+        // The ledger books a transaction fee at confirmation, but the wallet has spent it since the broadcast.
+        long pendingFees = accounting.payments().open().stream()
+                .mapToLong(payment -> payment.poolFee(payment.newest()))
+                .sum();
+        long own = sum(ledger, AccountTable.POOL, AccountTable.CHAIN, Bucket.PAYABLE) - pendingFees;
         long ownImmature = sum(ledger, AccountTable.POOL, AccountTable.CHAIN, Bucket.IMMATURE);
         long reserve = Math.min(own, ledger.balance(AccountTable.RESERVE, Bucket.PAYABLE));
         long maturing = accounting.blocks().list().stream()

@@ -147,15 +147,13 @@ public final class PaymentBook {
      * @param sign 1 to confirm, -1 to reverse the confirmation
      */
     private void confirm(Payment payment, Hash256 txid, int sign) {
-        long fee = payment.transaction(txid).fee;
-        long payeesFee = 0;
+        Transaction transaction = payment.transaction(txid);
         for (Output output : payment.outputs) {
             ledger.post(output.account(), Bucket.PAYING, -sign * output.debited());
             ledger.post(output.account(), Bucket.PAID, sign * output.sent());
-            payeesFee = Math.addExact(payeesFee, output.debited() - output.sent());
         }
-        ledger.post(AccountTable.POOL, Bucket.PAYABLE, sign * (payeesFee - fee));
-        ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, sign * fee);
+        ledger.post(AccountTable.POOL, Bucket.PAYABLE, -sign * payment.poolFee(transaction));
+        ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, sign * transaction.fee);
         confirmed += sign;
     }
 
@@ -289,6 +287,14 @@ public final class PaymentBook {
         /** Returns the latest version of the transaction. */
         public Transaction newest() {
             return transactions.get(transactions.size() - 1);
+        }
+
+        /** Returns the part of a version's transaction fee that the payees do not bear, in base units. */
+        public long poolFee(Transaction version) {
+            long payeesFee = outputs.stream()
+                    .mapToLong(output -> output.debited() - output.sent())
+                    .reduce(0, Math::addExact);
+            return version.fee - payeesFee;
         }
 
         static Payment of(PaymentIntentRecord r) {
