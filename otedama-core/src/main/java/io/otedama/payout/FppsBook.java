@@ -2,6 +2,7 @@ package io.otedama.payout;
 
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import java.math.BigInteger;
 
 /**
  * The state of {@link FppsScheme}. Every job has its own price, so the reserve is measured in value: the product of
@@ -62,6 +63,16 @@ final class FppsBook extends PerShareBook {
     @Override
     public boolean isReserveSpent() {
         return earnings.hasTerms() && !values.isLess(EARNED, AFFORDABLE);
+    }
+
+    @Override
+    long costOfWork(long subsidy, long fees) {
+        return Math.addExact(subsidy, paidFees(subsidy, fees));
+    }
+
+    @Override
+    BigInteger affordableCost() {
+        return values.get(AFFORDABLE).subtract(values.get(EARNED));
     }
 
     @Override

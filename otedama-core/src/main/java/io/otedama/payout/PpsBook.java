@@ -34,6 +34,16 @@ final class PpsBook extends PerShareBook {
     }
 
     @Override
+    long costOfWork(long subsidy, long fees) {
+        return 1;
+    }
+
+    @Override
+    BigInteger affordableCost() {
+        return affordable.toBigInteger().subtract(earnings.work().total());
+    }
+
+    @Override
     public void write(StateWriter out) {
         earnings.writeTerms(out);
         out.putWork(affordable);

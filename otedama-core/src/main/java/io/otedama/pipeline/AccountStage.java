@@ -7,6 +7,7 @@ import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.RegionBatchRecord;
 import io.otedama.spi.ShareRecord;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -48,7 +49,7 @@ final class AccountStage implements Stage {
         this.retentionListener = retentionListener;
         this.rejections = rejections;
         this.backlog = new LedgerBacklog(this::applyShare, onFailure);
-        rejections.onLedgerUpdate(accounting, false);
+        rejections.onRecord(accounting, null);
     }
 
     LedgerBacklog backlog() {
@@ -103,16 +104,17 @@ final class AccountStage implements Stage {
 
     private void onRecord(ShareEvent event, RecordView record) {
         CompletableFuture<Long> recorded = event.recorded;
+        BigInteger admittedBefore = event.admittedBefore;
         if (!isDeferred(true)) {
-            applyRecord(record, recorded);
+            applyRecord(record, admittedBefore, recorded);
         } else if (recorded == null || record.type() == RecordType.JOB) {
             // The ledger never rejects a job, so miners need not wait for the ledger to get work.
-            backlog.add(() -> applyRecord(record, null), null);
+            backlog.add(() -> applyRecord(record, admittedBefore, null), null);
         } else {
             event.recorded = null; // Otherwise the reply stage would confirm a record that the ledger may still reject.
             backlog.add(
                     () -> {
-                        applyRecord(record, recorded);
+                        applyRecord(record, admittedBefore, recorded);
                         recorded.complete(record.sequence());
                     },
                     recorded);
@@ -145,12 +147,16 @@ final class AccountStage implements Stage {
 
     private void applyShare(ShareRecord share) {
         apply(share);
-        rejections.onLedgerUpdate(accounting, true);
+        rejections.onShare(accounting);
     }
 
     private void applyPreceding(RecordView record, boolean belongsToShare) {
         apply(record);
-        rejections.onLedgerUpdate(accounting, belongsToShare);
+        if (belongsToShare) {
+            rejections.onShare(accounting);
+        } else {
+            rejections.onRecord(accounting, null);
+        }
     }
 
     /**
@@ -158,7 +164,8 @@ final class AccountStage implements Stage {
      *
      * @param recorded completed exceptionally if a ledger rejects the record
      */
-    private void applyRecord(RecordView record, @Nullable CompletableFuture<Long> recorded) {
+    private void applyRecord(
+            RecordView record, @Nullable BigInteger admittedBefore, @Nullable CompletableFuture<Long> recorded) {
         apply(record);
         if (recorded != null && isRejected(record.sequence())) {
             recorded.completeExceptionally(new JournalException("the ledger rejected the journal record"));
@@ -166,7 +173,7 @@ final class AccountStage implements Stage {
         if (record.type() == RecordType.JOB) {
             retentionListener.accept(retainFrom());
         }
-        rejections.onLedgerUpdate(accounting, false);
+        rejections.onRecord(accounting, admittedBefore);
     }
 
     private void apply(RecordView record) {

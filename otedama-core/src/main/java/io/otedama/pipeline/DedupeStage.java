@@ -3,6 +3,7 @@ package io.otedama.pipeline;
 import io.otedama.chain.Hash256;
 import io.otedama.job.Job;
 import io.otedama.job.UpstreamWork;
+import io.otedama.payout.ReserveBudget;
 import io.otedama.share.DuplicateFilter;
 import io.otedama.share.ShareCandidate;
 import io.otedama.share.ShareVerdict;
@@ -17,6 +18,7 @@ final class DedupeStage implements Stage {
     private final DuplicateFilter filter;
     private final SourceTips tips;
     private final Refusals rejections;
+    private final ReserveBudget budget;
 
     /** The latest chain tip for which the duplicate filter was full. */
     private Hash256 fullTip = Hash256.ZERO;
@@ -28,10 +30,15 @@ final class DedupeStage implements Stage {
         this.filter = filter;
         this.tips = new SourceTips(filter);
         this.rejections = rejections;
+        this.budget = rejections.budget;
     }
 
     @Override
     public void onEvent(ShareEvent event) {
+        if (event.kind == ShareEvent.Kind.RECORD) {
+            event.admittedBefore = budget.admitted();
+        }
+
         Job job = event.kind == ShareEvent.Kind.SHARE ? event.candidate.job : event.job;
         if (job == null) {
             return;
@@ -41,7 +48,9 @@ final class DedupeStage implements Stage {
             if (!job.previousBlock().equals(fullTip)) {
                 rejections.setFilterFull(false);
             }
-        } else if (event.verdict.isAccepted() && job.upstream() == null && rejections.isReserveSpent()) {
+        } else if (event.verdict.isAccepted()
+                && job.upstream() == null
+                && (rejections.isReserveSpent() || budget.isSpent())) {
             event.verdict = ShareVerdict.RESERVE_SPENT;
         } else if (event.verdict.isAccepted() && tips.hasEvictedSharesOf(job)) {
             event.verdict = ShareVerdict.STALE;
@@ -60,6 +69,10 @@ final class DedupeStage implements Stage {
                 rejections.setFilterFull(true);
             } else if (verdict == ShareVerdict.ACCEPTED && job.upstream() != null) {
                 forward(event, job);
+            } else if (verdict == ShareVerdict.ACCEPTED) {
+                long subsidy = job.subsidy();
+                budget.admit(
+                        Objects.requireNonNull(event.candidate.target).work(), subsidy, job.coinbaseValue() - subsidy);
             }
         }
     }

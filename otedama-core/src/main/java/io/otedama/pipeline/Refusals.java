@@ -5,7 +5,9 @@ import io.otedama.annotation.Internal;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutBook;
+import io.otedama.payout.ReserveBudget;
 import io.otedama.spi.ComponentHealth;
+import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,8 @@ public final class Refusals {
      */
     private static final int LOW_RESERVE_DIVISOR = 10;
 
+    final ReserveBudget budget = new ReserveBudget();
+
     private volatile boolean reserveIgnored;
     private volatile boolean reserveSpent;
     private volatile boolean filterFull;
@@ -44,15 +48,26 @@ public final class Refusals {
 
     Refusals() {}
 
-    /**
-     * Updates the state after the ledger has applied a record.
-     *
-     * @param isShare whether the record was a share, which changes no balance
-     */
-    void onLedgerUpdate(Accounting accounting, boolean isShare) {
-        if (reserveIgnored) {
-            return;
+    /** Updates the state after the ledger has applied a share, or a record that belongs to one. These change no balance. */
+    void onShare(Accounting accounting) {
+        if (!reserveIgnored) {
+            update(accounting, true);
         }
+    }
+
+    /**
+     * Updates the state after the ledger has applied any other record.
+     *
+     * @param admittedBefore see {@link ReserveBudget#update}
+     */
+    void onRecord(Accounting accounting, @Nullable BigInteger admittedBefore) {
+        if (!reserveIgnored) {
+            budget.update(accounting.book(), admittedBefore);
+            update(accounting, false);
+        }
+    }
+
+    private void update(Accounting accounting, boolean isShare) {
         boolean wasSpent = reserveSpent;
         boolean spent = accounting.isReserveSpent();
         if (!isShare || spent != wasSpent) {

@@ -11,6 +11,7 @@ import io.otedama.share.ShareCandidate;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +82,10 @@ final class ShareEvent {
 
     @Nullable
     CompletableFuture<Long> recorded;
+
+    /** The cost of the shares ahead of this record, as the {@link io.otedama.payout.ReserveBudget} counts it. */
+    @Nullable
+    BigInteger admittedBefore;
 
     // The field of a REMOTE event, which also uses recorded.
     @Nullable
@@ -153,6 +158,7 @@ final class ShareEvent {
         preceding.clear();
         record = null;
         job = null;
+        admittedBefore = null;
         recorded = null;
         remote = null;
         query = null;
