@@ -7,6 +7,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.error.ConfigurationException;
 import io.otedama.host.PoolMeters;
+import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.AccountTable;
 import io.otedama.operator.LedgerReports;
 import io.otedama.security.detect.AlarmKind;
@@ -16,10 +17,12 @@ import io.otedama.spi.PoolClock;
 import io.otedama.upstream.WorkSource;
 import io.otedama.upstream.WorkSources;
 import io.otedama.watch.AttackWatch;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
@@ -120,6 +123,18 @@ final class PoolEarnings {
         EarningsReport current = latest();
         List<EarningsReport.Account> overdue = overdue(current);
         overdue.forEach(account -> alarms.raise(AlarmKind.EARNINGS_OVERDUE, account.address(), describe(account)));
+        // Comes first, because the payment for such work is what the other issues would report.
+        List<String> misdated = misdatedWork(current);
+        if (!misdated.isEmpty()) {
+            return ComponentHealth.degraded(NAME, String.join("; ", misdated))
+                    .because(
+                            "EARNINGS_DATED_IN_FUTURE",
+                            "work for an upstream pool is dated in the future, so no payment can match it",
+                            "Check the host's clock. If it is right, share the payment for that work with ledger assign, over"
+                                    + " a range that includes the date in the detail. If that payment has already been"
+                                    + " shared, close the day with ledger write-off.");
+        }
+
         if (current.unassigned() > coin.coin().payments().threshold()) {
             String detail = formatAmount(current.unassigned()) + " from upstream pools matches no work";
             alarms.raise(AlarmKind.EARNINGS_UNASSIGNED, AccountTable.UNASSIGNED, detail);
@@ -135,6 +150,20 @@ final class PoolEarnings {
             return overdueHealth(current, overdue);
         }
         return ComponentHealth.up(NAME, current.receipts().size() + " upstream payment(s) booked");
+    }
+
+    /** Describes the unsettled days that have not begun yet. They would become overdue only after the clock's error. */
+    private List<String> misdatedWork(EarningsReport current) {
+        long nowMillis = clock.epochMillis();
+        return current.accounts().stream()
+                .flatMap(account -> account.unsettledDays().stream()
+                        .filter(day -> StoredTimes.isInFuture(
+                                TimeUnit.DAYS.toMillis(
+                                        LocalDate.parse(day.date()).toEpochDay()),
+                                nowMillis))
+                        .map(day -> "work worth " + formatAmount(day.expected()) + " for " + account.address()
+                                + " is dated " + day.date()))
+                .toList();
     }
 
     /** A short payment may be too small for an alarm of its own. Writing its days off would keep it from the miners. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.Pool;
 import io.otedama.PoolBuilder;
+import io.otedama.WriteOff;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.chain.ShareTarget;
@@ -32,6 +33,7 @@ import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.PlainPool;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -341,6 +343,29 @@ class PoolBehindUpstreamsTest {
         clock.advance(Duration.ofDays(4));
 
         awaitAlarm(AlarmKind.EARNINGS_OVERDUE);
+    }
+
+    @Test
+    void workThatAWrongClockDatedInTheFutureDegradesHealthUntilItsDayIsClosed() throws InterruptedException {
+        builder.payout(PayoutTerms.parse("pplns")).payments(new FakeWallet(), PaymentPolicy.defaults());
+        start(WorkSources.of(WorkSource.of("a", a).withEarningsAccount(FakeAddresses.of(2))));
+        moveTo(a, a.height);
+        assertThat(miner.submit(solveShare(newestJob()))).isEqualTo(ShareVerdict.ACCEPTED);
+
+        clock.shiftWallClock(Duration.ofDays(-400));
+        awaitEarningsCode("EARNINGS_DATED_IN_FUTURE");
+
+        LocalDate day = LocalDate.parse("2023-11-14");
+        assertThat(component("earnings").detail()).endsWith("is dated " + day);
+        pool.coins().get(0).treasury().writeOff(new WriteOff(null, day, day, "wrong clock"));
+        awaitEarningsCode("");
+    }
+
+    private void awaitEarningsCode(String code) {
+        awaitThat(() -> {
+            clock.advance(Duration.ofMillis(100)); // The report is cached.
+            return component("earnings").code().equals(code);
+        });
     }
 
     @Test
