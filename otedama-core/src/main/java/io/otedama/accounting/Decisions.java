@@ -108,7 +108,11 @@ final class Decisions {
         transfers.onDebit(from);
         int to = accounts.acquire(correction.to());
         ledger.post(to, Bucket.PAYABLE, amount);
+        overpayments.doubledCredits().onTakenBack(correction.from(), amount);
         if (correction.isAdditional()) {
+            if (rules.tracksFunds()) {
+                overpayments.onAdditional(correction.to(), amount);
+            }
             overpayments.lateOffsets().onAdditional(correction.to(), amount);
         } else if (!correction.isReturn()) {
             offsetRepeatedCredit(correction.to(), amount);
@@ -214,6 +218,7 @@ final class Decisions {
     void apply(PaymentStatusRecord status) {
         if (status.status() == PaymentStatusRecord.Status.CANCELLED && payments.find(status.paymentId()) != null) {
             overpayments.onCancelled(status.paymentId());
+            overpayments.doubledCredits().onCancelled(status.paymentId(), status.epochMillis());
             transfers.unpaid().onCancelled(status.paymentId());
         }
         payments.onStatus(status);

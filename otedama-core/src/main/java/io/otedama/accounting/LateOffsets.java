@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import java.time.Duration;
@@ -17,6 +18,7 @@ public final class LateOffsets {
     private record Offsets(Map<Long, Long> byPayment, long untilMillis) {}
 
     private final Map<String, Offsets> byAccount = new TreeMap<>();
+    private final StoredTimes storedTimes = new StoredTimes();
 
     LateOffsets() {}
 
@@ -42,6 +44,12 @@ public final class LateOffsets {
         });
     }
 
+    /** Returns the account's offsets that no additional credit has made up for, by payment id. */
+    Map<Long, Long> of(String account) {
+        Offsets offsets = byAccount.get(account);
+        return offsets == null ? Map.of() : offsets.byPayment;
+    }
+
     /** Forgets the offsets that a cancellation has refunded, so that the operator does not credit them again. */
     void onCancelled(long paymentId) {
         byAccount.values().forEach(offsets -> offsets.byPayment.remove(paymentId));
@@ -52,7 +60,7 @@ public final class LateOffsets {
     public Map<String, Long> at(long nowMillis) {
         Map<String, Long> amounts = new TreeMap<>();
         byAccount.forEach((account, offsets) -> {
-            if (nowMillis < offsets.untilMillis) {
+            if (nowMillis - storedTimes.corrected(offsets.untilMillis - REPORTED_MS, nowMillis) < REPORTED_MS) {
                 amounts.put(account, offsets.byPayment.values().stream().reduce(0L, Math::addExact));
             }
         });

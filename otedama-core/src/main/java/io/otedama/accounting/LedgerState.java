@@ -112,6 +112,7 @@ final class LedgerState {
         if (format >= LedgerRules.FUNDS) {
             origin.write(out);
             recovered.write(out);
+            overpayments.doubledCredits().write(out);
         }
         if (!earnings.isEmpty()) {
             earnings.write(out);
@@ -157,6 +158,7 @@ final class LedgerState {
         if (format >= LedgerRules.FUNDS) {
             origin.read(in);
             recovered.read(in);
+            overpayments.doubledCredits().read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

@@ -67,6 +67,7 @@ public final class Overpayments {
     private final Map<Long, Overpayment> byPayment = RecentMap.byAge(MAX_PAYMENTS);
 
     private final LateOffsets lateOffsets = new LateOffsets();
+    private final DoubledCredits doubledCredits = new DoubledCredits();
 
     /** An overpayment that is journaled while its payment is not yet. */
     private @Nullable Overpayment announced;
@@ -129,6 +130,24 @@ public final class Overpayments {
 
     public LateOffsets lateOffsets() {
         return lateOffsets;
+    }
+
+    public DoubledCredits doubledCredits() {
+        return doubledCredits;
+    }
+
+    /** Notes which of an account's offsets an additional credit may have made up for. */
+    void onAdditional(String name, long amount) {
+        int account = ledger.owner(accounts.find(name));
+        Map<Long, Long> offsets = new TreeMap<>(lateOffsets.of(name));
+        byPayment.forEach((id, overpayment) -> {
+            Long recovered = overpayment.recovered().get(account);
+            if (recovered != null) {
+                offsets.merge(id, recovered, Math::addExact);
+            }
+        });
+        doubledCredits.onAdditional(name, amount, offsets);
+        doubledCredits.retainPayments(byPayment.keySet());
     }
 
     boolean isEmpty() {

@@ -1,5 +1,6 @@
 package io.otedama.coin;
 
+import io.otedama.accounting.DoubledCredits;
 import io.otedama.accounting.LateOffsets;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the {@link LateOffsets} of one coin. Only the log names the accounts. Updated by one thread, read by any. */
+/** Reports the {@link LateOffsets} and {@link DoubledCredits} of one coin. Only the log names the accounts. Updated by one thread, read by any. */
 final class OffsetCredits {
     private static final String COMPONENT = "offset credits";
     private static final String CODE = "CREDITS_OFFSET";
@@ -22,6 +23,7 @@ final class OffsetCredits {
 
     private final Network chain;
     private volatile Map<String, Long> amounts = Map.of();
+    private volatile Map<String, Long> doubled = Map.of();
 
     OffsetCredits(Network chain) {
         this.chain = chain;
@@ -42,9 +44,39 @@ final class OffsetCredits {
         amounts = latest;
     }
 
+    /** @param latest base units by account */
+    void updateDoubled(Map<String, Long> latest) {
+        latest.forEach((account, amount) -> {
+            if (amount > doubled.getOrDefault(account, 0L)) {
+                LOG.warn(
+                        "{} may have been credited up to {} twice: as additional, and by the cancellation of a payment that"
+                                + " its credits were offset against",
+                        account,
+                        format(amount));
+            }
+        });
+        doubled = latest;
+    }
+
     /** Returns null if there is nothing to report. */
     @Nullable
     ComponentHealth health() {
+        Map<String, Long> twice = doubled;
+        return twice.isEmpty() ? offsetHealth() : doubledHealth(twice);
+    }
+
+    private ComponentHealth doubledHealth(Map<String, Long> twice) {
+        long sum = twice.values().stream().reduce(0L, Math::addExact);
+        return ComponentHealth.degraded(
+                        COMPONENT, twice.size() + " account(s) may have been credited up to " + format(sum) + " twice")
+                .because(
+                        "CREDITS_DOUBLED",
+                        "a cancellation refunded offset credits to accounts that have also had an additional credit",
+                        "Hold the accounts that the log names. If the additional credit made up for the offset, take it"
+                                + " back with ledger correct. Otherwise this report ends after a day.");
+    }
+
+    private @Nullable ComponentHealth offsetHealth() {
         Map<String, Long> current = amounts;
         if (current.isEmpty()) {
             return null;

@@ -127,6 +127,8 @@ final class UnpaidBalances implements AutoCloseable {
             long now = clock.epochMillis();
             offsetCredits.update(gate.ask(
                     accounting -> accounting.overpayments().lateOffsets().at(now)));
+            offsetCredits.updateDoubled(gate.ask(
+                    accounting -> accounting.overpayments().doubledCredits().at(now)));
         } catch (RuntimeException e) {
             LOG.debug("Cannot read the offset credits: {}", e.toString());
         }

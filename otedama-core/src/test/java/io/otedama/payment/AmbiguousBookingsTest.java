@@ -303,9 +303,41 @@ class AmbiguousBookingsTest {
 
         cancel(2);
 
+        assertThat(doubledCredits()).isEmpty();
         assertThat(lateOffsets()).isEqualTo(Map.of("bob", 8_000L));
         accounts.pay();
         assertThat(List.of(rig.received(1), rig.received(2))).containsExactly(50_000L, 12_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOffsetThatWasMadeUpAndThenRefundedIsReportedUntilItIsTakenBack(boolean isLate) throws Exception {
+        if (isLate) {
+            offsetARebateLate(to(1));
+        } else {
+            overpayAnAddress();
+            accounts.payTo("bob", to(1));
+            accounts.apply(rebate(false));
+        }
+        accounts.hold("bob", true);
+        accounts.apply(rebate(true));
+        accounts.assertReplays();
+        assertThat(doubledCredits()).isEmpty();
+
+        cancel(1);
+        accounts.pay();
+
+        assertThat(accounts.payable("bob")).isEqualTo(40_000);
+        assertThat(doubledCredits()).isEqualTo(Map.of("bob", 20_000L));
+        accounts.assertReplays();
+
+        accounts.apply(new CorrectionAction(new Correction("bob", "pool:reserve", 20_000L, "credited twice", false)));
+        assertThat(doubledCredits()).isEmpty();
+    }
+
+    private Map<String, Long> doubledCredits() {
+        return rig.query(
+                accounting -> accounting.overpayments().doubledCredits().at(rig.clock.epochMillis()));
     }
 
     private void assertStatementsAndFeedAddUp() {

@@ -50,6 +50,9 @@ final class RestoreRemedies implements Feature {
         world.operator().on(PaymentRemedies.BOOKING, issue -> bookWithCharges(world.coinOf(issue)));
         // Only the rebates that the application repeats can be offset
         world.operator().waitsOn("^Check the accounts that the log names. If a credit was new");
+        // Its additional rebates are always new
+        world.excuses().allowAfter("PAYMENT_INPUT_(SPENT|REORGANISED)", "CREDITS_DOUBLED");
+        world.operator().waitsOn("^Hold the accounts that the log names");
         world.operator().on("^Repeat the account changes that the backup lacks", issue -> {
             if (application.catchUp()) {
                 world.note("the operator resumes the payouts to named accounts");
