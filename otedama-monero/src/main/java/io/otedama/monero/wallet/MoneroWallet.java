@@ -151,6 +151,11 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public boolean recognisesAddress(String address) {
+        return execute(() -> wallet.hasAddress(address));
+    }
+
+    @Override
     public void lock(List<TxOutPoint> inputs) {
         run(() -> locks.lock(keyImages(inputs)));
     }

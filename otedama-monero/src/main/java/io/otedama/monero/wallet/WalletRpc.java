@@ -21,6 +21,7 @@ final class WalletRpc implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     // From wallet_rpc_server_error_codes.h
+    private static final int WRONG_ADDRESS = -2;
     private static final int WRONG_TXID = -8;
     private static final int WATCH_ONLY = -29;
     private static final int ATTRIBUTE_NOT_FOUND = -45;
@@ -64,6 +65,18 @@ final class WalletRpc implements AutoCloseable {
     /** Writes the wallet's state to its file. Whatever changed since is lost if the wallet is killed. */
     void store() {
         call("store", Map.of());
+    }
+
+    /** Returns whether this is the primary address or a subaddress, of any account, or an integrated form of the former. */
+    boolean hasAddress(String address) {
+        try {
+            return call("get_address_index", Map.of("address", address)).has("index");
+        } catch (MoneroRpcException e) {
+            if (e.code() == WRONG_ADDRESS) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     List<Output> unspent() {

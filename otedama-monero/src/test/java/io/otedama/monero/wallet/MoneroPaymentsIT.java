@@ -104,6 +104,9 @@ class MoneroPaymentsIT {
         try {
             assertThat(wallet.ownsAddress(rpc.address())).isTrue();
             assertThat(wallet.ownsAddress(OUTSIDE_ADDRESS)).isFalse();
+            assertThat(List.of(rpc.address(), rpc.newSubaddress(), rpc.newIntegratedAddress()))
+                    .allMatch(wallet::recognisesAddress);
+            assertThat(wallet.recognisesAddress(OUTSIDE_ADDRESS)).isFalse();
         } finally {
             ((AutoCloseable) wallet).close();
         }

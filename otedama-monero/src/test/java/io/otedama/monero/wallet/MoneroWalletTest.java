@@ -101,6 +101,18 @@ class MoneroWalletTest {
                 "'out':[{'txid':'" + TXID + "','amount':9,'fee':1,'timestamp':5,'height':90," + fields + "}]");
     }
 
+    @Test
+    void recognisesItsSubaddressesAndDoesNotTakeAFailureForAStranger() {
+        stubResult("get_address_index", "'index':{'major':0,'minor':3}");
+        assertThat(wallet.recognisesAddress(MoneroSamples.ALICE)).isTrue();
+
+        stubError("get_address_index", -2, "Address does not belong to the wallet");
+        assertThat(wallet.recognisesAddress(MoneroSamples.ALICE)).isFalse();
+
+        stubError("get_address_index", -13, "No wallet file");
+        assertThatThrownBy(() -> wallet.recognisesAddress(MoneroSamples.ALICE)).hasMessageContaining("--wallet-file");
+    }
+
     private static String destinationJson(String address) {
         return "{'amount':4,'address':'" + address + "'}";
     }
