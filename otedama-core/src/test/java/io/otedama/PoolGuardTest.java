@@ -9,6 +9,7 @@ import io.otedama.security.Guard;
 import io.otedama.security.GuardConfig;
 import io.otedama.security.GuardVerdict;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.GuardRecord;
 import io.otedama.spi.InMemoryGuardStore;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolControl.Ban;
@@ -38,6 +39,20 @@ class PoolGuardTest {
                     }
                 })
                 .build();
+    }
+
+    @Test
+    void operatorsBanAndItsLiftingAreStoredWhenTheCallsReturn() {
+        try (Pool pool = pool(new FakeFrontEnd())) {
+            pool.start();
+            PoolControl control = pool.control().orElseThrow();
+
+            Ban ban = control.ban("203.0.113.0/24", Duration.ofHours(1), "test");
+            assertThat(store.load()).extracting(GuardRecord::ban).containsExactly(ban);
+
+            assertThat(control.unban("203.0.113.0/24")).isTrue();
+            assertThat(store.load()).isEmpty();
+        }
     }
 
     @Test

@@ -50,8 +50,8 @@ class WorkerSnapshotsTest {
     void aFixedDifficultyAppliesToStoredAndFutureLogins() {
         WorkerTable table = new WorkerTable(10);
         var stored = table.restore(1, "alice.rig.DOGE=" + DOGE);
-        assertThat(table.fixDifficulty("alice.rig", Difficulty.of(64))).isTrue();
-        assertThat(table.fixDifficulty("alice.other", Difficulty.of(64))).isFalse();
+        table.fixDifficulty(table.nameToFix("alice.rig").orElseThrow(), Difficulty.of(64));
+        assertThat(table.nameToFix("alice.other")).isEmpty();
         assertThat(stored.fixedDifficulty()).isEqualTo(Difficulty.of(64));
         assertThat(table.acquire("alice.rig", Owner.of("alice")).fixedDifficulty())
                 .isEqualTo(Difficulty.of(64));

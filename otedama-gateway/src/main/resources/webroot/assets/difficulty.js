@@ -11,7 +11,7 @@ export function difficultyPanel() {
   const workerField = () => textField({ name: "worker", label: "Worker", hint: "Its full name, as its page shows it: ACCOUNT.rig1." });
   const result = ({ name, fixedDifficulty }) => h("p", null, safeName(name), fixedDifficulty ? " is pinned to difficulty " + sanitize(fixedDifficulty) + "." : " uses vardiff again.");
   return section("Worker difficulty",
-    h("p", null, "A pinned difficulty replaces vardiff for one worker until the pool restarts."),
+    h("p", null, "A pinned difficulty replaces vardiff for one worker until you release it."),
     h("p", { class: "toolbar" },
       actionButton("Pin a difficulty", "pin", () => ({
         title: "Pin a difficulty",

@@ -19,6 +19,7 @@ import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.DifficultyPinRecord;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
@@ -133,6 +134,8 @@ public final class Accounting implements AutoCloseable {
             case REGION_BATCH -> remoteCredits.onBatch((RegionBatchRecord) new RegionBatchRecord().wrap(record));
             case REGION_NOTE -> state.regions.onNote((RegionNoteRecord) new RegionNoteRecord().wrap(record));
             case FUNDS -> applyFunds((FundsRecord) new FundsRecord().wrap(record));
+            case DIFFICULTY_PIN ->
+                state.difficultyPins.apply((DifficultyPinRecord) new DifficultyPinRecord().wrap(record));
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
         if (record.type() != RecordType.SHARE) { // Shares cause no postings.
@@ -552,6 +555,10 @@ public final class Accounting implements AutoCloseable {
     /** Returns the current payout scheme and its parameters; empty if the pool keeps all rewards. */
     public Optional<PayoutTerms> terms() {
         return Optional.ofNullable(state.schemes.terms());
+    }
+
+    public DifficultyPins difficultyPins() {
+        return state.difficultyPins;
     }
 
     /** Returns the state of the current payout scheme, or null if the pool keeps all rewards. */

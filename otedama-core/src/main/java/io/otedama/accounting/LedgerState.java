@@ -23,6 +23,7 @@ final class LedgerState {
     final Customers customers = new Customers(accounts);
     final CoinbaseSplits splits = new CoinbaseSplits();
     final PayoutScripts scripts = new PayoutScripts();
+    final DifficultyPins difficultyPins = new DifficultyPins();
     final LedgerOrigin origin = new LedgerOrigin();
     final RecoveredRewards recovered = new RecoveredRewards(this);
     final LedgerRules rules = new LedgerRules();
@@ -113,6 +114,7 @@ final class LedgerState {
             origin.write(out);
             recovered.write(out);
             overpayments.doubledCredits().write(out);
+            difficultyPins.write(out);
         }
         if (!earnings.isEmpty()) {
             earnings.write(out);
@@ -159,6 +161,7 @@ final class LedgerState {
             origin.read(in);
             recovered.read(in);
             overpayments.doubledCredits().read(in);
+            difficultyPins.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

@@ -149,9 +149,11 @@ final class EngineAssembly {
         shutdown.add(Phase.STOP_MONITORING, outcomes);
         long boot = accounting.open();
         role.open(accounting, outcomes);
-        startStores();
+        startSessionStore();
+        Runnable saveBans = startGuardStore();
         accounting.start(health);
         CoinAccounting primary = accounting.primary();
+        WorkerPins pins = new WorkerPins(workers, primary.gate(), settings.clock);
         Coinbases coinbases = Coinbases.of(settings, primary, node, poolScript, workers.accounts());
 
         PoolEarnings upstreamEarnings = new PoolEarnings(primary, settings.upstreams, attacks, settings.clock);
@@ -192,7 +194,7 @@ final class EngineAssembly {
         return new RunningPool(
                 accounting.coins(),
                 new PoolStatistics(pow, accounting, mergedBlocks, jobs, workers, meters, health, role),
-                new LiveControl(workers, settings.frontEnds, guard, attacks),
+                new LiveControl(pins, settings.frontEnds, guard, saveBans, attacks),
                 guard,
                 outcomes,
                 accounts);
@@ -230,19 +232,26 @@ final class EngineAssembly {
         }
     }
 
-    private void startStores() {
+    private void startSessionStore() {
         if (settings.sessionStore != null) {
             SessionKeeper sessions = new SessionKeeper(settings.sessionStore, workers, settings.clock);
             shutdown.add(Phase.STOP_BACKGROUND_IO, sessions);
             sessions.start();
             health.add(sessions::health);
         }
-        if (settings.guardStore != null) {
-            GuardKeeper bans = new GuardKeeper(guard, settings.guardStore);
-            shutdown.add(Phase.STOP_BACKGROUND_IO, bans);
-            bans.start(); // loads the bans before the first miner connects
-            health.add(bans::health);
+    }
+
+    /** Returns the action that saves the bans at once. */
+    private Runnable startGuardStore() {
+        if (settings.guardStore == null) {
+            return () -> {};
         }
+
+        GuardKeeper bans = new GuardKeeper(guard, settings.guardStore);
+        shutdown.add(Phase.STOP_BACKGROUND_IO, bans);
+        bans.start(); // loads the bans before the first miner connects
+        health.add(bans::health);
+        return bans::saveNow;
     }
 
     private BlockSubmission createBlockSubmission(CoinAccounting primary) {

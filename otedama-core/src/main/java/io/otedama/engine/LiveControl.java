@@ -3,7 +3,6 @@ package io.otedama.engine;
 import io.otedama.chain.Difficulty;
 import io.otedama.security.Guard;
 import io.otedama.session.FrontEnd;
-import io.otedama.session.WorkerTable;
 import io.otedama.spi.PoolControl;
 import io.otedama.watch.AttackWatch;
 import java.time.Duration;
@@ -13,13 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements the operator's controls (bans, fixed difficulty, draining) for a running pool. Thread-safe. */
 final class LiveControl implements PoolControl {
-    private final WorkerTable workers;
+    private final WorkerPins pins;
     private final List<FrontEnd> frontEnds;
     private final Guard guard;
+    private final Runnable saveBans;
     private final AttackWatch attacks;
 
-    LiveControl(WorkerTable workers, List<FrontEnd> frontEnds, Guard guard, AttackWatch attacks) {
-        this.workers = workers;
+    LiveControl(WorkerPins pins, List<FrontEnd> frontEnds, Guard guard, Runnable saveBans, AttackWatch attacks) {
+        this.pins = pins;
+        this.saveBans = saveBans;
         this.frontEnds = frontEnds;
         this.guard = guard;
         this.attacks = attacks;
@@ -32,12 +33,18 @@ final class LiveControl implements PoolControl {
 
     @Override
     public Ban ban(String network, Duration duration, String reason) {
-        return guard.ban(network, duration, reason);
+        Ban ban = guard.ban(network, duration, reason);
+        saveBans.run();
+        return ban;
     }
 
     @Override
     public boolean unban(String network) {
-        return guard.unban(network);
+        boolean wasBanned = guard.unban(network);
+        if (wasBanned) {
+            saveBans.run();
+        }
+        return wasBanned;
     }
 
     @Override
@@ -52,7 +59,7 @@ final class LiveControl implements PoolControl {
 
     @Override
     public boolean fixDifficulty(String name, @Nullable Difficulty difficulty) {
-        return workers.fixDifficulty(name, difficulty);
+        return pins.set(name, difficulty);
     }
 
     @Override

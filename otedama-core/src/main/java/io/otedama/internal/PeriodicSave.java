@@ -1,6 +1,7 @@
 package io.otedama.internal;
 
 import io.otedama.error.PoolException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,8 @@ public final class PeriodicSave {
 
     /** How long closing waits for a round in progress, so that a hung disk cannot keep the pool from stopping. */
     private static final long CLOSE_TIMEOUT_MS = 10_000;
+
+    private static final long SAVE_WAIT_MS = 5_000;
 
     private final String storeName;
     private final Logger log;
@@ -36,6 +39,16 @@ public final class PeriodicSave {
         started = true;
         guarded(load);
         var unused = scheduler.scheduleWithFixedDelay(round, ROUND_MS, ROUND_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Runs a {@linkplain #guarded guarded} step between two rounds, and waits a few seconds for it. Thread-safe. */
+    public void runNow(Runnable step) {
+        try {
+            var unused = FutureResults.await(
+                    scheduler.submit(() -> guarded(step)), SAVE_WAIT_MS, "the " + storeName + " is not responding");
+        } catch (RejectedExecutionException | PoolException e) {
+            log.warn("A change is in effect, but not yet in the {}: {}", storeName, e.getMessage());
+        }
     }
 
     /** Returns the error message of the last step, or null if it succeeded. Thread-safe. */

@@ -67,6 +67,13 @@ public final class GuardKeeper implements AutoCloseable {
         periodicSave.guarded(() -> save(roundsSinceSave >= SCORE_SAVE_ROUNDS));
     }
 
+    /**
+     * Saves changed bans, and waits for that. A failure shows in {@link #health}, and the next round retries. Thread-safe.
+     */
+    public void saveNow() {
+        periodicSave.runNow(() -> save(false));
+    }
+
     private void save(boolean includeScores) {
         if (!loaded) {
             load();

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -173,23 +174,32 @@ public final class WorkerTable {
         return byName.get(name);
     }
 
+    /** Returns the name under which a worker's difficulty is fixed; empty if it is neither known nor fixed. */
+    public Optional<String> nameToFix(String name) {
+        String displayName = MergedName.worker(name);
+        boolean isKnown = fixedDifficulties.containsKey(displayName)
+                || byName.values().stream()
+                        .anyMatch(worker -> worker.displayName().equals(displayName));
+        return isKnown ? Optional.of(displayName) : Optional.empty();
+    }
+
     /**
      * Fixes the difficulty of a worker, whichever merged-mining addresses it logs in with.
      *
+     * @param displayName a result of {@link #nameToFix}
      * @param difficulty null to return the worker to vardiff
-     * @return false if no worker of that name is known
      */
-    public boolean fixDifficulty(String name, @Nullable Difficulty difficulty) {
-        String displayName = MergedName.worker(name);
-        List<Worker> matching = byName.values().stream()
-                .filter(worker -> worker.displayName().equals(displayName))
-                .toList();
-        if (matching.isEmpty()) {
-            return false;
-        }
+    public void fixDifficulty(String displayName, @Nullable Difficulty difficulty) {
         fixedDifficulties.compute(displayName, (key, previous) -> difficulty);
-        matching.forEach(worker -> worker.fixDifficulty(difficulty));
-        return true;
+        byName.values().stream()
+                .filter(worker -> worker.displayName().equals(displayName))
+                .forEach(worker -> worker.fixDifficulty(difficulty));
+    }
+
+    /** Restores fixed difficulties by display name. Called before the pool starts, after the last {@link #restore}. */
+    public void fixDifficulties(Map<String, Difficulty> difficulties) {
+        fixedDifficulties.putAll(difficulties);
+        byName.values().forEach(worker -> worker.fixDifficulty(fixedDifficulties.get(worker.displayName())));
     }
 
     /** Releases one connection's use of a worker. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The operator's controls of a running pool (bans, alarms, fixed difficulty and draining), as used by the HTTP API.
- * Thread-safe and non-blocking.
+ * Thread-safe. Changing a ban or a fixed difficulty waits until it is stored, for ten seconds at most; the other methods do not block.
  */
 public interface PoolControl {
     /** The maximum number of bans that {@link #bans} returns. */
@@ -18,7 +18,7 @@ public interface PoolControl {
     List<Ban> bans();
 
     /**
-     * Bans an address or network and closes its connections.
+     * Bans an address or network and closes its connections. The ban applies even if the {@link GuardStore} fails.
      *
      * @param network an address or a CIDR network, {@code 203.0.113.7} or {@code 203.0.113.0/24}
      * @param duration positive, and at most ten years
@@ -47,9 +47,10 @@ public interface PoolControl {
 
     /**
      * Sets a fixed share difficulty for all connections of a worker from its next job, or restores vardiff for null.
-     * The pool's bounds and the network difficulty still apply. The setting is lost on restart.
+     * The pool's bounds and the network difficulty still apply. The setting is kept in the journal.
      *
      * @return false if the worker is unknown
+     * @throws io.otedama.error.PoolException if the journal cannot store it
      */
     boolean fixDifficulty(String worker, @Nullable Difficulty difficulty);
 

@@ -32,7 +32,8 @@ public enum RecordType {
     SETTLEMENT(29),
     REGION_BATCH(30),
     REGION_NOTE(31),
-    FUNDS(32);
+    FUNDS(32),
+    DIFFICULTY_PIN(33);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

@@ -11,6 +11,7 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.DifficultyPinRecord;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
@@ -93,6 +94,7 @@ public final class RecordFields {
             case REGION_BATCH -> regionBatch(fields, view(new RegionBatchRecord(), record));
             case REGION_NOTE -> regionNote(fields, view(new RegionNoteRecord(), record));
             case FUNDS -> funds(fields, view(new FundsRecord(), record));
+            case DIFFICULTY_PIN -> pin(fields, view(new DifficultyPinRecord(), record));
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -417,6 +419,11 @@ public final class RecordFields {
         fields.put("from", LocalDate.ofEpochDay(writeOff.firstDay()).toString());
         fields.put("to", LocalDate.ofEpochDay(writeOff.lastDay()).toString());
         fields.put("reason", writeOff.reason());
+    }
+
+    private static void pin(Map<String, Object> fields, DifficultyPinRecord pin) {
+        fields.put("worker", pin.worker());
+        pin.difficulty().ifPresent(difficulty -> fields.put("difficulty", difficulty.toString()));
     }
 
     private static void join(Map<String, Object> fields, JoinRecord join) {
