@@ -109,7 +109,7 @@ final class MoneyInvariants {
 
     /** Holds and address delays can end before the next audit, so this check is for the time between audits. */
     void checkHoldsAndDelays() {
-        long now = world.time().epochMillis();
+        long now = world.time().trueMillis();
         parties()
                 .filter(party -> party.members.stream()
                         .anyMatch(member -> destinations(party.coin).isRestricted(member, now)))
@@ -121,7 +121,7 @@ final class MoneyInvariants {
             long received = party.coin.received(address);
             long most = received == 0
                     ? 0
-                    : destinations(party.coin).mostAt(address, world.time().epochMillis());
+                    : destinations(party.coin).mostAt(address, world.time().trueMillis());
             if (received > most) {
                 throw new Violation(
                         Kind.MISDIRECTED,

@@ -11,6 +11,7 @@ import io.otedama.simulation.feature.Corrections;
 import io.otedama.simulation.feature.Crashes;
 import io.otedama.simulation.feature.FeeMarket;
 import io.otedama.simulation.feature.Funds;
+import io.otedama.simulation.feature.LostInputs;
 import io.otedama.simulation.feature.MergedMining;
 import io.otedama.simulation.feature.Miners;
 import io.otedama.simulation.feature.Monitoring;
@@ -21,6 +22,7 @@ import io.otedama.simulation.feature.Payments;
 import io.otedama.simulation.feature.PayoutHolds;
 import io.otedama.simulation.feature.PayoutSchemes;
 import io.otedama.simulation.feature.Upstreams;
+import io.otedama.simulation.feature.WrongClock;
 import io.otedama.simulation.regions.Regions;
 import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.CrashImage;
@@ -89,6 +91,8 @@ final class Simulation {
                 new Corrections(),
                 new ChainFaults(),
                 new Crashes(),
+                new WrongClock(),
+                new LostInputs(),
                 new Backups(),
                 new Monitoring(),
                 new Regions());

@@ -58,6 +58,25 @@ class WholePoolIT {
     }
 
     @Test
+    void everybodyIsPaidOnceDespiteAWrongClockAndLostInputs() {
+        Result result = simulate(
+                3,
+                "scheme=fpps,miners=2,minersPayFees=false",
+                "20:clock-ahead,45:stolen-input,65:replaced-payment,78:clock-behind");
+
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("health: clock: CLOCK_SKEW"))
+                .hasSize(2);
+        assertThat(result.notes()).anyMatch(note -> note.contains("the clock is corrected after a payout"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("a thief spends an input"));
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("resolved: payments: PAYMENT_INPUT_SPENT"))
+                .hasSize(2);
+        assertThat(result.notes()).anyMatch(note -> note.contains("the operator cancels"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("replaces a pending payment"));
+    }
+
+    @Test
     void aPauseOfPayoutsOutlastsAKill() {
         Result result = simulate(1, "scheme=pplns,miners=2,operatorSteps=6", "30:kill-while-paused");
 

@@ -16,6 +16,18 @@ public final class RegtestInternals {
         return new RegtestTransaction(2, inputs, outputs, 0);
     }
 
+    /** Returns a coinbase with the witness commitment (BIP 141) that a block of these transactions needs. */
+    public static RegtestTransaction committingTo(List<RegtestTransaction> others, TxInput input, TxOutput reward) {
+        boolean hasWitness = others.stream()
+                .flatMap(other -> other.inputs().stream())
+                .anyMatch(spent -> !spent.witness().isEmpty());
+        return hasWitness
+                ? transaction(
+                        List.of(input.withWitness(List.of(new byte[WitnessCommitment.RESERVED_BYTES]))),
+                        List.of(reward, new TxOutput(0, WitnessCommitment.script(others))))
+                : transaction(List.of(input), List.of(reward));
+    }
+
     public static byte[] anyoneCanSpend() {
         return Scripts.anyoneCanSpend();
     }

@@ -133,7 +133,7 @@ final class Application {
             Destinations destinations = world.oracle().destinations(coin);
             if (customer.isNamed()) {
                 destinations.request(
-                        customer.miner, payTo(customer, coin), world.time().epochMillis() + delayMillis);
+                        customer.miner, payTo(customer, coin), world.time().trueMillis() + delayMillis);
             }
             if (stored.isPresent() && !hasSameAddresses(stored.get().payout(ticker(coin)), payout(customer, coin))) {
                 delayedUntilSteps.put(customer, world.step() + delaySteps + 1);
@@ -150,7 +150,7 @@ final class Application {
 
     /** Tells the oracle what a stored account forbids. */
     private void confirm(Customer customer) {
-        long now = world.time().epochMillis();
+        long now = world.time().trueMillis();
         for (Coin coin : world.coins()) {
             Destinations destinations = world.oracle().destinations(coin);
             if (customer.isNamed()) {

@@ -74,7 +74,7 @@ final class Upstream implements WorkSource {
     }
 
     private LocalDate today() {
-        return LocalDate.ofInstant(Instant.ofEpochMilli(world.time().epochMillis()), ZoneOffset.UTC);
+        return LocalDate.ofInstant(Instant.ofEpochMilli(world.time().trueMillis()), ZoneOffset.UTC);
     }
 
     private void pay() {

@@ -27,7 +27,7 @@ final class Exchange {
     Exchange(World world, RegionalServer server) {
         this.world = world;
         this.server = server;
-        this.startMillis = world.time().epochMillis();
+        this.startMillis = world.time().trueMillis();
     }
 
     /** Ends early if the main pool is killed. */
@@ -69,7 +69,7 @@ final class Exchange {
     }
 
     private boolean isComplete() {
-        long elapsedMillis = world.time().epochMillis() - startMillis;
+        long elapsedMillis = world.time().trueMillis() - startMillis;
         RegionStatus status = status();
         return status.lagMillis() < elapsedMillis
                 && status.bookedShares() >= server.shares().accepted()

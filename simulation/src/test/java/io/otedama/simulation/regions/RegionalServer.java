@@ -124,8 +124,8 @@ final class RegionalServer implements Site {
         hasSettings = true;
         contactStep = world.step();
         Duration usualMaxLag = world.oracle().terms().paysPerShare() ? Duration.ofMinutes(10) : Duration.ofDays(1);
-        mayMineUntilMillis = world.time().epochMillis()
-                + configuredMaxLag.orElse(usualMaxLag).toMillis();
+        mayMineUntilMillis =
+                world.time().trueMillis() + configuredMaxLag.orElse(usualMaxLag).toMillis();
         unknownNames = world.fleet().miners().stream()
                 .map(Miner::name)
                 .filter(world.oracle().destinations(world.coin())::isNamed)
@@ -139,7 +139,7 @@ final class RegionalServer implements Site {
 
     /** Returns whether {@code region.maxLag} ends before this step does. */
     boolean isNearMaxLag() {
-        return world.time().epochMillis() + World.STEP.toMillis() > mayMineUntilMillis;
+        return world.time().trueMillis() + World.STEP.toMillis() > mayMineUntilMillis;
     }
 
     @Override
@@ -168,7 +168,7 @@ final class RegionalServer implements Site {
     @Override
     public void share(String miner, long work, long jobFees) {
         // Its timers run only once in a step
-        if (world.time().epochMillis() > mayMineUntilMillis + World.STEP.toMillis()) {
+        if (world.time().trueMillis() > mayMineUntilMillis + World.STEP.toMillis()) {
             throw new AssertionError(name + " accepts shares although region.maxLag has passed");
         }
         shares.share(miner, work, jobFees);

@@ -1,6 +1,7 @@
 package io.otedama.simulation.time;
 
 import io.otedama.internal.Timeline;
+import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -24,6 +25,7 @@ public final class SimulatedTime extends Timeline {
     private final AtomicLong skippedNs = new AtomicLong();
     private final PausedLoops loops = new PausedLoops(this::nanoTime);
     private final PeriodicTasks tasks = new PeriodicTasks(this::nanoTime);
+    private volatile long clockErrorMillis;
 
     public static SimulatedTime instance() {
         return (SimulatedTime) Timeline.current();
@@ -34,9 +36,35 @@ public final class SimulatedTime extends Timeline {
         return System.nanoTime() + skippedNs.get();
     }
 
+    /** Returns the wall clock of the pool's host. */
     @Override
     public long epochMillis() {
+        return trueMillis() + clockErrorMillis;
+    }
+
+    /** Returns the time of the rest of the world, in epoch milliseconds. */
+    public long trueMillis() {
         return System.currentTimeMillis() + skippedNs.get() / 1_000_000;
+    }
+
+    /** Returns a clock with the true time. */
+    public PoolClock trueClock() {
+        return new PoolClock() {
+            @Override
+            public long nanoTime() {
+                return SimulatedTime.this.nanoTime();
+            }
+
+            @Override
+            public long epochMillis() {
+                return trueMillis();
+            }
+        };
+    }
+
+    /** Sets how far the pool's wall clock is ahead; negative if it is behind. */
+    public void setClockError(Duration error) {
+        clockErrorMillis = error.toMillis();
     }
 
     @Override
@@ -51,7 +79,7 @@ public final class SimulatedTime extends Timeline {
 
     /** Moves the clocks forward to this time, unless it has passed. No timer runs. */
     public void skipTo(long epochMillis) {
-        skip(Duration.ofMillis(Math.max(0, epochMillis - epochMillis())));
+        skip(Duration.ofMillis(Math.max(0, epochMillis - trueMillis())));
     }
 
     public void skip(Duration duration) {

@@ -5,6 +5,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Network;
 import io.otedama.internal.ByteArrays;
 import io.otedama.node.regtest.OutPoint;
@@ -15,6 +16,7 @@ import io.otedama.node.regtest.RegtestInternals;
 import io.otedama.node.regtest.RegtestTransaction;
 import io.otedama.node.regtest.TxInput;
 import io.otedama.node.regtest.TxOutput;
+import io.otedama.simulation.time.SimulatedTime;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +54,7 @@ public final class RegtestCoin implements Coin {
     /** The fees that {@link #payFee} has offered, by transaction id. */
     private final Map<Hash256, Long> otherPeoplesFees = new HashMap<>();
 
-    private int emptyBlocks;
+    private int builtBlocks;
     private int thefts;
 
     /** @param workBits the binary logarithm of the expected hashes per block, from 9 to 15 */
@@ -63,6 +65,7 @@ public final class RegtestCoin implements Coin {
         this.chain = builder.network(network)
                 .proofOfWork(new ForeignBlocksAreFree())
                 .bits(bits)
+                .clock(SimulatedTime.instance().trueClock())
                 .transactionsPerBlock(0)
                 .build();
         this.daemon = new Daemon(chain);
@@ -160,16 +163,31 @@ public final class RegtestCoin implements Coin {
     }
 
     private RegtestBlock mineEmptyBlock(RegtestBlock parent, int height) {
+        return mineBlock(parent, height, List.of(), 0);
+    }
+
+    /** Mines a foreign block with exactly these transactions, whatever the mempool has. */
+    private RegtestBlock mineBlock(RegtestBlock parent, int height, List<RegtestTransaction> others, long fees) {
         byte[] script = ByteArrays.concat(
                 RegtestInternals.heightPush(height),
-                ByteBuffer.allocate(4).putInt(++emptyBlocks).array());
-        RegtestTransaction coinbase = RegtestInternals.transaction(
-                List.of(new TxInput(OutPoint.NONE, script, TxInput.FINAL_SEQUENCE, List.of())),
-                List.of(new TxOutput(subsidy(), RegtestInternals.anyoneCanSpend())));
+                ByteBuffer.allocate(4).putInt(++builtBlocks).array());
+        List<RegtestTransaction> all = new ArrayList<>(others);
+        all.add(
+                0,
+                RegtestInternals.committingTo(
+                        others,
+                        new TxInput(OutPoint.NONE, script, TxInput.FINAL_SEQUENCE, List.of()),
+                        new TxOutput(subsidy() + fees, RegtestInternals.anyoneCanSpend())));
+
         int time = (int) Math.max(template().curTime(), parent.time() + 1);
-        ByteBuffer header =
-                Headers.header(VERSION, parent.hash().toBytes(), coinbase.txid().toBytes(), time, bits, 0);
-        RegtestBlock block = RegtestBlock.parse(ByteArrays.concat(header.array(), new byte[] {1}, coinbase.toBytes()));
+        Hash256 root =
+                MerkleTree.root(all.stream().map(RegtestTransaction::txid).toList());
+        ByteBuffer header = Headers.header(VERSION, parent.hash().toBytes(), root.toBytes(), time, bits, 0);
+        byte[] body = all.stream()
+                .map(RegtestTransaction::toBytes)
+                .reduce(new byte[] {(byte) all.size()}, ByteArrays::concat);
+        RegtestBlock block = RegtestBlock.parse(ByteArrays.concat(header.array(), body));
+
         String reason = chain.submit(block).reason();
         if (chain.block(block.hash()).isEmpty()) {
             throw new IllegalStateException("the simulated network rejected its own block: " + reason);
@@ -229,14 +247,97 @@ public final class RegtestCoin implements Coin {
             amount += toBaseUnits(utxo.path("amount"));
         }
         if (amount > THEFT_FEE) {
-            RegtestTransaction theft =
-                    RegtestInternals.transaction(inputs, List.of(new TxOutput(amount, scriptOf(thief(++thefts)))));
-            daemon.call(
-                    "sendrawtransaction",
-                    daemon.callForJson("signrawtransactionwithwallet", Hex.encode(theft.toBytes()))
-                            .path("hex")
-                            .asText());
+            daemon.call("sendrawtransaction", Hex.encode(theft(inputs, amount).toBytes()));
         }
+    }
+
+    private RegtestTransaction theft(List<TxInput> inputs, long amount) {
+        return signed(inputs, List.of(new TxOutput(amount, scriptOf(thief(++thefts)))));
+    }
+
+    private RegtestTransaction signed(List<TxInput> inputs, List<TxOutput> outputs) {
+        List<TxInput> unsigned = inputs.stream()
+                .map(input -> new TxInput(input.previous(), new byte[0], TxInput.FINAL_SEQUENCE, List.of()))
+                .toList();
+        String raw = Hex.encode(RegtestInternals.transaction(unsigned, outputs).toBytes());
+        return RegtestTransaction.parse(Hex.decode(daemon.callForJson("signrawtransactionwithwallet", raw)
+                .path("hex")
+                .asText()));
+    }
+
+    /** Mines a block that sends one input of a pending payment to a stranger, and returns false if none is pending. */
+    public boolean stealPendingInput() {
+        Optional<TxInput> input = pendingPayments()
+                .flatMap(payment -> payment.inputs().stream())
+                .filter(candidate -> valueOf(candidate) > 2 * THEFT_FEE)
+                .findFirst();
+        input.ifPresent(stolen -> confirm(theft(List.of(stolen), valueOf(stolen) - THEFT_FEE)));
+        return input.isPresent();
+    }
+
+    /**
+     * Mines a block that spends a pending payment's inputs on half of each of its amounts, and returns false if none is
+     * pending. The pool would take the same amounts for a fee bump.
+     */
+    public boolean replacePendingPayment() {
+        Optional<RegtestTransaction> pending = pendingPayments()
+                .filter(payment ->
+                        payment.outputs().stream().filter(this::isChange).count() == 1)
+                .findFirst();
+        pending.ifPresent(payment -> confirm(signed(payment.inputs(), halved(payment.outputs()))));
+        return pending.isPresent();
+    }
+
+    private List<TxOutput> halved(List<TxOutput> outputs) {
+        long withheld = outputs.stream()
+                .filter(output -> !isChange(output))
+                .mapToLong(output -> output.value() / 2)
+                .sum();
+        return outputs.stream()
+                .map(output -> new TxOutput(
+                        output.value() + (isChange(output) ? withheld : -(output.value() / 2)), output.script()))
+                .toList();
+    }
+
+    /** Bypasses the mempool, which accepts no conflicting transaction. */
+    private void confirm(RegtestTransaction transaction) {
+        long fee = transaction.inputs().stream().mapToLong(this::valueOf).sum() - transaction.outputValue();
+        mineBlock(chain.tip(), chain.height() + 1, List.of(transaction), fee);
+    }
+
+    private boolean isChange(TxOutput output) {
+        String script = Hex.encode(output.script());
+        return daemon.callForJson("listunspent", 0)
+                .valueStream()
+                .anyMatch(utxo -> utxo.path("scriptPubKey").asText().equals(script));
+    }
+
+    /** Returns the wallet's transactions in the mempool that have no relatives there. */
+    private Stream<RegtestTransaction> pendingPayments() {
+        List<RegtestTransaction> mempool = daemon.callForJson("getrawmempool")
+                .valueStream()
+                .map(txid -> RegtestTransaction.parse(Hex.decode(daemon.call("getrawtransaction", txid.asText()))))
+                .toList();
+        List<Hash256> parents = mempool.stream()
+                .flatMap(transaction -> transaction.inputs().stream())
+                .map(input -> input.previous().txid())
+                .toList();
+        return mempool.stream()
+                .filter(transaction -> !parents.contains(transaction.txid()))
+                .filter(transaction ->
+                        transaction.inputs().stream().allMatch(input -> isSigned(input) && valueOf(input) > 0));
+    }
+
+    /** Other people's coins need no signature. */
+    private static boolean isSigned(TxInput input) {
+        return input.script().length > 0 || !input.witness().isEmpty();
+    }
+
+    /** Returns 0 for an input that is not confirmed. */
+    private long valueOf(TxInput input) {
+        JsonNode utxo = daemon.callForJson(
+                "gettxout", input.previous().txid().toString(), input.previous().index(), false);
+        return utxo.has("value") ? toBaseUnits(utxo.path("value")) : 0;
     }
 
     private static String thief(int theft) {

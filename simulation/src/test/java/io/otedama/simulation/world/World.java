@@ -339,7 +339,7 @@ public final class World implements AutoCloseable {
     /** Gives the chains a past, and lets step 0 begin at midnight UTC. */
     public void begin() {
         long day = Duration.ofDays(1).toMillis();
-        startMillis = (time.epochMillis() / day + 2) * day;
+        startMillis = (time.trueMillis() / day + 2) * day;
         for (int blocksLeft = EARLY_BLOCKS; blocksLeft > 0; blocksLeft--) {
             time.skipTo(startMillis - blocksLeft * STEP.toMillis());
             coins.forEach(Coin::mineForeignBlock);
