@@ -47,7 +47,11 @@ final class RestoreRemedies implements Feature {
                 world.excuses().allow("TRANSFERS_SUSPENDED", 1);
             }
         });
-        world.operator().on(PaymentRemedies.BOOKING, issue -> bookWithCharges(world.coinOf(issue)));
+        world.operator().on(PaymentRemedies.BOOKING, issue -> {
+            if (PaymentRemedies.paysMiners(issue)) {
+                bookWithCharges(world.coinOf(issue));
+            }
+        });
         // Only the rebates that the application repeats can be offset
         world.operator().waitsOn("^Check the accounts that the log names. If a credit was new");
         // Its additional rebates are always new

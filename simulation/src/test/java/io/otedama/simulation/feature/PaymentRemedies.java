@@ -31,8 +31,10 @@ public final class PaymentRemedies implements Feature {
         world.excuses().allowAfter("^(payments|blocks|unpaid balances)", "^outcomes/pay(ment|ability)");
         Operator operator = world.operator();
         operator.on(BOOKING, issue -> {
-            world.note("the operator runs payout book");
-            payouts(issue).bookSends(List.of()).join();
+            if (paysMiners(issue)) {
+                world.note("the operator runs payout book");
+                payouts(issue).bookSends(List.of()).join();
+            }
         });
         operator.on("ledger reverse", this::reverseLostBlocks);
         operator.on(
@@ -54,6 +56,11 @@ public final class PaymentRemedies implements Feature {
                 "^Wait until its daemon",
                 "^Wait until they are confirmed again",
                 "^No action is needed");
+    }
+
+    /** Returns false if the detail of a {@link #BOOKING} issue says that a stranger has spent a payment's input. */
+    public static boolean paysMiners(Issue issue) {
+        return !issue.detail().contains("find out who else has the wallet's keys");
     }
 
     private void reverseLostBlocks(Issue issue) {

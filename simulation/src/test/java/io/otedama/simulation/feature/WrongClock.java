@@ -48,6 +48,11 @@ public final class WrongClock implements Feature {
         isWrong = true;
         world.time().setClockError(error);
         world.excuses().allow("CLOCK_SKEW", steps + REPORTING_STEPS);
+        if (!error
+                .isNegative()) { // A payment that is under way seems to have waited for as long as the clock has
+                                 // jumped.
+            world.excuses().allow("OVERDUE_CONFIRMATION|PAYMENT_UNCONFIRMED", REPORTING_STEPS);
+        }
 
         world.after(steps, () -> {
             world.note("the clock is corrected" + (received() > receivedBefore ? " after a payout" : ""));
