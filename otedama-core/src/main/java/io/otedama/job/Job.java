@@ -38,6 +38,7 @@ public final class Job implements MiningJob {
     private final Target networkTarget;
     private final Target easiestTarget;
     private final long coinbaseValue;
+    private final long subsidy;
     private final List<Hash256> merkleBranch;
     private final byte[] flatBranch;
     private final List<JobVariant> variants;
@@ -71,6 +72,7 @@ public final class Job implements MiningJob {
         this.owners = b.owners;
         this.solutions = Objects.requireNonNull(b.solutions, "solutions");
         this.template = b.template;
+        this.subsidy = template == null ? coinbaseValue : coinbaseValue - template.fees();
         this.selectedByMiner = b.selectedByMiner;
         this.upstream = b.upstream;
         if (number < 0 || variants.isEmpty()) {
@@ -149,8 +151,7 @@ public final class Job implements MiningJob {
 
     /** Returns the block subsidy in base units, or the whole coinbase value if the fees are unknown. */
     public long subsidy() {
-        BlockTemplate ownTemplate = template;
-        return ownTemplate == null ? coinbaseValue : coinbaseValue - ownTemplate.fees();
+        return subsidy;
     }
 
     @Override
