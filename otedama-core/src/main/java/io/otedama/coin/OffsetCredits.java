@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the {@link LateOffsets} and {@link DoubledCredits} of one coin. Only the log names the accounts. Updated by one thread, read by any. */
+/**
+ * Reports the {@link LateOffsets} and {@link DoubledCredits} of one coin. Only the log names the accounts. Updated by one
+ * thread, read by any.
+ */
 final class OffsetCredits {
     private static final String COMPONENT = "offset credits";
     private static final String CODE = "CREDITS_OFFSET";

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The operator's controls of a running pool (bans, alarms, fixed difficulty and draining), as used by the HTTP API.
- * Thread-safe. Changing a ban or a fixed difficulty waits until it is stored, for ten seconds at most; the other methods do not block.
+ * Thread-safe. Changing a ban or a fixed difficulty waits until it is stored, for ten seconds at most; the other methods do
+ * not block.
  */
 public interface PoolControl {
     /** The maximum number of bans that {@link #bans} returns. */

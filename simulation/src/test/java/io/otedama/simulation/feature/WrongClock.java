@@ -48,9 +48,8 @@ public final class WrongClock implements Feature {
         isWrong = true;
         world.time().setClockError(error);
         world.excuses().allow("CLOCK_SKEW", steps + REPORTING_STEPS);
-        if (!error
-                .isNegative()) { // A payment that is under way seems to have waited for as long as the clock has
-                                 // jumped.
+        if (!error.isNegative()) { // A payment that is under way seems to have waited for as long as the clock has
+            // jumped.
             world.excuses().allow("OVERDUE_CONFIRMATION|PAYMENT_UNCONFIRMED", REPORTING_STEPS);
         }
 
