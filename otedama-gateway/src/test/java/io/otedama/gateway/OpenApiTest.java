@@ -9,6 +9,8 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.FundsRecord;
+import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.testkit.Tags;
 import java.net.http.HttpResponse;
@@ -319,6 +321,7 @@ class OpenApiTest {
         seen.computeIfAbsent("DELETE " + keys + "/{id}", o -> new TreeSet<>()).add("204");
         checkPaymentActions(seen);
         checkLedgerActions(seen);
+        checkRecoveredRewards(seen);
         checkAccountActions(seen);
         checkRegions(seen);
         Set<String> operations = DOCUMENT.operations();
@@ -376,6 +379,23 @@ class OpenApiTest {
                 check(gatewayRig, "POST " + path, path, "{}", 400);
                 seen.put("POST " + path, Set.of("200"));
             });
+        } finally {
+            rigPool.pool.close();
+        }
+    }
+
+    private static void checkRecoveredRewards(Map<String, Set<String>> seen) {
+        InMemoryJournal journal = new InMemoryJournal();
+        journal.retain(1);
+        journal.append(FundsRecord.rewardRecovered(1, Hash256.ofDisplay("2e".repeat(32)), 7, 50));
+        journal.flush();
+        RigPool rigPool = new RigPool(false, builder -> builder.journal(journal));
+        try (GatewayRig gatewayRig = GatewayRig.over(rigPool)) {
+            String rewards = "/api/v1/admin/ledger/rewards";
+            String share = "/api/v1/admin/ledger/share";
+            check(gatewayRig, "GET " + rewards, rewards, null, 200);
+            check(gatewayRig, "POST " + share, share, "{\"method\":\"write-off\",\"reason\":\"no records\"}", 200);
+            seen.put("POST " + share, Set.of("200"));
         } finally {
             rigPool.pool.close();
         }
