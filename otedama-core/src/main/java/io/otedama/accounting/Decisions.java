@@ -12,6 +12,7 @@ import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JoinRecord;
+import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentStatusRecord;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Applies the records that an operator or a payout run writes: scheme changes, account merges, corrections, withdrawals
@@ -115,17 +117,17 @@ final class Decisions {
             }
             overpayments.lateOffsets().onAdditional(correction.to(), amount);
         } else if (!correction.isReturn()) {
-            offsetRepeatedCredit(correction.to(), amount);
+            offsetRepeatedCredit(correction.to(), amount, Overpayments.ANY_PAYMENT);
         }
         references.add(correction.reference(), new CorrectionReferences.Use(from, to, amount, correction.sequence()));
         schemes.publishTerms();
     }
 
     /** Offsets a credit that the operator has made against what payments recorded after a restore have paid of it. */
-    void offsetRepeatedCredit(String name, long amount) {
-        long offset = overpayments.onCorrection(name, amount, transfers.customers());
+    void offsetRepeatedCredit(String name, long amount, Predicate<Timing> mayHavePaid) {
+        long offset = overpayments.onCorrection(name, amount, transfers.customers(), mayHavePaid);
         int account = accounts.find(name);
-        if (transfers.isNamed(account)) {
+        if (transfers.isNamed(account) && overpayments.hasAny(mayHavePaid)) {
             repeatedTransfers.onCredit(account, amount - offset);
         }
     }

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>a correction, unless the operator marks it as additional;
  *   <li>a share of an upstream payment that could be spent before the payment was made;
  *   <li>the reward of a block that is older than the payment and, with regional servers, was mature by then;
+ *   <li>a share of a recovered reward that could be spent before the payment was made;
  *   <li>the per-share credit for a regional server's shares that are older than the payment.
  * </ul>
  *
@@ -51,6 +52,8 @@ import org.jspecify.annotations.Nullable;
 public final class Overpayments {
     /** More than a year of hourly payments; the oldest are dropped. */
     static final int MAX_PAYMENTS = 10_000;
+
+    static final Predicate<Timing> ANY_PAYMENT = timing -> true;
 
     private static final int NO_PAYEE = -1;
 
@@ -113,17 +116,17 @@ public final class Overpayments {
 
     /** Returns how much of a correction in favour of this account would be offset. Changes nothing. */
     public long alreadyPaid(String name, long amount, Customers customers) {
-        return sum(ofCorrection(name, amount, customers));
+        return sum(ofCorrection(name, amount, customers, ANY_PAYMENT));
     }
 
     /** Offsets a correction that may repeat a lost one, and returns the amount that was offset. */
-    long onCorrection(String name, long amount, Customers customers) {
-        return apply(ofCorrection(name, amount, customers));
+    long onCorrection(String name, long amount, Customers customers, Predicate<Timing> mayHavePaid) {
+        return apply(ofCorrection(name, amount, customers, mayHavePaid));
     }
 
     /** Offsets transferred money that may repeat a lost credit, and returns the amounts that were offset by payment id. */
     Map<Long, Long> onTransfer(int address, long amount) {
-        Plan plan = ofCredit(address, amount);
+        Plan plan = ofCredit(address, amount, ANY_PAYMENT);
         apply(plan.offsets);
         return plan.amountsByPayment();
     }
@@ -168,16 +171,26 @@ public final class Overpayments {
         return timing -> height <= timing.newestPaidReward(maturity.getAsInt());
     }
 
-    private Plan ofCredit(int account, long amount) {
-        return new Plan(Map.of(account, amount)).offsetOwnExcess(any -> true, false);
+    /**
+     * Selects the payments that may have paid a recovered reward, which the wallet could spend from this height. A payment
+     * that was booked before it confirmed may have no chain height, but has the height of the newest block that it may have paid for.
+     */
+    static Predicate<Timing> mayHaveSpent(int spendableHeight) {
+        return timing -> spendableHeight <= Math.max(timing.chainHeight(), timing.newestPaidBlock());
     }
 
-    private List<Offset> ofCorrection(String name, long amount, Customers customers) {
+    private Plan ofCredit(int account, long amount, Predicate<Timing> mayHavePaid) {
+        return new Plan(Map.of(account, amount)).offsetOwnExcess(mayHavePaid, false);
+    }
+
+    private List<Offset> ofCorrection(String name, long amount, Customers customers, Predicate<Timing> mayHavePaid) {
         int account = accounts.find(name);
         // An address that the ledger does not know is in no payment.
         return account < 0
                 ? List.of()
-                : ofCredit(account, amount).offsetExcessOf(linkedTo(name, customers), account).offsets;
+                : ofCredit(account, amount, mayHavePaid)
+                        .offsetExcessOf(linkedTo(name, customers), account, mayHavePaid)
+                        .offsets;
     }
 
     /** Selects the payout addresses of a named account, or the named accounts that pay to an address. */
@@ -246,6 +259,17 @@ public final class Overpayments {
                 .offsets;
     }
 
+    /**
+     * The miners' credits from a recovered reward that the scheme has divided.
+     *
+     * @param spendableHeight the chain height from which the wallet could spend it
+     */
+    record RewardCredits(Map<Integer, Long> amounts, int spendableHeight) {}
+
+    void onReward(RewardCredits credits) {
+        apply(new Plan(Map.of()).offsetReward(credits).offsets);
+    }
+
     private List<Overpayment> matching(Predicate<Timing> filter) {
         return byPayment.values().stream()
                 .filter(overpayment -> filter.test(overpayment.timing()))
@@ -291,7 +315,19 @@ public final class Overpayments {
         private final List<Offset> offsets = new ArrayList<>();
 
         Plan(Map<Integer, Long> amounts) {
+            setCredits(amounts);
+        }
+
+        private void setCredits(Map<Integer, Long> amounts) {
+            credits.clear();
             amounts.forEach((account, amount) -> credits.merge(ledger.owner(account), amount, Math::addExact));
+        }
+
+        /** A payment that the backup lacked may have paid this reward already, and to other miners than these. */
+        Plan offsetReward(RewardCredits reward) {
+            setCredits(reward.amounts);
+            Predicate<Timing> mayHavePaid = mayHaveSpent(reward.spendableHeight);
+            return offsetOwnExcess(mayHavePaid, true).offsetProRata(mayHavePaid);
         }
 
         /**
@@ -310,8 +346,8 @@ public final class Overpayments {
         }
 
         /** Offsets what is left of one account's credit against the excess of other payees. */
-        Plan offsetExcessOf(Predicate<String> payees, int account) {
-            for (Overpayment overpayment : byPayment.values()) {
+        Plan offsetExcessOf(Predicate<String> payees, int account, Predicate<Timing> mayHavePaid) {
+            for (Overpayment overpayment : matching(mayHavePaid)) {
                 overpayment.excess().forEach((payee, excess) -> {
                     long credit = credits.getOrDefault(ledger.owner(account), 0L);
                     if (credit > 0 && payees.test(accounts.name(payee))) {

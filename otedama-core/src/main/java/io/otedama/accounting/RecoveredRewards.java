@@ -1,6 +1,6 @@
 package io.otedama.accounting;
 
-import io.otedama.accounting.Overpayments.ReceiptCredits;
+import io.otedama.accounting.Overpayments.RewardCredits;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -77,11 +77,10 @@ public final class RecoveredRewards {
                         division.donation());
         distribute(reward, credits);
 
-        // A payment that the backup lacked may have paid this reward already, and to other miners than these.
         Map<Integer, Long> ofMiners = new HashMap<>();
         credits.forEach(ofMiners::put);
         ofMiners.keySet().removeIf(account -> !state.accounts.isMiner(account));
-        state.overpayments.onReceipt(new ReceiptCredits(ofMiners, record.height(), Long.MAX_VALUE));
+        state.overpayments.onReward(new RewardCredits(ofMiners, record.height()));
         return true;
     }
 
@@ -95,7 +94,8 @@ public final class RecoveredRewards {
         Map<Integer, Long> credits = new TreeMap<>(Map.of(AccountTable.POOL, reward.amount - sum(listed)));
         listed.forEach((name, amount) -> credits.merge(state.accounts.acquire(name), amount, Math::addExact));
         distribute(reward, AccountAmounts.of(credits));
-        listed.forEach(state.decisions::offsetRepeatedCredit);
+        listed.forEach((name, amount) ->
+                state.decisions.offsetRepeatedCredit(name, amount, Overpayments.mayHaveSpent(record.height())));
         return true;
     }
 

@@ -30,16 +30,20 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
     public RewardSharing.Report apply(CoinLedger ledger) {
         Plan plan = plan(ledger);
         long now = ledger.clock().epochMillis();
-        int spendableDepth = FamilyTraits.of(ledger.chain()).walletMaturity() - 1;
         long record = 0;
         for (Reward reward : plan.rewards) {
+            int spendableHeight = spendableHeight(reward, ledger.chain());
             record = ledger.write(
                     sharing.method() == Method.SCHEME
-                            ? FundsRecord.sharedByScheme(
-                                    now, reward.block(), reward.height() + spendableDepth, sharing.reason())
-                            : FundsRecord.sharedByList(now, reward.block(), plan.listed, sharing.reason()));
+                            ? FundsRecord.sharedByScheme(now, reward.block(), spendableHeight, sharing.reason())
+                            : FundsRecord.sharedByList(
+                                    now, reward.block(), spendableHeight, plan.listed, sharing.reason()));
         }
         return report(plan, record);
+    }
+
+    private static int spendableHeight(Reward reward, Network chain) {
+        return reward.height() + FamilyTraits.of(chain).walletMaturity() - 1;
     }
 
     private static RewardSharing.Report report(Plan plan, @Nullable Long record) {

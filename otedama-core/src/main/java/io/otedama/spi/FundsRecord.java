@@ -88,9 +88,13 @@ public final class FundsRecord extends RecordView {
         return of(epochMillis, Kind.SHARED_BY_SCHEME, block, spendableHeight, Map.of(), reason, "");
     }
 
-    /** @param amounts base units by account name; empty to write the reward off */
-    public static FundsRecord sharedByList(long epochMillis, Hash256 block, Map<String, Long> amounts, String reason) {
-        return of(epochMillis, Kind.SHARED_BY_LIST, block, 0, amounts, reason, "");
+    /**
+     * @param spendableHeight as in {@link #sharedByScheme}
+     * @param amounts base units by account name; empty to write the reward off
+     */
+    public static FundsRecord sharedByList(
+            long epochMillis, Hash256 block, int spendableHeight, Map<String, Long> amounts, String reason) {
+        return of(epochMillis, Kind.SHARED_BY_LIST, block, spendableHeight, amounts, reason, "");
     }
 
     public static FundsRecord rewardsChecked(long epochMillis, int height) {

@@ -8,6 +8,11 @@ import io.otedama.ledger.Bucket;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.FundsRecord;
+import io.otedama.spi.OverpaymentRecord;
+import io.otedama.spi.OverpaymentRecord.Timing;
+import io.otedama.spi.PaymentIntentRecord.Input;
+import io.otedama.spi.PaymentIntentRecord.Output;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,7 +67,7 @@ class RecoveredRewardsTest {
                 .as("upstream earnings")
                 .isZero();
         rig.append(FundsRecord.sharedByScheme(1, BLOCK, 107, "restore"));
-        rig.append(FundsRecord.sharedByList(1, BLOCK, Map.of("bob", REWARD), "again"));
+        rig.append(FundsRecord.sharedByList(1, BLOCK, 107, Map.of("bob", REWARD), "again"));
         recover();
 
         assertBookedOnce();
@@ -93,7 +98,7 @@ class RecoveredRewardsTest {
     @Test
     void lateBlockTakesBackSharedRewardAndPoolBearsWhatIsGone() {
         recover();
-        rig.append(FundsRecord.sharedByList(1, BLOCK, Map.of("alice", 500L, "carol", 400L), "guess"));
+        rig.append(FundsRecord.sharedByList(1, BLOCK, 107, Map.of("alice", 500L, "carol", 400L), "guess"));
         rig.correct(300, "carol", "pool:rounding");
         recordBlock();
 
@@ -101,6 +106,21 @@ class RecoveredRewardsTest {
         assertThat(payable("alice")).isEqualTo(750);
         assertThat(payable("carol")).isZero();
         assertThat(payable("pool:fee")).isEqualTo(-300);
+    }
+
+    @Test
+    void schemeOffsetsPaymentThatWasBookedBeforeItConfirmed() {
+        rig.correct(1, "chain", "alice");
+        Hash256 txid = AccountingRig.hash(2);
+        // An unconfirmed payment has no chain height unless the pool has upstream earnings.
+        rig.append(OverpaymentRecord.of(1, txid, new Timing(110, 0, 1), Map.of("alice", 750L)));
+        rig.intent(1, txid, 0, List.of(new Input(txid, 0)), List.of(new Output(rig.account("alice"), 1, 751)));
+        recover();
+
+        rig.append(FundsRecord.sharedByScheme(1, BLOCK, 107, "restore"));
+
+        assertThat(payable("alice")).isZero();
+        assertThat(payable("bob")).isEqualTo(250);
     }
 
     @Test
