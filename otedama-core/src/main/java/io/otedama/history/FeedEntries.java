@@ -184,9 +184,10 @@ public final class FeedEntries implements PostingListener {
             }
             case FUNDS -> {
                 FundsRecord funds = (FundsRecord) new FundsRecord().wrap(record);
-                yield RecordSubject.isDeposit(record)
-                        ? new RecordSubject(funds.reference(), 0, funds.reason())
-                        : RecordSubject.of(record, accounting);
+                String reference = RecordSubject.isDeposit(record)
+                        ? funds.reference()
+                        : funds.block().toString();
+                yield new RecordSubject(reference, 0, funds.reason());
             }
             default -> RecordSubject.of(record, accounting);
         };

@@ -57,10 +57,8 @@ record RecordSubject(String reference, long number, String reason) {
             case CORRECTION -> ofReason(((CorrectionRecord) new CorrectionRecord().wrap(record)).reason());
             case WITHDRAWAL -> ofReason(((WithdrawalRecord) new WithdrawalRecord().wrap(record)).reason());
             case JOIN -> ofReason(((JoinRecord) new JoinRecord().wrap(record)).reason());
-            case FUNDS -> {
-                FundsRecord funds = (FundsRecord) new FundsRecord().wrap(record);
-                yield new RecordSubject(isDeposit(record) ? "" : funds.block().toString(), 0, funds.reason());
-            }
+            // A statement describes a correction that has a reference as an offset.
+            case FUNDS -> ofReason(((FundsRecord) new FundsRecord().wrap(record)).reason());
             default -> NONE;
         };
     }
