@@ -67,11 +67,13 @@ public record RewardSharing(@Nullable Hash256 block, Method method, Map<String, 
      *
      * @param blocks the hashes of the blocks whose rewards it concerns
      * @param credits by account, before any offset against payments that were booked after a restore
+     * @param alreadyPaid the part of the credits that is offset against those payments, and returns to {@code pool:fee}
      * @param record the sequence of its last journal record; null for a preview
      */
     public record Report(
             List<String> blocks,
             long amount,
             Map<String, Long> credits,
+            long alreadyPaid,
             @Nullable Long record) {}
 }

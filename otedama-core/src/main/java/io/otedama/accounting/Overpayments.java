@@ -116,7 +116,11 @@ public final class Overpayments {
 
     /** Returns how much of a correction in favour of this account would be offset. Changes nothing. */
     public long alreadyPaid(String name, long amount, Customers customers) {
-        return sum(ofCorrection(name, amount, customers, ANY_PAYMENT));
+        return alreadyPaid(name, amount, customers, ANY_PAYMENT);
+    }
+
+    long alreadyPaid(String name, long amount, Customers customers, Predicate<Timing> mayHavePaid) {
+        return sum(ofCorrection(name, amount, customers, mayHavePaid));
     }
 
     /** Offsets a correction that may repeat a lost one, and returns the amount that was offset. */
@@ -265,6 +269,15 @@ public final class Overpayments {
      * @param spendableHeight the chain height from which the wallet could spend it
      */
     record RewardCredits(Map<Integer, Long> amounts, int spendableHeight) {}
+
+    /** Returns how much would be offset in all if these rewards were shared in this order. Changes nothing. */
+    long alreadyPaid(List<RewardCredits> rewards) {
+        Plan plan = new Plan(Map.of());
+        for (RewardCredits reward : rewards) {
+            plan = plan.offsetReward(reward);
+        }
+        return sum(plan.offsets);
+    }
 
     void onReward(RewardCredits credits) {
         apply(new Plan(Map.of()).offsetReward(credits).offsets);

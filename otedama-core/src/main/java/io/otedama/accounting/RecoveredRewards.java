@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 
 /**
  * The rewards that the wallet received for blocks of this pool which the ledger lacks, usually because a backup was
@@ -178,6 +179,31 @@ public final class RecoveredRewards {
             credits.values().removeIf(credit -> credit == 0);
             return credits;
         });
+    }
+
+    /** Returns how much of these rewards would be offset if the scheme shared them now. */
+    public long alreadyPaidByScheme(List<Reward> rewards, ToIntFunction<Reward> spendableHeight) {
+        return state.overpayments.alreadyPaid(rewards.stream()
+                .map(reward -> new RewardCredits(previewMiners(reward.amount), spendableHeight.applyAsInt(reward)))
+                .toList());
+    }
+
+    private Map<Integer, Long> previewMiners(long amount) {
+        Map<Integer, Long> credits = new HashMap<>();
+        preview(amount).orElse(Map.of()).forEach((name, credit) -> credits.put(state.accounts.find(name), credit));
+        credits.keySet().removeIf(account -> !state.accounts.isMiner(account));
+        return credits;
+    }
+
+    /** Returns how much of a list's amounts would be offset. */
+    public long alreadyPaidByList(Map<String, Long> listed, int spendableHeight) {
+        return listed.entrySet().stream()
+                .mapToLong(credit -> state.overpayments.alreadyPaid(
+                        credit.getKey(),
+                        credit.getValue(),
+                        state.customers,
+                        Overpayments.mayHaveSpent(spendableHeight)))
+                .sum();
     }
 
     /** Returns whether the ledger has this block, in any status, or its recovered reward. */

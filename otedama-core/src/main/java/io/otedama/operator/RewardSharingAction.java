@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Shares recovered rewards among miners, or writes them off. Each reward takes one journal record. */
 public record RewardSharingAction(RewardSharing sharing) implements OperatorAction<RewardSharing.Report> {
     /** @param listed the operator's list, by the names under which the ledger keeps those accounts */
-    private record Plan(List<Reward> rewards, Map<String, Long> listed, Map<String, Long> credits) {}
+    private record Plan(List<Reward> rewards, Map<String, Long> listed, Map<String, Long> credits, long alreadyPaid) {}
 
     @Override
     public RewardSharing.Report preview(CoinLedger ledger) {
@@ -51,6 +51,7 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
                 plan.rewards.stream().map(reward -> reward.block().toString()).toList(),
                 plan.rewards.stream().mapToLong(Reward::amount).sum(),
                 plan.credits,
+                plan.alreadyPaid,
                 record);
     }
 
@@ -70,8 +71,14 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
                                 : byList(listed, reward, ledger.chain()))
                         .forEach((account, amount) -> credits.merge(account, amount, Math::addExact));
             }
-            return new Plan(rewards, listed, credits);
+            return new Plan(rewards, listed, credits, alreadyPaid(accounting, rewards, listed, ledger.chain()));
         });
+    }
+
+    private long alreadyPaid(Accounting accounting, List<Reward> rewards, Map<String, Long> listed, Network chain) {
+        return sharing.method() == Method.SCHEME
+                ? accounting.recoveredRewards().alreadyPaidByScheme(rewards, reward -> spendableHeight(reward, chain))
+                : accounting.recoveredRewards().alreadyPaidByList(listed, spendableHeight(rewards.get(0), chain));
     }
 
     private List<Reward> select(Accounting accounting) {

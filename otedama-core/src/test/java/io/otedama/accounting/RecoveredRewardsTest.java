@@ -116,6 +116,11 @@ class RecoveredRewardsTest {
         rig.append(OverpaymentRecord.of(1, txid, new Timing(110, 0, 1), Map.of("alice", 750L)));
         rig.intent(1, txid, 0, List.of(new Input(txid, 0)), List.of(new Output(rig.account("alice"), 1, 751)));
         recover();
+        RecoveredRewards recovered = rig.accounting.recoveredRewards();
+        assertThat(recovered.alreadyPaidByScheme(recovered.list(), reward -> 107))
+                .isEqualTo(750);
+        assertThat(recovered.alreadyPaidByScheme(recovered.list(), reward -> 111))
+                .isZero();
 
         rig.append(FundsRecord.sharedByScheme(1, BLOCK, 107, "restore"));
 

@@ -92,7 +92,8 @@ public final class LedgerShareCommand extends BookingCommand<RewardSharing.Repor
             return;
         }
         output().printResult("share: blocks=" + report.blocks().size() + " amount=" + report.amount() + " accounts="
-                + report.credits().size() + " record=" + Objects.toString(report.record(), "none"));
+                + report.credits().size() + " record=" + Objects.toString(report.record(), "none") + " alreadyPaid="
+                + report.alreadyPaid());
         TextTable table = new TextTable("account", ">credit");
         report.credits()
                 .forEach((account, credit) ->

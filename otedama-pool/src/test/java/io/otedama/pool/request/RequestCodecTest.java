@@ -133,7 +133,7 @@ class RequestCodecTest {
             new RecoveredRewardsQuery(),
             new RecoveredRewardsQuery.Report(List.of(new RecoveredReward(HASH.toString(), 3, 5, true)), 5),
             new RewardSharingAction(RewardSharing.byList(HASH, Map.of("alice", 4L), "restore")),
-            new RewardSharing.Report(List.of(HASH.toString()), 5, Map.of("alice", 4L, "pool:fee", 1L), 7L),
+            new RewardSharing.Report(List.of(HASH.toString()), 5, Map.of("alice", 4L, "pool:fee", 1L), 2, 7L),
             new ConfirmNewLedgerAction(),
             new ConfirmNewLedgerAction.Report(true, 7L));
 
