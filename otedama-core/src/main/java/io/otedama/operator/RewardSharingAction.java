@@ -57,12 +57,14 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
 
     private Plan plan(CoinLedger ledger) {
         return ledger.gate().ask(accounting -> {
-            List<Reward> rewards = select(accounting);
-            if (sharing.method() != Method.WRITE_OFF
-                    && accounting.restoreStatus().isUnreconciled()) {
+            // No reward is recovered while payments are unbooked, so that also explains why there is none to write off.
+            if (accounting.restoreStatus().isUnreconciled()
+                    && (sharing.method() != Method.WRITE_OFF
+                            || accounting.recoveredRewards().unassigned() == 0)) {
                 throw new PoolException(
                         "this ledger was restored from a backup, and the wallet may have paid out these rewards since. Run `payout book all` first");
             }
+            List<Reward> rewards = select(accounting);
             Map<String, Long> listed = resolveList(accounting, ledger.chain());
             Map<String, Long> credits = new TreeMap<>();
             for (Reward reward : rewards) {
@@ -87,8 +89,9 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
                         && (sharing.block() == null || reward.block().equals(sharing.block())))
                 .toList();
         if (rewards.isEmpty()) {
-            throw new PoolException((sharing.block() == null ? "no reward" : "no reward of block " + sharing.block())
-                    + " is unassigned. `ledger rewards` lists them; a reward is booked there once it is mature");
+            throw new PoolException(
+                    (sharing.block() == null ? "no reward" : "no reward of block " + sharing.block())
+                            + " is unassigned. `ledger rewards` lists them; a running pool books a reward there within a minute once it is mature");
         }
         if (sharing.method() == Method.LIST && rewards.size() > 1) {
             throw new PoolException(rewards.size() + " rewards are unassigned, and a list shares one. Name its block");
