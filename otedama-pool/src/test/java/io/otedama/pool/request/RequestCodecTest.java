@@ -35,6 +35,7 @@ import io.otedama.operator.DepositAction;
 import io.otedama.operator.EditAccountAction;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.OperatorAction;
+import io.otedama.operator.PayoutHoldAction;
 import io.otedama.operator.PutAccountsAction;
 import io.otedama.operator.RecoveredRewardsQuery;
 import io.otedama.operator.ResumeTransfersAction;
@@ -135,7 +136,9 @@ class RequestCodecTest {
             new RewardSharingAction(RewardSharing.byList(HASH, Map.of("alice", 4L), "restore")),
             new RewardSharing.Report(List.of(HASH.toString()), 5, Map.of("alice", 4L, "pool:fee", 1L), 2, 7L),
             new ConfirmNewLedgerAction(),
-            new ConfirmNewLedgerAction.Report(true, 7L));
+            new ConfirmNewLedgerAction.Report(true, 7L),
+            new PayoutHoldAction(true, "restore"),
+            true);
 
     private static final Map<OperatorAction<?>, Object> REGION_SAMPLES =
             Map.of(new AcceptRegionLossAction("eu1"), new AcceptRegionLossAction.Report("eu1", 1, 2));
