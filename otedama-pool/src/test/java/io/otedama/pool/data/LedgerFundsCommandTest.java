@@ -205,12 +205,13 @@ class LedgerFundsCommandTest {
     void listIsOffsetOnlyAgainstPaymentsThatCouldSpendTheReward() throws IOException {
         recoverRewards();
         bookLostPayment();
+        long before = payable(ALICE);
 
         ledger("share", "--block", NEWER, ALICE + "=2", "--reason", "not paid yet");
-        assertThat(payable(ALICE)).isEqualTo(2 * COIN);
+        assertThat(payable(ALICE)).isEqualTo(before + 2 * COIN);
 
         ledger("share", "--block", OLDER, ALICE + "=1", "--reason", "paid");
-        assertThat(payable(ALICE)).isEqualTo(2 * COIN);
+        assertThat(payable(ALICE)).isEqualTo(before + 2 * COIN);
     }
 
     @Test
