@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.payment.PaymentPolicy;
@@ -12,6 +15,8 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeMergedNode;
+import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FakeWallet;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -182,6 +187,37 @@ class FundsOutcomeTest {
         assertThat(List.of(payable(ALICE), payable(BOB))).containsExactly(3_675_000_000L, 1_225_000_000L);
         assertThatThrownBy(() -> treasury().share(RewardSharing.byScheme("again")))
                 .hasMessageContaining("no reward is unassigned");
+    }
+
+    @Test
+    void mergedRewardWhoseBlockIsPrunedIsDatedByItsHeader() {
+        Network namecoin = Network.named("namecoin").orElseThrow();
+        String owner = Address.ofScript(Hex.decode("76a914" + "11".repeat(20) + "88ac"), namecoin)
+                .orElseThrow()
+                .canonical();
+        FakeMergedNode pruned = new FakeMergedNode(1, FakeNode.HARD_BITS);
+        pruned.chain = block -> BlockPosition.inChain(500);
+        rig.start(builder -> builder.payout(PayoutTerms.parse("pplns"))
+                .merge(MergedCoin.of(namecoin, pruned, owner).paidFrom(wallet, ON_REQUEST)));
+        Hash256 older = Hash256.ofDisplay("0a".repeat(Hash256.BYTES));
+        Hash256 lost = Hash256.ofDisplay("0b".repeat(Hash256.BYTES));
+        wallet.listReward(new WalletReceipt(older, owner, REWARD, older, 4, boot() - 1, true, 501), new byte[0]);
+        wallet.listReward(new WalletReceipt(lost, owner, REWARD, lost, 5, boot() + 1, true, 500), new byte[0]);
+        wallet.fund(2 * REWARD);
+
+        Treasury merged = rig.pool.coins().get(1).treasury();
+        while (merged.recoveredRewards().isEmpty() && rig.clock.epochMillis() - boot() < 3_600_000) {
+            rig.pool
+                    .coins()
+                    .get(1)
+                    .payouts()
+                    .orElseThrow()
+                    .inspect(access -> true)
+                    .join();
+            rig.advance(Duration.ofMinutes(1));
+        }
+
+        assertThat(merged.recoveredRewards()).containsExactly(new RecoveredReward(lost.toString(), 5, REWARD, true));
     }
 
     @Test

@@ -24,14 +24,24 @@ final class BootNumbers {
     private BootNumbers() {}
 
     /**
-     * Returns the boot number in a reward's coinbase; empty if it has none.
+     * Returns the boot number in a reward's coinbase; empty if it has none. For a merge-mined block that the nodes have
+     * pruned, the block's time stands in, so that the operator decides about its reward and it is not passed over.
      *
      * @param currentBoot the boot number of this start, which is ahead of the clock if an earlier start's clock was
      */
     static OptionalLong find(AuditedCoin coin, Wallet wallet, WalletReceipt reward, long currentBoot) {
         long latest = Math.max(currentBoot, coin.clock().epochMillis()) + CLOCK_SLACK.toMillis();
-        ByteBuffer data = ByteBuffer.wrap(
-                coin.ledger().journal().isPoolPaid() ? wallet.coinbaseData(reward.txid()) : parentScript(coin, reward));
+        if (coin.ledger().journal().isPoolPaid()) {
+            return findIn(wallet.coinbaseData(reward.txid()), latest);
+        }
+        return coin.nodes()
+                .block(reward.block())
+                .map(block -> findIn(parentScript(block), latest))
+                .orElseGet(() -> OptionalLong.of(reward.blockMillis()));
+    }
+
+    private static OptionalLong findIn(byte[] coinbaseData, long latest) {
+        ByteBuffer data = ByteBuffer.wrap(coinbaseData);
         // The bytes before the boot number vary with the node and with merged mining.
         return IntStream.rangeClosed(0, data.limit() - Long.BYTES)
                 .mapToLong(data::getLong)
@@ -40,11 +50,8 @@ final class BootNumbers {
     }
 
     /** The daemon builds the coinbase of a merge-mined block. The pool's own opens the AuxPoW, after the header. */
-    private static byte[] parentScript(AuditedCoin coin, WalletReceipt reward) {
-        return coin.nodes()
-                .block(reward.block())
-                .flatMap(raw -> Calls.parsed(
-                        () -> RawTransaction.parse(raw, BlockHeader.BYTES).firstInputScript()))
+    private static byte[] parentScript(byte[] block) {
+        return Calls.parsed(() -> RawTransaction.parse(block, BlockHeader.BYTES).firstInputScript())
                 .orElse(new byte[0]);
     }
 }
