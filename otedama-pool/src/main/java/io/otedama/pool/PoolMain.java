@@ -38,7 +38,7 @@ import io.otedama.pool.data.RegionCommands;
 import io.otedama.pool.data.RestoreCommand;
 import io.otedama.pool.data.StoreRebuildCommand;
 import io.otedama.pool.data.account.AccountCommands;
-import io.otedama.pool.data.payout.PaidAmounts;
+import io.otedama.pool.data.amounts.PaidAmounts;
 import io.otedama.pool.data.payout.PayoutCommands;
 import io.otedama.pool.demo.DemoCommand;
 import io.otedama.pool.drill.DrillCommand;

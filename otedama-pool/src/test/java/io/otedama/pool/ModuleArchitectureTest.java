@@ -99,6 +99,7 @@ class ModuleArchitectureTest {
             "io.otedama.pool.console",
             "io.otedama.pool.data",
             "io.otedama.pool.data.account",
+            "io.otedama.pool.data.amounts",
             "io.otedama.pool.data.text",
             "io.otedama.pool.demo",
             "io.otedama.pool.drill",

@@ -10,7 +10,7 @@ import io.otedama.internal.Calls;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.RewardSharingAction;
 import io.otedama.pool.console.TextTable;
-import io.otedama.pool.data.payout.PaidAmounts;
+import io.otedama.pool.data.amounts.PaidAmounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

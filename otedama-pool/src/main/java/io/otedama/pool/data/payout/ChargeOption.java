@@ -2,6 +2,7 @@ package io.otedama.pool.data.payout;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.payment.Charge;
+import io.otedama.pool.data.amounts.WrittenAmounts;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -13,6 +13,8 @@ import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.data.ActionCommand;
+import io.otedama.pool.data.amounts.PaidAmounts;
+import io.otedama.pool.data.amounts.WrittenAmounts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

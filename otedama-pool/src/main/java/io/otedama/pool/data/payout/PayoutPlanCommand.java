@@ -8,15 +8,14 @@ import io.otedama.chain.Network;
 import io.otedama.payment.PaymentPlanner;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutPlan;
-import io.otedama.payment.PayoutPlan.Skipped;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.data.LedgerDataCommand;
+import io.otedama.pool.data.amounts.PlanStates;
 import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.JournalReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -28,9 +27,6 @@ import picocli.CommandLine.Mixin;
 public final class PayoutPlanCommand extends LedgerDataCommand {
     static final String UNCHECKED_COINBASES = "the data directory was restored from a backup, and later coinbases may"
             + " already have paid these balances. Run the pool until it has checked the chain, then try again";
-
-    /** The state of a named account whose balance is also in the rows of its addresses. */
-    static final String TRANSFERRED = "to be transferred";
 
     @Mixin
     private final PayoutOptions options = new PayoutOptions();
@@ -63,7 +59,8 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         CoinUnit coinUnit = coinUnit(ledger);
         TextTable table = new TextTable("account", ">payable", "now");
         plan.transfers()
-                .forEach(transfer -> table.row(transfer.account(), coinUnit.format(transfer.total()), TRANSFERRED));
+                .forEach(transfer ->
+                        table.row(transfer.account(), coinUnit.format(transfer.total()), PlanStates.TRANSFERRED));
         rows.forEach(row -> table.row(row.address, coinUnit.format(row.payable), row.paid ? "to be paid" : row.reason));
         output().table(table);
         plan.transfers()
@@ -113,11 +110,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         plan.batches().stream()
                 .flatMap(batch -> batch.payees().stream())
                 .forEach(p -> all.add(new Row(p.address(), p.output().amount(), true, "")));
-        plan.skipped().forEach(s -> all.add(new Row(s.account(), s.payable(), false, reason(s.reason()))));
+        plan.skipped().forEach(s -> all.add(new Row(s.account(), s.payable(), false, PlanStates.of(s.reason()))));
         return all;
-    }
-
-    static String reason(Skipped.Reason reason) {
-        return reason.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Network;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.data.amounts.PaidAmounts;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.DataCommands;

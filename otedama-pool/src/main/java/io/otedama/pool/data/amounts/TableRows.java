@@ -1,4 +1,4 @@
-package io.otedama.pool.data.payout;
+package io.otedama.pool.data.amounts;
 
 import de.siegmar.fastcsv.reader.CommentStrategy;
 import de.siegmar.fastcsv.reader.CsvReader;

@@ -1,4 +1,4 @@
-package io.otedama.pool.data.payout;
+package io.otedama.pool.data.amounts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -6,9 +6,9 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.BoundedFile;
-import io.otedama.pool.data.payout.PaymentTable.InvalidLine;
-import io.otedama.pool.data.payout.PaymentTable.Line;
-import io.otedama.pool.data.payout.PaymentTable.Row;
+import io.otedama.pool.data.amounts.PaymentTable.InvalidLine;
+import io.otedama.pool.data.amounts.PaymentTable.Line;
+import io.otedama.pool.data.amounts.PaymentTable.Row;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.security.RepeatLog;

@@ -1,10 +1,10 @@
-package io.otedama.pool.data.payout;
+package io.otedama.pool.data.amounts;
 
-import static io.otedama.pool.data.payout.TableCells.BLANKS;
-import static io.otedama.pool.data.payout.TableCells.COMMA;
-import static io.otedama.pool.data.payout.TableCells.SEPARATORS;
-import static io.otedama.pool.data.payout.TableCells.filled;
-import static io.otedama.pool.data.payout.TableCells.split;
+import static io.otedama.pool.data.amounts.TableCells.BLANKS;
+import static io.otedama.pool.data.amounts.TableCells.COMMA;
+import static io.otedama.pool.data.amounts.TableCells.SEPARATORS;
+import static io.otedama.pool.data.amounts.TableCells.filled;
+import static io.otedama.pool.data.amounts.TableCells.split;
 
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import java.text.Normalizer;
@@ -52,10 +52,9 @@ final class PaymentTable {
     private static final Pattern MISSING_VALUE = Pattern.compile("#[A-Z][A-Z/0]*[!?]|#N/A|(?i:\\bn/a\\b)");
 
     /** Matches the end of a {@code payout plan} line for an account that is not to be paid. */
-    private static final Pattern EXCLUDED_BY_PLAN = Pattern.compile(Stream.concat(
-                    Arrays.stream(Reason.values()).map(PayoutPlanCommand::reason),
-                    Stream.of(PayoutPlanCommand.TRANSFERRED))
-            .collect(Collectors.joining("|", "\\d[\\s,;\"]+(", ")[\\s,;\"]*$")));
+    private static final Pattern EXCLUDED_BY_PLAN = Pattern.compile(
+            Stream.concat(Arrays.stream(Reason.values()).map(PlanStates::of), Stream.of(PlanStates.TRANSFERRED))
+                    .collect(Collectors.joining("|", "\\d[\\s,;\"]+(", ")[\\s,;\"]*$")));
 
     private final WrittenAmounts amounts;
     private final List<Line> lines = new ArrayList<>();

@@ -1,4 +1,4 @@
-package io.otedama.pool.data.payout;
+package io.otedama.pool.data.amounts;
 
 import java.util.List;
 import java.util.Optional;

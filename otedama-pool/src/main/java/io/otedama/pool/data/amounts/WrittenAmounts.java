@@ -1,4 +1,4 @@
-package io.otedama.pool.data.payout;
+package io.otedama.pool.data.amounts;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * Parses coin amounts as spreadsheets and wallets write them: with a decimal point or comma, thousands separators, an
  * exponent, a currency sign or a ticker.
  */
-final class WrittenAmounts {
+public final class WrittenAmounts {
     private static final String NUMBER = "-?\\.?\\d(?:[\\d.,' ]{0,40}\\d)?(?:E[-+]?\\d{1,2})?";
     private static final String OTHER_UNITS = "sats?|(?:sa|li)toshis?|bits|USDT?|EUR|GBP|JPY|CHF|CNY";
 
@@ -29,7 +29,7 @@ final class WrittenAmounts {
     private final Pattern amount;
 
     /** @param ticker the ticker of the coin that was paid */
-    WrittenAmounts(String ticker) {
+    public WrittenAmounts(String ticker) {
         this.ticker = ticker;
         this.unit = CoinUnit.ofTicker(ticker);
         String tickers = Network.known().stream()
@@ -95,7 +95,7 @@ final class WrittenAmounts {
     }
 
     /** Parses a number of coins into base units. Returns a negative value if it is not a valid amount. */
-    long baseUnits(String number, boolean usesDecimalComma) {
+    public long baseUnits(String number, boolean usesDecimalComma) {
         Matcher comma = WITH_COMMA.matcher(number);
         Matcher parts = usesDecimalComma && comma.matches() ? comma : WITH_POINT.matcher(number);
         if (!parts.matches()) {

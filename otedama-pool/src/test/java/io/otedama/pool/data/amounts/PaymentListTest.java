@@ -1,4 +1,4 @@
-package io.otedama.pool.data.payout;
+package io.otedama.pool.data.amounts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
