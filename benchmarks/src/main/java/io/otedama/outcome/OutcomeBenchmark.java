@@ -110,7 +110,8 @@ public class OutcomeBenchmark extends ShortRuns {
                 false,
                 ledger,
                 () -> block,
-                CreditHistory.NONE);
+                CreditHistory.NONE,
+                null);
         checks = new OutcomeChecks(
                 new OutcomeChecks.Sources(
                         List.of(coin),
