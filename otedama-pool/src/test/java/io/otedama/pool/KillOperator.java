@@ -55,7 +55,9 @@ final class KillOperator {
     private final boolean mayPayManually;
     private final Random random = SeededRandom.forTest(KillOperator.class);
     private boolean isReconciled;
-    private PayoutPlan previousPlan = new PayoutPlan(List.of(), List.of());
+
+    /** Every later run has compared the ledger with the wallet's present transactions. */
+    private long outdatedRuns;
 
     /**
      * @param externalWallet the same daemon's wallet, for transactions made without the pool's knowledge
@@ -82,12 +84,15 @@ final class KillOperator {
         while (true) {
             LockSupport.parkNanos((long) (random.nextDouble() * MAX_PAUSE_NS));
             boolean isRecorded = followInstructions(payouts);
-            boolean isPaying = !payouts.lastMade().equals(previousPlan)
-                    && payouts.lastMade().payees() > 0;
-            if (isPaying && !download.isDone()) {
-                System.out.println(TOO_EARLY);
+            boolean isPaying = payouts.lastMade().payees() > 0;
+            if (!download.isDone()) {
+                outdatedRuns = payouts.status().completedRuns() + 1;
+                if (isPaying) {
+                    System.out.println(TOO_EARLY);
+                }
             }
-            if (!isReconciled && (isRecorded || isPaying)) {
+            // A run counts even if it pays nobody, which is usual under tides.
+            if (!isReconciled && (isRecorded || payouts.status().completedRuns() > outdatedRuns)) {
                 isReconciled = true;
                 System.out.println(RECONCILED);
             }
@@ -204,7 +209,7 @@ final class KillOperator {
             if (!owed.isEmpty()) {
                 PreparedTransaction payment =
                         externalWallet.prepare(plan(List.of(owed.get(random.nextInt(owed.size())))));
-                previousPlan = payouts.lastMade();
+                outdatedRuns = payouts.status().completedRuns();
                 isReconciled = false;
                 System.out.println(MANUAL_PAYMENT);
                 var unused = externalWallet.broadcast(payment.raw(), payment.txid());

@@ -49,7 +49,7 @@ import java.util.regex.Pattern;
 final class TwoStores implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern PROCESS_ROUTES = Pattern.compile(
-            "/health/|/metrics|/api/v1/(components|nodes|events|openapi|admin/keys|workers/[^/]+/hashrate)");
+            "/health/|/metrics|/api/v1/(components|nodes|events|openapi|admin/keys|admin/credential|workers/[^/]+/hashrate)");
 
     /** Routes that read no query store, and need a socket, a watcher link or data that this pool lacks. */
     private static final Pattern SKIPPED_ROUTES =
