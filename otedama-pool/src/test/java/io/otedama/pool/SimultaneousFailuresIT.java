@@ -155,14 +155,17 @@ class SimultaneousFailuresIT {
     private void assertReportedEverywhere(String cause, BrowserTab page, HttpReceiver accepting) throws Exception {
         JsonNode issue = issueWithCause(cause, getJson("/health/live").path("troubles"));
         String remedy = issue.path("remedy").asText();
+        String code = issue.path("code").asText();
         assertThat(remedy).isNotEmpty();
+        assertThat(code).isNotEmpty();
         assertThat(issue.path("sinceAt").asLong()).isPositive();
 
         JsonNode notification = issueWithCause(cause, notifications(accepting, "component-down"));
+        assertThat(notification.path("code").asText()).isEqualTo(code);
         assertThat(notification.path("remedy").asText()).isEqualTo(remedy);
         assertThat(notification.path("text").asText()).startsWith(cause + ". " + remedy);
         assertThat(get("/metrics")).contains("cause=\"" + cause + '"', "remedy=\"" + remedy + '"');
-        assertThat(alerts()).anyMatch(summary -> summary.endsWith(cause + ". " + remedy));
+        assertThat(alerts()).anyMatch(summary -> summary.endsWith(cause + " (" + code + "). " + remedy));
         assertThat(text(page, "#troubles")).contains(cause + ". " + remedy);
     }
 
