@@ -27,6 +27,8 @@ public final class ReserveBudget {
     private final ProductSums totals = new ProductSums();
     private @Nullable Limit current;
 
+    public ReserveBudget() {}
+
     /** Returns whether the admitted shares have used up the reserve. Called by the admitting thread. */
     @SuppressWarnings("ReferenceEquality") // Each limit is converted once.
     public boolean isSpent() {

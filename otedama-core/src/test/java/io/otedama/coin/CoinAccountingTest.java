@@ -46,7 +46,8 @@ class CoinAccountingTest {
             null,
             PaymentPolicy.defaults(),
             false,
-            false, null);
+            false,
+            null);
     private final CoinContext context = new CoinContext(
             coin,
             ring,

@@ -157,7 +157,8 @@ final class ModelPool implements BooksGate, AutoCloseable {
                 false,
                 this,
                 () -> new NextBlock(job.networkTarget(), REWARD, REWARD),
-                CreditHistory.NONE, null);
+                CreditHistory.NONE,
+                null);
         Downtime none = new Downtime(clock.epochMillis(), clock.epochMillis());
         this.checks = new OutcomeChecks(
                 new OutcomeChecks.Sources(
