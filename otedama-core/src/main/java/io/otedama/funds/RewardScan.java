@@ -117,6 +117,7 @@ final class RewardScan {
     /**
      * Maturity is judged by the pool's nodes. Nothing is booked while the wallet has payments that the ledger lacks:
      * they may have paid out these very rewards, which the ledger can only take into account once they are booked.
+     * A payment to unknown payees is the reverse: the operator can book it only from balances that include these rewards.
      */
     private void bookMature(WalletAccess access) {
         if (unbooked.isEmpty()) {
@@ -126,7 +127,7 @@ final class RewardScan {
         unbooked.values().retainAll(Set.copyOf(lacking));
         List<WalletReceipt> mature =
                 lacking.stream().filter(this::checkMaturity).toList();
-        if (mature.isEmpty() || access.hasUnbookedPayments()) {
+        if (mature.isEmpty() || access.hasBookablePayments()) {
             return;
         }
         for (WalletReceipt reward : mature) {

@@ -9,6 +9,8 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.FutureResults;
+import io.otedama.payment.PayoutRun;
 import io.otedama.spi.FundsRecord;
 import io.otedama.traits.FamilyTraits;
 import java.util.List;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Shares recovered rewards among miners, or writes them off. Each reward takes one journal record. */
 public record RewardSharingAction(RewardSharing sharing) implements OperatorAction<RewardSharing.Report> {
+    private static final long WALLET_WAIT_MS = 30_000;
+
     /** @param listed the operator's list, by the names under which the ledger keeps those accounts */
     private record Plan(List<Reward> rewards, Map<String, Long> listed, Map<String, Long> credits, long alreadyPaid) {}
 
@@ -56,9 +60,10 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
     }
 
     private Plan plan(CoinLedger ledger) {
+        boolean awaitsBooking = awaitsBooking(ledger);
         return ledger.gate().ask(accounting -> {
             // No reward is recovered while payments are unbooked, so that also explains why there is none to write off.
-            if (accounting.restoreStatus().isUnreconciled()
+            if (awaitsBooking
                     && (sharing.method() != Method.WRITE_OFF
                             || accounting.recoveredRewards().unassigned() == 0)) {
                 throw new PoolException(
@@ -75,6 +80,23 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
             }
             return new Plan(rewards, listed, credits, alreadyPaid(accounting, rewards, listed, ledger.chain()));
         });
+    }
+
+    /** Whether a restored ledger may lack payments that {@code payout book} can offset. Only a running pool can rule that out. */
+    private static boolean awaitsBooking(CoinLedger ledger) {
+        if (!ledger.gate().ask(accounting -> accounting.restoreStatus().isUnreconciled())) {
+            return false;
+        }
+
+        PayoutRun payouts = ledger.payouts();
+        return payouts == null
+                || FutureResults.await(
+                        payouts.inspect(access -> {
+                            access.requireSynced();
+                            return access.hasBookablePayments();
+                        }),
+                        WALLET_WAIT_MS,
+                        "could not compare the wallet's payments with the restored ledger");
     }
 
     private long alreadyPaid(Accounting accounting, List<Reward> rewards, Map<String, Long> listed, Network chain) {

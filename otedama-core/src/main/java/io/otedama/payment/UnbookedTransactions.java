@@ -356,6 +356,7 @@ final class UnbookedTransactions {
         return "the wallet sent transaction " + send.txid() + " at " + Instant.ofEpochMilli(send.epochMillis())
                 + ", which the journal lacks, and has no record of whom it paid. If it paid miners,"
                 + " wait until any regional servers have caught up,"
+                + " share the rewards that `ledger rewards` lists while the pool runs,"
                 + " repeat any corrections that a restore has lost, and book their amounts with `payout paid "
                 + send.txid()
                 + "`, up to the balances that `payout plan` shows. Book a named account's money under its name, not its"

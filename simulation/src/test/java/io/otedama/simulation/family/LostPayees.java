@@ -1,6 +1,7 @@
 package io.otedama.simulation.family;
 
 import io.otedama.OfflineLedger;
+import io.otedama.RecoveredReward;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.PayoutRun;
 import io.otedama.simulation.customers.PaymentRecords;
@@ -47,6 +48,10 @@ final class LostPayees implements Feature {
 
     /** Health names one transaction at a time. */
     private void bookByHand(Issue first) {
+        if (world.poolCoin(coin).treasury().recoveredRewards().stream().anyMatch(RecoveredReward::unassigned)) {
+            return;
+        }
+
         Optional<Issue> issue = Optional.of(first);
         while (issue.isPresent() && world.isReachable(coin)) {
             Matcher booking = BOOKING.matcher(issue.get().detail());
