@@ -49,6 +49,7 @@ final class RestoreRemedies implements Feature {
         });
         world.operator().on(PaymentRemedies.BOOKING, issue -> {
             if (PaymentRemedies.paysMiners(issue)) {
+                PaymentRemedies.ignoreThefts(world, world.coinOf(issue));
                 bookWithCharges(world.coinOf(issue));
             }
         });

@@ -8,6 +8,7 @@ import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.Operator;
+import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.World;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -29,9 +30,14 @@ public final class PaymentRemedies implements Feature {
     public void install(World newWorld) {
         world = newWorld;
         world.excuses().allowAfter("^(payments|blocks|unpaid balances)", "^outcomes/pay(ment|ability)");
+        if (world.coin() instanceof RegtestCoin coin) {
+            // After a restart, the pool asks about a transaction that is newer than its last payment.
+            world.excuses().allowAbout("PAYMENTS_UNBOOKED", coin::thefts);
+        }
         Operator operator = world.operator();
         operator.on(BOOKING, issue -> {
             if (paysMiners(issue)) {
+                ignoreThefts(world, world.coinOf(issue));
                 world.note("the operator runs payout book");
                 payouts(issue).bookSends(List.of()).join();
             }
@@ -61,6 +67,20 @@ public final class PaymentRemedies implements Feature {
     /** Returns false if the detail of a {@link #BOOKING} issue says that a stranger has spent a payment's input. */
     public static boolean paysMiners(Issue issue) {
         return !issue.detail().contains("find out who else has the wallet's keys");
+    }
+
+    /** Keeps {@code payout book} from counting a theft as a payment. */
+    public static void ignoreThefts(World world, Coin coin) {
+        List<Hash256> thefts = coin instanceof RegtestCoin regtest ? regtest.thefts() : List.of();
+        PayoutRun payouts = world.poolCoin(coin).payouts().orElseThrow();
+        for (Hash256 theft : thefts) {
+            // The pool rejects this for a transaction that it is not asking about.
+            if (payouts.ignoreSends(List.of(theft), "a theft")
+                    .handle((status, rejection) -> rejection == null)
+                    .join()) {
+                world.note("the operator ignores the theft " + theft);
+            }
+        }
     }
 
     private void reverseLostBlocks(Issue issue) {

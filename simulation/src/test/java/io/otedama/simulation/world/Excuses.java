@@ -2,6 +2,8 @@ package io.otedama.simulation.world;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -15,6 +17,8 @@ public final class Excuses {
     private final World world;
     private final List<Excuse> excuses = new ArrayList<>();
     private final List<Consequence> consequences = new ArrayList<>();
+
+    private final List<Predicate<Issue>> recognisers = new ArrayList<>();
 
     private record Excuse(Pattern issue, int lastStep) {}
 
@@ -34,15 +38,22 @@ public final class Excuses {
         excuses.add(new Excuse(Pattern.compile(issue), Integer.MAX_VALUE));
     }
 
+    /** Allows an issue at any time, provided that its detail names one of the subjects, such as a transaction. */
+    public void allowAbout(String code, Supplier<List<?>> subjects) {
+        recognisers.add(issue -> issue.code().equals(code)
+                && subjects.get().stream().map(String::valueOf).anyMatch(issue.detail()::contains));
+    }
+
     /** Allows one issue while another one, which was itself excused, is reported, and for a while afterwards. */
     public void allowAfter(String cause, String effect) {
         consequences.add(new Consequence(Pattern.compile(cause), effect));
     }
 
     public boolean covers(Issue issue) {
-        return excuses.stream()
-                .anyMatch(excuse -> excuse.lastStep >= world.step()
-                        && excuse.issue.matcher(issue.key()).find());
+        return recognisers.stream().anyMatch(recogniser -> recogniser.test(issue))
+                || excuses.stream()
+                        .anyMatch(excuse -> excuse.lastStep >= world.step()
+                                && excuse.issue.matcher(issue.key()).find());
     }
 
     /** Notes that an excused issue is still being reported. */

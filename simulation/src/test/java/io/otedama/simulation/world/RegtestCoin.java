@@ -55,7 +55,7 @@ public final class RegtestCoin implements Coin {
     private final Map<Hash256, Long> otherPeoplesFees = new HashMap<>();
 
     private int builtBlocks;
-    private int thefts;
+    private final List<Hash256> thefts = new ArrayList<>();
 
     /** @param workBits the binary logarithm of the expected hashes per block, from 9 to 15 */
     public RegtestCoin(Network network, int workBits, RegtestChainBuilder builder) {
@@ -252,7 +252,14 @@ public final class RegtestCoin implements Coin {
     }
 
     private RegtestTransaction theft(List<TxInput> inputs, long amount) {
-        return signed(inputs, List.of(new TxOutput(amount, scriptOf(thief(++thefts)))));
+        RegtestTransaction theft = signed(inputs, List.of(new TxOutput(amount, scriptOf(thief(thefts.size() + 1)))));
+        thefts.add(theft.txid());
+        return theft;
+    }
+
+    /** Returns the transactions with which strangers have taken coins from the pool's wallet. */
+    public List<Hash256> thefts() {
+        return List.copyOf(thefts);
     }
 
     private RegtestTransaction signed(List<TxInput> inputs, List<TxOutput> outputs) {
@@ -346,7 +353,7 @@ public final class RegtestCoin implements Coin {
 
     @Override
     public long stolen() {
-        return IntStream.rangeClosed(1, thefts)
+        return IntStream.rangeClosed(1, thefts.size())
                 .mapToLong(theft -> received(thief(theft)))
                 .filter(amount -> amount > 0)
                 .map(amount -> amount + THEFT_FEE)
