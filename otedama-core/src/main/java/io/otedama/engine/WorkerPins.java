@@ -38,7 +38,6 @@ final class WorkerPins {
         if (isJournaled) {
             gate.write(DifficultyPinRecord.of(clock.epochMillis(), name.get(), difficulty));
         }
-        workers.fixDifficulty(name.get(), difficulty);
-        return true;
+        return workers.fixDifficulty(name.get(), difficulty);
     }
 }

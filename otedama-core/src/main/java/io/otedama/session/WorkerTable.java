@@ -186,14 +186,20 @@ public final class WorkerTable {
     /**
      * Fixes the difficulty of a worker, whichever merged-mining addresses it logs in with.
      *
-     * @param displayName a result of {@link #nameToFix}
      * @param difficulty null to return the worker to vardiff
+     * @return false if no worker of that name is known
      */
-    public void fixDifficulty(String displayName, @Nullable Difficulty difficulty) {
+    public boolean fixDifficulty(String name, @Nullable Difficulty difficulty) {
+        String displayName = nameToFix(name).orElse(null);
+        if (displayName == null) {
+            return false;
+        }
+
         fixedDifficulties.compute(displayName, (key, previous) -> difficulty);
         byName.values().stream()
                 .filter(worker -> worker.displayName().equals(displayName))
                 .forEach(worker -> worker.fixDifficulty(difficulty));
+        return true;
     }
 
     /** Restores fixed difficulties by display name. Called before the pool starts, after the last {@link #restore}. */
