@@ -10,9 +10,11 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.LittleEndian;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeMergedNode;
@@ -187,6 +189,33 @@ class FundsOutcomeTest {
         assertThat(List.of(payable(ALICE), payable(BOB))).containsExactly(3_675_000_000L, 1_225_000_000L);
         assertThatThrownBy(() -> treasury().share(RewardSharing.byScheme("again")))
                 .hasMessageContaining("no reward is unassigned");
+    }
+
+    @Test
+    void whatWalletHasPaidOutOfUnassignedRewardIsNoShortfallUntilItIsOwedAgain() {
+        start("pplns");
+        Hash256 block = reward(5, boot(), 101);
+        check();
+        rig.pool
+                .coins()
+                .get(0)
+                .accounting()
+                .gate()
+                .write(new CorrectionRecord()
+                        .encode(
+                                LittleEndian.bytes(512),
+                                rig.clock.epochMillis(),
+                                10 * COIN,
+                                "pool:fee",
+                                ALICE,
+                                "excess"));
+        rig.pool.payouts().orElseThrow().runNow().join();
+        check();
+        assertThat(code()).isEqualTo("FUNDS_REWARDS_UNASSIGNED");
+
+        treasury().share(RewardSharing.byList(block, Map.of(BOB, REWARD), "list"));
+        check();
+        assertThat(rig.check("funds").detail()).startsWith("the wallet lacks 10.0000");
     }
 
     @Test

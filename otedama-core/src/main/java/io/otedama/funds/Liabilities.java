@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
  *
  * @param balances the miners' mature balances, and {@code pool:unassigned}
  * @param reserve the mature reserve, less what the pool's other accounts are overdrawn by, as they are by the transaction
- *     fees of a per-share pool. It is negative only as far as the pool's immature income will repay it
+ *     fees of a per-share pool. It is negative only as far as the pool's immature income or an unassigned
+ *     reward can repay it
  * @param maturing the rewards that the ledger regards as mature, but that the wallet cannot spend yet
  * @param total the mature balances of all accounts, including the pool's fee
  */
@@ -38,7 +39,10 @@ public record Liabilities(long balances, long reserve, long maturing, long total
                 .filter(block -> block.status() == BlockRecord.Status.MATURE && block.height() > spendableHeight)
                 .mapToLong(BlockBook.Entry::coinbaseValue)
                 .sum();
-        return new Liabilities(balances, Math.max(reserve, -Math.max(0, ownImmature)), maturing, balances + own);
+        // Sharing a recovered reward returns to the pool what the wallet has already paid out of it.
+        long repayable =
+                Math.max(0, ownImmature) + accounting.recoveredRewards().unassigned();
+        return new Liabilities(balances, Math.max(reserve, -repayable), maturing, balances + own);
     }
 
     private static long sum(Ledger ledger, int firstAccount, int endAccount, Bucket bucket) {
