@@ -38,13 +38,13 @@ public final class Funds implements Feature {
         world.operator().on("ledger share", this::shareRewards);
         world.operator().waitsOn("^Wait until they mature");
 
-        // The wallet has paid for blocks that it never received, or for work that the ledger has forgotten.
+        // The wallet has paid for blocks that it never received.
         world.excuses().allowAfter("BLOCKS_LOST|PAYMENTS_HELD_FOR_LOST", "FUNDS_SHORTFALL");
-        world.excuses().allowAfter("PAYMENTS_UNBOOKED|PAYMENT_PAYEES_UNKNOWN", "FUNDS_");
+        world.excuses().allowAfter("PAYMENTS_UNBOOKED|PAYMENT_PAYEES_UNKNOWN", "FUNDS_REWARDS");
         world.excuses().allowAfter("FUNDS_SHORTFALL", "WALLET_INSUFFICIENT_FUNDS|WALLET_BUSY");
         world.excuses().allowAfter("FUNDS_REWARDS", "FUNDS_REWARDS");
         world.excuses().allowAfter("REGION_(LAGGING|JOURNAL_REPLACED|GAP)", "FUNDS_REWARDS");
-        world.on(World.Hook.RESTORED, () -> world.excuses().allow("FUNDS_", World.STEPS_PER_DAY));
+        world.on(World.Hook.RESTORED, () -> world.excuses().allow("FUNDS_REWARDS", World.STEPS_PER_DAY));
         if (world.coin() instanceof RegtestCoin coin) {
             world.addFault("emptied-wallet", fault -> emptyWallet(coin));
         }
