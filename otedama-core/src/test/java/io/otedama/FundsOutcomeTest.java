@@ -211,7 +211,7 @@ class FundsOutcomeTest {
                                 "excess"));
         rig.pool.payouts().orElseThrow().runNow().join();
         check();
-        assertThat(code()).isEqualTo("FUNDS_REWARDS_UNASSIGNED");
+        assertThat(rig.check("funds").detail()).contains("pool:unassigned").doesNotContain("the wallet lacks");
 
         treasury().share(RewardSharing.byList(block, Map.of(BOB, REWARD), "list"));
         check();

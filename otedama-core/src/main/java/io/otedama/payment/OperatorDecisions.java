@@ -3,6 +3,7 @@ package io.otedama.payment;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
+import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.Cancellations.Replacement;
 import io.otedama.payment.FinalPayments.Discrepancy;
 import io.otedama.spi.PaymentIntentRecord.Output;
@@ -340,9 +341,11 @@ final class OperatorDecisions {
                 .filter(txid -> isSelected(txids, txid))
                 .forEach(chosen::add);
         handled.addAll(chosen);
+        Map<Hash256, Long> unbookedFees = new HashMap<>();
         for (WalletSend send : choose(findUnrecorded(), txids, handled)) {
             if (send.payeesUnknown()) { // Ignoring it is the last step of booking it by hand.
                 cancellations.requireNoneDue(account -> true);
+                unbookedFees.put(send.txid(), unbookedFee(send.txid()));
             }
             chosen.add(send.txid());
         }
@@ -354,7 +357,19 @@ final class OperatorDecisions {
             ledger.recordIgnored(txid, reason);
             sends.markResolved(txid);
             handled.add(txid);
+            // This comes second, so that a command that is repeated after a crash cannot charge the fee twice.
+            ledger.recordPoolFee(txid, unbookedFees.getOrDefault(txid, 0L));
         }
         return handled.size();
+    }
+
+    /** Returns the part of a manual payment's transaction fee that its payees did not bear; 0 for any other transaction. */
+    private long unbookedFee(Hash256 txid) {
+        List<Payment> booked = ledger.lastConfirmed().getOrDefault(txid, List.of());
+        long deducted =
+                booked.stream().mapToLong(payment -> payment.newest().fee()).sum();
+        return booked.isEmpty()
+                ? 0
+                : Math.max(0, wallet.find(txid).map(WalletTransaction::fee).orElse(0L) - deducted);
     }
 }

@@ -15,6 +15,7 @@ import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Input;
 import io.otedama.spi.PaymentIntentRecord.Output;
@@ -238,6 +239,28 @@ final class PaymentLedger {
                 outputs.stream().mapToLong(o -> o.debited() - o.sent()).sum();
         WalletTransaction placeholder = new WalletTransaction(txid, new byte[0], List.of(), List.of(), deductedFee);
         recordStatus(recordExternalPayment(clock.epochMillis(), placeholder, outputs), Status.CONFIRMED, 0, txid);
+    }
+
+    /**
+     * Charges the pool with a transaction fee that no payment record has, unless that is 0.
+     *
+     * @throws JournalException if it may not have been stored
+     */
+    void recordPoolFee(Hash256 txid, long fee) {
+        if (fee > 0) {
+            String reason = "fee of transaction " + txid;
+            ByteBuffer bytes = LittleEndian.bytes(64 + reason.length());
+            writeDurably(
+                    new CorrectionRecord()
+                            .encode(
+                                    bytes,
+                                    clock.epochMillis(),
+                                    fee,
+                                    name(AccountTable.POOL),
+                                    name(AccountTable.CHAIN),
+                                    reason),
+                    "the " + reason);
+        }
     }
 
     /** Notes that the node rejects every payment to this account. Losing the note only costs another attempt. */

@@ -8,6 +8,7 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
+import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.BlockRecord;
@@ -228,6 +229,30 @@ class ManualPaymentsTest {
                 .isEqualTo(State.IDLE);
 
         rig.assertSettled(1);
+    }
+
+    @Test
+    void poolBearsFeeOfPaymentWhosePayeesWalletHasForgotten() throws Exception {
+        rig.bootWithNewestRules();
+        rig.credit(1, 50_000);
+        long backup = rig.journal.durableSequence();
+        rig.dueRound();
+        rig.wallet.mine(3);
+        Hash256 txid = rig.wallet.transactions().get(0).txid();
+        long fee = rig.wallet.find(txid).orElseThrow().fee();
+        rig.wallet.payeesUnknown.add(txid);
+        rig.restoreCopy(backup);
+        rig.round();
+
+        new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock).book(txid, Map.of(ALICE, 50_000L));
+        rig.runCommand(run -> run.ignoreSends(List.of(txid), "booked"));
+        rig.reboot();
+
+        assertThat(rig.round().state()).isEqualTo(State.IDLE);
+        rig.assertSettled(1);
+        long poolBalance = rig.query(accounting -> accounting.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
+        assertThat(fee).isPositive();
+        assertThat(poolBalance).isEqualTo(-50_000 - fee);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.otedama.simulation.world.World;
 import io.otedama.spi.PaymentOutput;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ final class LostPayees implements Feature {
     private static final Pattern BOOKING = Pattern.compile("`payout paid ([0-9a-f]{64})`");
 
     private final FamilyCoin coin;
+    private final Map<String, Long> unbookable = new HashMap<>();
     private World world;
     private PaymentRecords records;
 
@@ -72,9 +74,11 @@ final class LostPayees implements Feature {
         world.note("the operator books " + txid + " by hand");
         Transaction payment =
                 coin.walletFile().find(Hash256.ofDisplay(txid)).orElseThrow().transaction();
-        List<String> amounts = bookableAmounts(payment);
+        Map<String, Long> amounts = bookableAmounts(payment);
+        noteUnbookable(txid, payment, amounts);
         if (!amounts.isEmpty()) {
-            List<String> arguments = new ArrayList<>(amounts);
+            List<String> arguments = new ArrayList<>();
+            amounts.forEach((account, amount) -> arguments.add(account + "=" + coins(amount)));
             if (minersPaidFee) {
                 arguments.addAll(List.of("--deducted-fee", coins(payment.fee())));
             }
@@ -89,8 +93,17 @@ final class LostPayees implements Feature {
         }
     }
 
+    /** What the balances do not cover stays outside the ledger. A later restore may have the payment booked anew. */
+    private void noteUnbookable(String txid, Transaction payment, Map<String, Long> booked) {
+        long amount = payment.payees().stream().mapToLong(PaymentOutput::amount).sum()
+                - booked.values().stream().mapToLong(Long::longValue).sum()
+                + (booked.isEmpty() ? payment.fee() : 0);
+        world.addOutsideFunds(coin, unbookable.getOrDefault(txid, 0L) - amount);
+        unbookable.put(txid, amount);
+    }
+
     /** A payment can exceed a restored balance, which lacks what was earned after the backup. */
-    private List<String> bookableAmounts(Transaction payment) {
+    private Map<String, Long> bookableAmounts(Transaction payment) {
         Map<String, Long> amounts = new LinkedHashMap<>();
         for (PaymentOutput payee : payment.payees()) {
             String address = Transaction.addressOf(payee.script());
@@ -100,10 +113,8 @@ final class LostPayees implements Feature {
                     .forEach((name, amount) -> amounts.merge(name, amount, Long::sum));
         }
         amounts.replaceAll((account, amount) -> Math.min(amount, payable(account)));
-        return amounts.entrySet().stream()
-                .filter(amount -> amount.getValue() > 0)
-                .map(amount -> amount.getKey() + "=" + coins(amount.getValue()))
-                .toList();
+        amounts.values().removeIf(amount -> amount <= 0);
+        return amounts;
     }
 
     private long payable(String account) {
