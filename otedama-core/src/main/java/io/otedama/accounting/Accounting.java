@@ -106,36 +106,35 @@ public final class Accounting implements AutoCloseable {
         switch (record.type()) {
             case SHARE -> applyShare(record);
             case BLOCK -> applyBlock(record);
-            case WEIGHING -> state.lifecycle.onWeighing((WeighingRecord) new WeighingRecord().wrap(record));
-            case BOOT -> applyBoot((BootRecord) new BootRecord().wrap(record));
+            case WEIGHING -> state.lifecycle.onWeighing(WeighingRecord.of(record));
+            case BOOT -> applyBoot(BootRecord.of(record));
             case WORKER -> state.workers.add(record);
             case BEST_SHARE -> state.bestShares.add(record);
             case JOB -> applyJob(record);
-            case EARNINGS -> state.earnings.onAccount((EarningsRecord) new EarningsRecord().wrap(record));
-            case RECEIPT -> state.earnings.onReceipt(((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt());
-            case ASSIGNMENT -> applyAssignment((AssignmentRecord) new AssignmentRecord().wrap(record));
-            case WRITE_OFF -> applyWriteOff((WriteOffRecord) new WriteOffRecord().wrap(record));
-            case OVERPAYMENT -> applyOverpayment((OverpaymentRecord) new OverpaymentRecord().wrap(record));
+            case EARNINGS -> state.earnings.onAccount(EarningsRecord.of(record));
+            case RECEIPT -> state.earnings.onReceipt(ReceiptRecord.of(record).receipt());
+            case ASSIGNMENT -> applyAssignment(AssignmentRecord.of(record));
+            case WRITE_OFF -> applyWriteOff(WriteOffRecord.of(record));
+            case OVERPAYMENT -> applyOverpayment(OverpaymentRecord.of(record));
             case PAYOUT_SCRIPT ->
-                state.scripts.set(((PayoutScriptRecord) new PayoutScriptRecord().wrap(record)).owner());
-            case SPLIT -> state.splits.add((SplitRecord) new SplitRecord().wrap(record));
-            case PAYMENT_INTENT -> state.decisions.apply((PaymentIntentRecord) new PaymentIntentRecord().wrap(record));
-            case PAYMENT_STATUS -> state.decisions.apply((PaymentStatusRecord) new PaymentStatusRecord().wrap(record));
-            case CONFIG -> applyConfig((ConfigRecord) new ConfigRecord().wrap(record));
-            case CORRECTION -> applyCorrection((CorrectionRecord) new CorrectionRecord().wrap(record));
-            case WITHDRAWAL -> state.decisions.apply((WithdrawalRecord) new WithdrawalRecord().wrap(record));
-            case REVERSAL -> applyReversal((ReversalRecord) new ReversalRecord().wrap(record));
-            case SNAPSHOT -> checkSnapshot((SnapshotRecord) new SnapshotRecord().wrap(record));
-            case JOIN -> state.decisions.apply((JoinRecord) new JoinRecord().wrap(record));
-            case PAYMENT_NOTE -> applyNote((PaymentNoteRecord) new PaymentNoteRecord().wrap(record));
-            case ACCOUNT -> applyAccount((AccountRecord) new AccountRecord().wrap(record));
-            case TRANSFER -> state.decisions.apply((TransferRecord) new TransferRecord().wrap(record));
-            case SETTLEMENT -> state.decisions.apply((SettlementRecord) new SettlementRecord().wrap(record));
-            case REGION_BATCH -> remoteCredits.onBatch((RegionBatchRecord) new RegionBatchRecord().wrap(record));
-            case REGION_NOTE -> state.regions.onNote((RegionNoteRecord) new RegionNoteRecord().wrap(record));
-            case FUNDS -> applyFunds((FundsRecord) new FundsRecord().wrap(record));
-            case DIFFICULTY_PIN ->
-                state.difficultyPins.apply((DifficultyPinRecord) new DifficultyPinRecord().wrap(record));
+                state.scripts.set(PayoutScriptRecord.of(record).owner());
+            case SPLIT -> state.splits.add(SplitRecord.of(record));
+            case PAYMENT_INTENT -> state.decisions.apply(PaymentIntentRecord.of(record));
+            case PAYMENT_STATUS -> state.decisions.apply(PaymentStatusRecord.of(record));
+            case CONFIG -> applyConfig(ConfigRecord.of(record));
+            case CORRECTION -> applyCorrection(CorrectionRecord.of(record));
+            case WITHDRAWAL -> state.decisions.apply(WithdrawalRecord.of(record));
+            case REVERSAL -> applyReversal(ReversalRecord.of(record));
+            case SNAPSHOT -> checkSnapshot(SnapshotRecord.of(record));
+            case JOIN -> state.decisions.apply(JoinRecord.of(record));
+            case PAYMENT_NOTE -> applyNote(PaymentNoteRecord.of(record));
+            case ACCOUNT -> applyAccount(AccountRecord.of(record));
+            case TRANSFER -> state.decisions.apply(TransferRecord.of(record));
+            case SETTLEMENT -> state.decisions.apply(SettlementRecord.of(record));
+            case REGION_BATCH -> remoteCredits.onBatch(RegionBatchRecord.of(record));
+            case REGION_NOTE -> state.regions.onNote(RegionNoteRecord.of(record));
+            case FUNDS -> applyFunds(FundsRecord.of(record));
+            case DIFFICULTY_PIN -> state.difficultyPins.apply(DifficultyPinRecord.of(record));
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
         if (record.type() != RecordType.SHARE) { // Shares cause no postings.

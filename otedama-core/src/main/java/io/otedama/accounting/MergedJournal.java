@@ -33,7 +33,7 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
             case SHARE -> share(record);
             case WORKER -> worker(record);
             case MERGED -> {
-                MergedRecord merged = (MergedRecord) new MergedRecord().wrap(record);
+                MergedRecord merged = MergedRecord.of(record);
                 yield merged.chain().equals(chain) ? merged.record() : record;
             }
             default -> foreign(record);
@@ -47,13 +47,12 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
     }
 
     private static RecordView share(RecordView record) {
-        ShareRecord share =
-                record instanceof ShareRecord shareRecord ? shareRecord : (ShareRecord) new ShareRecord().wrap(record);
+        ShareRecord share = record instanceof ShareRecord shareRecord ? shareRecord : ShareRecord.of(record);
         return share.isBlock() ? share.copyWithoutFlags() : record;
     }
 
     private RecordView worker(RecordView record) {
-        WorkerRecord worker = (WorkerRecord) new WorkerRecord().wrap(record);
+        WorkerRecord worker = WorkerRecord.of(record);
         String account = worker.isRegistered() ? worker.account() : MergedName.account(worker.workerName(), ticker);
         if (account.isEmpty()) {
             return foreign(record);

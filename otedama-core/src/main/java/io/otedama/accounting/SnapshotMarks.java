@@ -29,7 +29,7 @@ public final class SnapshotMarks {
 
     private void add(RecordView record) {
         if (record.type() == RecordType.SNAPSHOT) {
-            SnapshotRecord snapshot = (SnapshotRecord) new SnapshotRecord().wrap(record);
+            SnapshotRecord snapshot = SnapshotRecord.of(record);
             bySequence.putIfAbsent(snapshot.stateSequence(), new Mark(snapshot.sequence(), snapshot.digest()));
         }
     }

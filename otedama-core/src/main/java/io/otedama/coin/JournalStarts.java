@@ -42,10 +42,9 @@ public final class JournalStarts {
         Start current = newestFirst.getFirst();
         if (record.type() == RecordType.BOOT) {
             current.end(record.sequence() - 1);
-            newestFirst.push(
-                    new Start(((BootRecord) new BootRecord().wrap(record)).bootNumber(), record.epochMillis()));
+            newestFirst.push(new Start(BootRecord.of(record).bootNumber(), record.epochMillis()));
         } else if (record.type() == RecordType.JOB) {
-            JobRecord job = (JobRecord) new JobRecord().wrap(record);
+            JobRecord job = JobRecord.of(record);
             current.jobs.put(job.jobNumber(), new Job(job.height(), job.sequence()));
         }
     }

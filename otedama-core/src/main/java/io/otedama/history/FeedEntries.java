@@ -139,7 +139,7 @@ public final class FeedEntries implements PostingListener {
     private static Kind kind(RecordView record) {
         return switch (record.type()) {
             case BLOCK ->
-                switch (((BlockRecord) new BlockRecord().wrap(record)).status()) {
+                switch (BlockRecord.of(record).status()) {
                     case FOUND, IN_CHAIN -> Kind.BLOCK;
                     case MATURE -> Kind.BLOCK_MATURED;
                     case ORPHANED -> Kind.BLOCK_ORPHANED;
@@ -147,7 +147,7 @@ public final class FeedEntries implements PostingListener {
                 };
             case PAYMENT_INTENT -> Kind.PAYMENT_CREATED;
             case PAYMENT_STATUS ->
-                switch (((PaymentStatusRecord) new PaymentStatusRecord().wrap(record)).status()) {
+                switch (PaymentStatusRecord.of(record).status()) {
                     case CONFIRMED -> Kind.PAYMENT_CONFIRMED;
                     case CANCELLED -> Kind.PAYMENT_CANCELLED;
                     case UNDONE, BROADCAST, CONFLICTED -> Kind.PAYMENT_UNCONFIRMED;
@@ -170,20 +170,20 @@ public final class FeedEntries implements PostingListener {
     private static RecordSubject subject(RecordView record, Accounting accounting) {
         return switch (record.type()) {
             case PAYMENT_INTENT -> {
-                PaymentIntentRecord payment = (PaymentIntentRecord) new PaymentIntentRecord().wrap(record);
+                PaymentIntentRecord payment = PaymentIntentRecord.of(record);
                 yield new RecordSubject(payment.txid().toString(), payment.paymentId(), "");
             }
-            case TRANSFER -> new RecordSubject(((TransferRecord) new TransferRecord().wrap(record)).account(), 0, "");
+            case TRANSFER -> new RecordSubject(TransferRecord.of(record).account(), 0, "");
             case CORRECTION -> {
-                CorrectionRecord correction = (CorrectionRecord) new CorrectionRecord().wrap(record);
+                CorrectionRecord correction = CorrectionRecord.of(record);
                 yield new RecordSubject(correction.reference(), 0, correction.reason());
             }
             case WITHDRAWAL -> {
-                WithdrawalRecord withdrawal = (WithdrawalRecord) new WithdrawalRecord().wrap(record);
+                WithdrawalRecord withdrawal = WithdrawalRecord.of(record);
                 yield new RecordSubject(withdrawal.reference(), 0, withdrawal.reason());
             }
             case FUNDS -> {
-                FundsRecord funds = (FundsRecord) new FundsRecord().wrap(record);
+                FundsRecord funds = FundsRecord.of(record);
                 String reference = RecordSubject.isDeposit(record)
                         ? funds.reference()
                         : funds.block().toString();

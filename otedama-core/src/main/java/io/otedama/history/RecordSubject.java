@@ -29,43 +29,43 @@ record RecordSubject(String reference, long number, String reason) {
     static RecordSubject of(RecordView record, Accounting accounting) {
         return switch (record.type()) {
             case BLOCK -> {
-                BlockRecord block = (BlockRecord) new BlockRecord().wrap(record);
+                BlockRecord block = BlockRecord.of(record);
                 yield new RecordSubject(block.hash().toString(), block.height(), "");
             }
             case PAYMENT_STATUS -> {
-                PaymentStatusRecord payment = (PaymentStatusRecord) new PaymentStatusRecord().wrap(record);
+                PaymentStatusRecord payment = PaymentStatusRecord.of(record);
                 yield new RecordSubject(payment.txid().toString(), payment.paymentId(), "");
             }
             case REVERSAL -> {
-                ReversalRecord reversal = (ReversalRecord) new ReversalRecord().wrap(record);
+                ReversalRecord reversal = ReversalRecord.of(record);
                 int height = Objects.requireNonNull(accounting.blocks().find(reversal.block()))
                         .height();
                 yield new RecordSubject(reversal.block().toString(), height, reversal.reason());
             }
             case RECEIPT -> {
-                WalletReceipt receipt = ((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt();
+                WalletReceipt receipt = ReceiptRecord.of(record).receipt();
                 yield new RecordSubject(receipt.txid().toString(), receipt.height(), "");
             }
             case ASSIGNMENT -> {
-                AssignmentRecord assignment = (AssignmentRecord) new AssignmentRecord().wrap(record);
+                AssignmentRecord assignment = AssignmentRecord.of(record);
                 long height = Objects.requireNonNull(
                                 accounting.earnings().find(assignment.txid(), assignment.address()))
                         .paid()
                         .height();
                 yield new RecordSubject(assignment.txid().toString(), height, assignment.reason());
             }
-            case CORRECTION -> ofReason(((CorrectionRecord) new CorrectionRecord().wrap(record)).reason());
-            case WITHDRAWAL -> ofReason(((WithdrawalRecord) new WithdrawalRecord().wrap(record)).reason());
-            case JOIN -> ofReason(((JoinRecord) new JoinRecord().wrap(record)).reason());
+            case CORRECTION -> ofReason(CorrectionRecord.of(record).reason());
+            case WITHDRAWAL -> ofReason(WithdrawalRecord.of(record).reason());
+            case JOIN -> ofReason(JoinRecord.of(record).reason());
             // A statement describes a correction that has a reference as an offset.
-            case FUNDS -> ofReason(((FundsRecord) new FundsRecord().wrap(record)).reason());
+            case FUNDS -> ofReason(FundsRecord.of(record).reason());
             default -> NONE;
         };
     }
 
     /** @param funds a FUNDS record */
     static boolean isDeposit(RecordView funds) {
-        return ((FundsRecord) new FundsRecord().wrap(funds)).kind() == FundsRecord.Kind.DEPOSIT;
+        return FundsRecord.of(funds).kind() == FundsRecord.Kind.DEPOSIT;
     }
 
     private static RecordSubject ofReason(String reason) {

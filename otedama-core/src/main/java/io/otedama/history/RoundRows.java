@@ -106,7 +106,7 @@ public final class RoundRows {
             case SHARE -> onShare(record);
             case BLOCK -> onBlock(record);
             case TARGET -> open.setTarget(((TargetRecord) target.wrap(record)).bits());
-            case BOOT -> cutsWhenFound |= ((BootRecord) new BootRecord().wrap(record)).weighsWhenFound();
+            case BOOT -> cutsWhenFound |= BootRecord.of(record).weighsWhenFound();
             default -> {}
         }
     }

@@ -117,7 +117,7 @@ public final class StatementEntries implements PostingListener {
      */
     private static void separateOverpayments(
             Map<EntryKind, Map<String, Long>> byKind, RecordView record, AccountTable accounts) {
-        PaymentStatusRecord payment = (PaymentStatusRecord) new PaymentStatusRecord().wrap(record);
+        PaymentStatusRecord payment = PaymentStatusRecord.of(record);
         int sign = payment.status() == PaymentStatusRecord.Status.UNDONE ? -1 : 1;
         String pool = accounts.name(AccountTable.POOL);
         Map<String, Long> fees = byKind.getOrDefault(EntryKind.NETWORK_FEE, Map.of());
@@ -135,11 +135,11 @@ public final class StatementEntries implements PostingListener {
     }
 
     private static boolean isReturn(RecordView record) {
-        return ((CorrectionRecord) new CorrectionRecord().wrap(record)).isReturn();
+        return CorrectionRecord.of(record).isReturn();
     }
 
     private static boolean isOrphan(RecordView record) {
-        return ((BlockRecord) new BlockRecord().wrap(record)).status() == BlockRecord.Status.ORPHANED;
+        return BlockRecord.of(record).status() == BlockRecord.Status.ORPHANED;
     }
 
     private static EntryEvent event(EntryKind kind, RecordView record, Accounting accounting) {
@@ -158,7 +158,6 @@ public final class StatementEntries implements PostingListener {
      */
     private static boolean confirmsOrUndoesPayment(RecordView record) {
         return record.type() == RecordType.PAYMENT_STATUS
-                && ((PaymentStatusRecord) new PaymentStatusRecord().wrap(record)).status()
-                        != PaymentStatusRecord.Status.CANCELLED;
+                && PaymentStatusRecord.of(record).status() != PaymentStatusRecord.Status.CANCELLED;
     }
 }

@@ -166,8 +166,7 @@ public final class StoreProjection {
     }
 
     private void addCustomer(RecordView record) {
-        String name =
-                ((AccountRecord) new AccountRecord().wrap(record)).account().name();
+        String name = AccountRecord.of(record).account().name();
         RegisteredAccount current = accounting.customers().find(name);
         if (current != null && !current.isAddress()) {
             changedAccounts.set(accounting.accounts().find(name));

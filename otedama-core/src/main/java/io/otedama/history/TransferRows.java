@@ -28,7 +28,7 @@ public final class TransferRows {
         }
         long lastPayment = accounting.payments().lastId();
         if (record.type() == RecordType.TRANSFER) {
-            TransferRecord transfer = (TransferRecord) new TransferRecord().wrap(record);
+            TransferRecord transfer = TransferRecord.of(record);
             Map<String, Long> amounts = new TreeMap<>();
             transfer.amounts().forEach((to, amount) -> amounts.merge(owner(to, accounting), amount, Math::addExact));
             return amounts.entrySet().stream()
@@ -43,7 +43,7 @@ public final class TransferRows {
                     .toList();
         }
         if (record.type() == RecordType.CORRECTION) {
-            CorrectionRecord correction = (CorrectionRecord) new CorrectionRecord().wrap(record);
+            CorrectionRecord correction = CorrectionRecord.of(record);
             if (correction.isReturn()) {
                 String address = owner(correction.from(), accounting);
                 return List.of(new StoredTransfer(

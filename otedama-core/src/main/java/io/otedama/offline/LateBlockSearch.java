@@ -65,15 +65,15 @@ public final class LateBlockSearch {
         switch (record.type()) {
             case CONFIG -> {
                 lastTerms = sequence;
-                countsShares = countsShares || weighsShares((ConfigRecord) new ConfigRecord().wrap(record));
+                countsShares = countsShares || weighsShares(ConfigRecord.of(record));
             }
-            case SPLIT -> lastSplit = Math.max(lastSplit, ((SplitRecord) new SplitRecord().wrap(record)).splitId());
+            case SPLIT -> lastSplit = Math.max(lastSplit, SplitRecord.of(record).splitId());
             case WEIGHING -> {
-                WeighingRecord weighing = (WeighingRecord) new WeighingRecord().wrap(record);
+                WeighingRecord weighing = WeighingRecord.of(record);
                 weighedAt.put(weighing.block(), weighing.moment());
             }
             case BLOCK -> {
-                BlockRecord block = (BlockRecord) new BlockRecord().wrap(record);
+                BlockRecord block = BlockRecord.of(record);
                 if (blocks.put(block.hash(), block.status()) == null && block.status() == Status.FOUND) {
                     fault(block)
                             .ifPresent(fault -> late.add(new LateBlock(block.hash(), block.height(), sequence, fault)));

@@ -183,7 +183,7 @@ final class LaterEarnings implements AutoCloseable {
         int backlogHeight = replay.regions().backlogCreditedBy(record);
         replay.apply(record);
         if (record.type() == RecordType.TRANSFER && !replay.isRefused(position)) {
-            noteCharge((TransferRecord) new TransferRecord().wrap(record));
+            noteCharge(TransferRecord.of(record));
         }
         noteEarners(record);
         if (backlogHeight > 0) {
@@ -199,7 +199,7 @@ final class LaterEarnings implements AutoCloseable {
 
     private void noteEarners(RecordView record) {
         switch (record.type()) {
-            case WORKER -> logins.add(((WorkerRecord) new WorkerRecord().wrap(record)).account());
+            case WORKER -> logins.add(WorkerRecord.of(record).account());
             case TRANSFER, PAYMENT_INTENT, PAYMENT_STATUS -> {}
             default ->
                 payable.forEach((account, units) -> {
@@ -251,10 +251,10 @@ final class LaterEarnings implements AutoCloseable {
                     .forEach(tally -> tally.addIf(correction.isAdditional() && position >= tally.boundary, corrected));
             corrected.forEach((account, units) -> add(payable, account, -units));
         } else if (record.type() == RecordType.ASSIGNMENT) {
-            AssignmentRecord assignment = (AssignmentRecord) new AssignmentRecord().wrap(record);
+            AssignmentRecord assignment = AssignmentRecord.of(record);
             attributeReceipt(assignment.txid(), assignment.address(), assignment.isAdditional());
         } else if (record.type() == RecordType.RECEIPT) {
-            WalletReceipt receipt = ((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt();
+            WalletReceipt receipt = ReceiptRecord.of(record).receipt();
             attributeReceipt(receipt.txid(), receipt.address(), false);
         } else if (record.type() == RecordType.BLOCK && block.status() == BlockRecord.Status.MATURE) {
             Map<Integer, Long> reward = new HashMap<>(payable);
@@ -264,7 +264,7 @@ final class LaterEarnings implements AutoCloseable {
             tallies.values().forEach(tally -> tally.addIf(block.height() > tally.newestPaidReward(), reward));
             reward.forEach((account, units) -> add(payable, account, -units));
         } else if (record.type() == RecordType.REVERSAL) {
-            Hash256 lost = ((ReversalRecord) new ReversalRecord().wrap(record)).block();
+            Hash256 lost = ReversalRecord.of(record).block();
             int height = Objects.requireNonNull(replay.blocks().find(lost)).height();
             Map<Integer, Long> reversed = new HashMap<>(payable);
             reversed.values().removeIf(units -> units > 0);

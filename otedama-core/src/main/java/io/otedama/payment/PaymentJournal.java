@@ -166,21 +166,15 @@ final class PaymentJournal {
                     case JOB -> miningHeight = isJob(record) ? job.height() : miningHeight;
                     case WORKER ->
                         heights.merge(((WorkerRecord) worker.wrap(record)).account(), miningHeight + 1, Math::min);
-                    case CORRECTION ->
-                        heights.merge(
-                                ((CorrectionRecord) new CorrectionRecord().wrap(record)).to(), miningHeight, Math::min);
-                    case CONFIG ->
-                        heights.merge(
-                                ((ConfigRecord) new ConfigRecord().wrap(record)).donationAccount(),
-                                miningHeight,
-                                Math::min);
+                    case CORRECTION -> heights.merge(CorrectionRecord.of(record).to(), miningHeight, Math::min);
+                    case CONFIG -> heights.merge(ConfigRecord.of(record).donationAccount(), miningHeight, Math::min);
                     case ACCOUNT -> {
                         for (String address :
-                                payoutAddresses(((AccountRecord) new AccountRecord().wrap(record)).account())) {
+                                payoutAddresses(AccountRecord.of(record).account())) {
                             heights.merge(address, miningHeight, Math::min);
                         }
                     }
-                    case JOIN -> heights.put(((JoinRecord) new JoinRecord().wrap(record)).to(), 0);
+                    case JOIN -> heights.put(JoinRecord.of(record).to(), 0);
                     default -> {} // Other records open no account.
                 }
             }

@@ -49,7 +49,7 @@ final class BestShareRecords {
      * journal, and its format shows whether all of them support these records.
      */
     void onBoot(RecordView boot) {
-        enabled = ((BootRecord) new BootRecord().wrap(boot)).keepsBestShares();
+        enabled = BootRecord.of(boot).keepsBestShares();
     }
 
     /** Returns a record if the share is the worker's new best of the day, or else null. */

@@ -160,9 +160,7 @@ public final class JournalReplay {
                 filter.onPreviousBlock(previous);
             }
             case REGION_BATCH ->
-                batchServer = ((RegionBatchRecord) new RegionBatchRecord().wrap(record))
-                        .origin()
-                        .server();
+                batchServer = RegionBatchRecord.of(record).origin().server();
             case SHARE -> applyShare(record);
             default -> {
                 // Other records concern only the ledger.

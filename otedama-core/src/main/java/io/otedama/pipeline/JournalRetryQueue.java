@@ -73,7 +73,7 @@ final class JournalRetryQueue {
     }
 
     private static RecordView unwrap(RecordView record) {
-        return record.type() == RecordType.MERGED ? ((MergedRecord) new MergedRecord().wrap(record)).record() : record;
+        return record.type() == RecordType.MERGED ? MergedRecord.of(record).record() : record;
     }
 
     /** Reports the blocks that never reached the journal. Called when writing has stopped. */
@@ -81,7 +81,7 @@ final class JournalRetryQueue {
         for (RecordView record : queue) {
             RecordView unwrapped = unwrap(record);
             if (unwrapped.type() == RecordType.BLOCK) {
-                BlockRecord block = (BlockRecord) new BlockRecord().wrap(unwrapped);
+                BlockRecord block = BlockRecord.of(unwrapped);
                 String directory = record.type() == RecordType.MERGED ? "merged/" : "blocks/";
                 errors.onError(
                         "journal",

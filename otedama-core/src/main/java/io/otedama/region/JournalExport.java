@@ -152,15 +152,15 @@ public final class JournalExport implements AutoCloseable {
     private void add(RecordView record) {
         switch (record.type()) {
             case SHARE -> encoder.add((ShareRecord) share.wrap(record), prices);
-            case BEST_SHARE -> encoder.add((BestShareRecord) new BestShareRecord().wrap(record));
+            case BEST_SHARE -> encoder.add(BestShareRecord.of(record));
             case JOB -> prices.onJob(record);
             case WORKER -> {
-                WorkerRecord worker = (WorkerRecord) new WorkerRecord().wrap(record);
+                WorkerRecord worker = WorkerRecord.of(record);
                 encoder.onWorker(worker.workerId(), worker.workerName(), worker.account(), worker.isRegistered());
             }
             case BLOCK -> addIfFound("", record);
             case MERGED -> {
-                MergedRecord merged = (MergedRecord) new MergedRecord().wrap(record);
+                MergedRecord merged = MergedRecord.of(record);
                 addIfFound(merged.chain(), merged.record());
             }
             default -> {}
@@ -169,7 +169,7 @@ public final class JournalExport implements AutoCloseable {
 
     /** Every later status of a block is for the main pool's own nodes to decide. */
     private void addIfFound(String chain, RecordView record) {
-        BlockRecord block = (BlockRecord) new BlockRecord().wrap(record);
+        BlockRecord block = BlockRecord.of(record);
         if (record.type() == RecordType.BLOCK && block.status() == BlockRecord.Status.FOUND) {
             encoder.add(chain, block);
             hasBlock = true;

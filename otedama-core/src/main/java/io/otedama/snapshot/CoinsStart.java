@@ -86,7 +86,7 @@ public final class CoinsStart {
         Set<String> found = new TreeSet<>();
         JournalScan.withoutShares(journal, from, record -> {
             if (record.type() == RecordType.MERGED) {
-                found.add(((MergedRecord) new MergedRecord().wrap(record)).chain());
+                found.add(MergedRecord.of(record).chain());
             }
         });
         return found;

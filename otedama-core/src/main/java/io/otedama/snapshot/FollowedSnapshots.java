@@ -97,10 +97,10 @@ public final class FollowedSnapshots {
 
     private void onRecord(RecordView record) {
         if (record.type() == RecordType.SNAPSHOT) {
-            SnapshotRecord snapshot = (SnapshotRecord) new SnapshotRecord().wrap(record);
+            SnapshotRecord snapshot = SnapshotRecord.of(record);
             newest = new Mark(snapshot.stateSequence(), snapshot.digest());
         } else if (record.type() == RecordType.MERGED) {
-            coins.computeIfAbsent(((MergedRecord) new MergedRecord().wrap(record)).chain(), FollowedSnapshots::ticker);
+            coins.computeIfAbsent(MergedRecord.of(record).chain(), FollowedSnapshots::ticker);
         }
     }
 

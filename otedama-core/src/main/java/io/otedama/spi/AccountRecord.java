@@ -45,6 +45,11 @@ public final class AccountRecord extends RecordView {
 
     public AccountRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static AccountRecord of(RecordView record) {
+        return (AccountRecord) new AccountRecord().wrap(record);
+    }
+
     /** Creates a record that changes no payout addresses, in a buffer of its own. */
     public static AccountRecord of(long epochMillis, RegisteredAccount account) {
         return of(epochMillis, account, List.of());

@@ -29,6 +29,11 @@ public final class AssignmentRecord extends RecordView {
 
     public AssignmentRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static AssignmentRecord of(RecordView record) {
+        return (AssignmentRecord) new AssignmentRecord().wrap(record);
+    }
+
     @Override
     Charset charset() {
         return StandardCharsets.UTF_8;

@@ -22,6 +22,11 @@ public final class BestShareRecord extends RecordView {
 
     public BestShareRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static BestShareRecord of(RecordView record) {
+        return (BestShareRecord) new BestShareRecord().wrap(record);
+    }
+
     /**
      * Encodes the record into the buffer.
      *

@@ -63,6 +63,11 @@ public final class BlockRecord extends RecordView {
 
     public BlockRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static BlockRecord of(RecordView record) {
+        return (BlockRecord) new BlockRecord().wrap(record);
+    }
+
     public BlockRecord encode(
             ByteBuffer bytes,
             long epochMillis,

@@ -51,6 +51,11 @@ public final class BootRecord extends RecordView {
 
     public BootRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static BootRecord of(RecordView record) {
+        return (BootRecord) new BootRecord().wrap(record);
+    }
+
     /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
         return FORMAT_FUNDS;

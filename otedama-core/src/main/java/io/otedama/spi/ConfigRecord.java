@@ -32,6 +32,11 @@ public final class ConfigRecord extends RecordView {
 
     public ConfigRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static ConfigRecord of(RecordView record) {
+        return (ConfigRecord) new ConfigRecord().wrap(record);
+    }
+
     /**
      * Encodes a format 1 record.
      *

@@ -32,6 +32,11 @@ public final class CorrectionRecord extends RecordView {
 
     public CorrectionRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static CorrectionRecord of(RecordView record) {
+        return (CorrectionRecord) new CorrectionRecord().wrap(record);
+    }
+
     @Override
     Charset charset() {
         return StandardCharsets.UTF_8;

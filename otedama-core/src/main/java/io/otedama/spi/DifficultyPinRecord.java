@@ -24,6 +24,11 @@ import org.jspecify.annotations.Nullable;
 public final class DifficultyPinRecord extends RecordView {
     public DifficultyPinRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static DifficultyPinRecord of(RecordView record) {
+        return (DifficultyPinRecord) new DifficultyPinRecord().wrap(record);
+    }
+
     /** Creates a record in a buffer of its own. */
     public static DifficultyPinRecord of(long epochMillis, String worker, @Nullable Difficulty difficulty) {
         String decimal = Objects.toString(difficulty, "");

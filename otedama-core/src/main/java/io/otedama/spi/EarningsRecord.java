@@ -23,6 +23,11 @@ public final class EarningsRecord extends RecordView {
 
     public EarningsRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static EarningsRecord of(RecordView record) {
+        return (EarningsRecord) new EarningsRecord().wrap(record);
+    }
+
     /** Creates a record in a buffer of its own. */
     public static EarningsRecord of(long epochMillis, int slot, String address, String rule, int maturity) {
         ByteBuffer bytes = LittleEndian.bytes(ADDRESS_OFFSET + textBytes(address) + textBytes(rule));

@@ -69,6 +69,11 @@ public final class FundsRecord extends RecordView {
 
     public FundsRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static FundsRecord of(RecordView record) {
+        return (FundsRecord) new FundsRecord().wrap(record);
+    }
+
     @Override
     Charset charset() {
         return StandardCharsets.UTF_8;

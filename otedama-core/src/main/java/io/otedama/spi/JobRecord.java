@@ -38,6 +38,11 @@ public final class JobRecord extends RecordView {
 
     public JobRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static JobRecord of(RecordView record) {
+        return (JobRecord) new JobRecord().wrap(record);
+    }
+
     /**
      * Creates the record of an upstream pool's job, in a buffer of its own.
      *

@@ -21,6 +21,11 @@ public final class JoinRecord extends RecordView {
 
     public JoinRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static JoinRecord of(RecordView record) {
+        return (JoinRecord) new JoinRecord().wrap(record);
+    }
+
     public JoinRecord encode(ByteBuffer bytes, long epochMillis, String from, String to, String reason) {
         beginWithTexts(bytes, RecordType.JOIN, epochMillis, FROM_OFFSET, from, to, reason);
         return this;

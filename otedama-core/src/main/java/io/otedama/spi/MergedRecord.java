@@ -21,6 +21,11 @@ public final class MergedRecord extends RecordView {
 
     public MergedRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static MergedRecord of(RecordView record) {
+        return (MergedRecord) new MergedRecord().wrap(record);
+    }
+
     /**
      * Wraps a complete record.
      *

@@ -52,6 +52,11 @@ public final class OverpaymentRecord extends RecordView {
 
     public OverpaymentRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static OverpaymentRecord of(RecordView record) {
+        return (OverpaymentRecord) new OverpaymentRecord().wrap(record);
+    }
+
     /**
      * Creates a record in a buffer of its own.
      *

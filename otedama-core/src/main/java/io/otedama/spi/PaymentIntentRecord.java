@@ -32,6 +32,11 @@ public final class PaymentIntentRecord extends RecordView {
 
     public PaymentIntentRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static PaymentIntentRecord of(RecordView record) {
+        return (PaymentIntentRecord) new PaymentIntentRecord().wrap(record);
+    }
+
     /** Returns the size in bytes of a record with these counts and this transaction size. */
     public static int bytes(int inputs, int outputs, int transactionBytes) {
         return INPUTS_OFFSET + inputs * INPUT_BYTES + outputs * OUTPUT_BYTES + transactionBytes;

@@ -75,6 +75,11 @@ public final class PaymentNoteRecord extends RecordView {
 
     public PaymentNoteRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static PaymentNoteRecord of(RecordView record) {
+        return (PaymentNoteRecord) new PaymentNoteRecord().wrap(record);
+    }
+
     /** Returns the maximum size of a note record, in bytes. */
     public static int maxBytes() {
         return TEXT_OFFSET + Short.BYTES + MAX_TEXT_CHARS * MAX_CHAR_BYTES;

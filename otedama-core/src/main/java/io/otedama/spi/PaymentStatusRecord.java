@@ -53,6 +53,11 @@ public final class PaymentStatusRecord extends RecordView {
 
     public PaymentStatusRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static PaymentStatusRecord of(RecordView record) {
+        return (PaymentStatusRecord) new PaymentStatusRecord().wrap(record);
+    }
+
     /**
      * Encodes the record into the buffer.
      *

@@ -22,6 +22,11 @@ import java.nio.ByteBuffer;
 public final class PayoutScriptRecord extends RecordView {
     public PayoutScriptRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static PayoutScriptRecord of(RecordView record) {
+        return (PayoutScriptRecord) new PayoutScriptRecord().wrap(record);
+    }
+
     /** Creates a record in a buffer of its own. */
     public static PayoutScriptRecord of(long epochMillis, Owner owner) {
         String script = owner.hasScript() ? Hex.encode(owner.script()) : "";

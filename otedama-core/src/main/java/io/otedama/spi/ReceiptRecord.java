@@ -27,6 +27,11 @@ public final class ReceiptRecord extends RecordView {
 
     public ReceiptRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static ReceiptRecord of(RecordView record) {
+        return (ReceiptRecord) new ReceiptRecord().wrap(record);
+    }
+
     /** Creates a record in a buffer of its own. */
     public static ReceiptRecord of(long epochMillis, WalletReceipt receipt) {
         ByteBuffer bytes = LittleEndian.bytes(ADDRESS_OFFSET + textBytes(receipt.address()));

@@ -45,6 +45,11 @@ public final class RegionBatchRecord extends RecordView {
 
     public RegionBatchRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static RegionBatchRecord of(RecordView record) {
+        return (RegionBatchRecord) new RegionBatchRecord().wrap(record);
+    }
+
     /**
      * Creates a record in a buffer of its own.
      *

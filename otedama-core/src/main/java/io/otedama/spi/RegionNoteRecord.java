@@ -54,6 +54,11 @@ public final class RegionNoteRecord extends RecordView {
 
     public RegionNoteRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static RegionNoteRecord of(RecordView record) {
+        return (RegionNoteRecord) new RegionNoteRecord().wrap(record);
+    }
+
     /** Creates a record in a buffer of its own. */
     public static RegionNoteRecord of(long epochMillis, Kind kind, String subject, Span span) {
         ByteBuffer bytes = LittleEndian.bytes(TEXTS_OFFSET + textBytes(kind.name()) + textBytes(subject));

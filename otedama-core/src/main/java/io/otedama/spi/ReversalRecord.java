@@ -56,6 +56,11 @@ public final class ReversalRecord extends RecordView {
 
     public ReversalRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static ReversalRecord of(RecordView record) {
+        return (ReversalRecord) new ReversalRecord().wrap(record);
+    }
+
     @Override
     Charset charset() {
         return StandardCharsets.UTF_8;

@@ -23,6 +23,11 @@ public final class SettlementRecord extends RecordView {
 
     public SettlementRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static SettlementRecord of(RecordView record) {
+        return (SettlementRecord) new SettlementRecord().wrap(record);
+    }
+
     /** Creates a record in a buffer of its own. */
     public static SettlementRecord of(long epochMillis, String account, long version, long total) {
         ByteBuffer bytes = LittleEndian.bytes(NAME_OFFSET + textBytes(account));

@@ -54,6 +54,11 @@ public final class ShareRecord extends RecordView {
 
     public ShareRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static ShareRecord of(RecordView record) {
+        return (ShareRecord) new ShareRecord().wrap(record);
+    }
+
     public ShareRecord encode(
             ByteBuffer bytes,
             long epochMillis,

@@ -20,6 +20,11 @@ public final class SnapshotRecord extends RecordView {
 
     public SnapshotRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static SnapshotRecord of(RecordView record) {
+        return (SnapshotRecord) new SnapshotRecord().wrap(record);
+    }
+
     /**
      * Encodes the record into the buffer.
      *

@@ -30,6 +30,11 @@ public final class SplitRecord extends RecordView {
 
     public SplitRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static SplitRecord of(RecordView record) {
+        return (SplitRecord) new SplitRecord().wrap(record);
+    }
+
     /** Returns the size in bytes of a record with this many entries. */
     public static int bytes(int entries) {
         return ENTRIES_OFFSET + entries * ENTRY_BYTES;

@@ -37,6 +37,11 @@ public final class TransferRecord extends RecordView {
 
     public TransferRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static TransferRecord of(RecordView record) {
+        return (TransferRecord) new TransferRecord().wrap(record);
+    }
+
     /**
      * Creates a record in a buffer of its own.
      *

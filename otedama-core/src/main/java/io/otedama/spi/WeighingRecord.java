@@ -27,6 +27,11 @@ public final class WeighingRecord extends RecordView {
 
     public WeighingRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static WeighingRecord of(RecordView record) {
+        return (WeighingRecord) new WeighingRecord().wrap(record);
+    }
+
     /** Returns the size of a record with the given content size. */
     public static int bytes(int contentBytes) {
         return CONTENT_OFFSET + contentBytes;

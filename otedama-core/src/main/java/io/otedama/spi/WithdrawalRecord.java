@@ -25,6 +25,11 @@ public final class WithdrawalRecord extends RecordView {
 
     public WithdrawalRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static WithdrawalRecord of(RecordView record) {
+        return (WithdrawalRecord) new WithdrawalRecord().wrap(record);
+    }
+
     @Override
     Charset charset() {
         return StandardCharsets.UTF_8;

@@ -24,6 +24,11 @@ public final class WorkerRecord extends RecordView {
 
     public WorkerRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static WorkerRecord of(RecordView record) {
+        return (WorkerRecord) new WorkerRecord().wrap(record);
+    }
+
     /**
      * Encodes the record into the buffer.
      *

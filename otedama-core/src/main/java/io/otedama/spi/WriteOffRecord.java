@@ -27,6 +27,11 @@ public final class WriteOffRecord extends RecordView {
 
     public WriteOffRecord() {}
 
+    /** Returns a new view of the same bytes, which must be a record of this type. */
+    public static WriteOffRecord of(RecordView record) {
+        return (WriteOffRecord) new WriteOffRecord().wrap(record);
+    }
+
     @Override
     Charset charset() {
         return StandardCharsets.UTF_8;
