@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.RunIds;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
@@ -95,7 +96,9 @@ class FundsOutcomeTest {
         Hash256 block = Hash256.ofDisplay("%064x".formatted(number));
         byte[] script =
                 ByteBuffer.allocate(30).put(new byte[] {1, 9, 20}).putLong(boot).array();
-        wallet.listReward(new WalletReceipt(block, POOL, REWARD, block, number, 0, true, confirmations), script);
+        wallet.listReward(
+                new WalletReceipt(block, POOL, REWARD, block, number, rig.clock.epochMillis(), true, confirmations),
+                script);
         wallet.fund(REWARD);
         rig.node.setPosition(block, BlockPosition.inChain(confirmations));
         return block;
@@ -216,6 +219,16 @@ class FundsOutcomeTest {
         treasury().share(RewardSharing.byList(block, Map.of(BOB, REWARD), "list"));
         check();
         assertThat(rig.check("funds").detail()).startsWith("the wallet lacks 10.0000");
+    }
+
+    @Test
+    void rewardOfRegionalBlockThatNeverArrivedIsRecovered() {
+        start("pplns");
+        Hash256 block = reward(5, RunIds.of(-1), 101);
+        check();
+
+        assertThat(treasury().recoveredRewards())
+                .containsExactly(new RecoveredReward(block.toString(), 5, REWARD, true));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.otedama.funds;
 
+import io.otedama.accounting.RunIds;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.RawTransaction;
 import io.otedama.internal.Calls;
@@ -24,27 +25,29 @@ final class BootNumbers {
     private BootNumbers() {}
 
     /**
-     * Returns the boot number in a reward's coinbase; empty if it has none. For a merge-mined block that the nodes have
-     * pruned, the block's time stands in, so that the operator decides about its reward and it is not passed over.
+     * Returns the boot number in a reward's coinbase; empty if it has none. The block's time stands in if a regional
+     * server found it, or if it is merge-mined and the nodes have pruned it, so that the operator decides about its reward
+     * and it is not passed over.
      *
      * @param currentBoot the boot number of this start, which is ahead of the clock if an earlier start's clock was
      */
     static OptionalLong find(AuditedCoin coin, Wallet wallet, WalletReceipt reward, long currentBoot) {
         long latest = Math.max(currentBoot, coin.clock().epochMillis()) + CLOCK_SLACK.toMillis();
         if (coin.ledger().journal().isPoolPaid()) {
-            return findIn(wallet.coinbaseData(reward.txid()), latest);
+            return findIn(wallet.coinbaseData(reward.txid()), latest, reward);
         }
         return coin.nodes()
                 .block(reward.block())
-                .map(block -> findIn(parentScript(block), latest))
+                .map(block -> findIn(parentScript(block), latest, reward))
                 .orElseGet(() -> OptionalLong.of(reward.blockMillis()));
     }
 
-    private static OptionalLong findIn(byte[] coinbaseData, long latest) {
+    private static OptionalLong findIn(byte[] coinbaseData, long latest, WalletReceipt reward) {
         ByteBuffer data = ByteBuffer.wrap(coinbaseData);
         // The bytes before the boot number vary with the node and with merged mining.
         return IntStream.rangeClosed(0, data.limit() - Long.BYTES)
                 .mapToLong(data::getLong)
+                .map(number -> RunIds.isMarked(number) ? reward.blockMillis() : number)
                 .filter(boot -> boot >= EARLIEST && boot <= latest)
                 .findFirst();
     }

@@ -3,6 +3,7 @@ package io.otedama.region;
 import io.otedama.account.AccountDirectory;
 import io.otedama.accounting.RegionBook;
 import io.otedama.accounting.RegionBook.OwnRun;
+import io.otedama.accounting.RunIds;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
@@ -41,7 +42,7 @@ public final class MainPoolLink implements AutoCloseable {
     /** A main pool that has replied this recently is worth waiting for at shutdown. */
     private static final long RESPONSIVE_MS = 5_000;
 
-    private final long run = new SecureRandom().nextLong(1, Long.MAX_VALUE);
+    private final long run = RunIds.of(new SecureRandom().nextLong());
     private final ServerConfig config;
     private final PoolClock clock;
     private final MainPoolCopy copy;

@@ -150,8 +150,8 @@ final class CoinEarnings {
         Block block = blocks.stream()
                 .filter(found -> found.id.equals(id))
                 .reduce((older, newer) -> newer)
-                .orElseThrow();
-        if (termsOnCoin.apply(block.finder.terms).direct() || block.isLost) {
+                .orElse(null); // A regional server lost it before it was booked.
+        if (block == null || termsOnCoin.apply(block.finder.terms).direct() || block.isLost) {
             return Map.of();
         }
         if (!block.hasMatured) {
