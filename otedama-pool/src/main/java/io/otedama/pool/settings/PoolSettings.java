@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.input.ListenAddress;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.region.MainConfig;
 import io.otedama.region.SharedSettings;
@@ -83,12 +84,35 @@ public record PoolSettings(
 
     /** The default settings, which have no node and no payout address yet. */
     public static PoolSettings defaults() {
-        return builder().build();
+        return new PoolSettings(
+                PoolConfig.defaults().withStrictAlgorithm(true),
+                BitcoinSettings.of(List.of()),
+                ListenAddress.parse(DEFAULT_LISTEN),
+                PortSettings.PLAIN,
+                /* sv2= */ null,
+                /* http= */ null,
+                ShareDifficulty.DEFAULT,
+                PoolSize.STANDARD,
+                /* data= */ null,
+                Durability.EVERY_BATCH,
+                JournalSettings.DEFAULT,
+                SessionStoreType.FILE,
+                /* store= */ null,
+                /* merged= */ List.of(),
+                StratumLimits.defaults(),
+                /* federation= */ null,
+                /* replica= */ null,
+                /* region= */ null,
+                /* regions= */ null,
+                /* notifyTargets= */ List.of(),
+                PluginSettings.NONE,
+                CustomParts.NONE,
+                UpstreamSettings.NONE);
     }
 
     /** Returns a builder that starts from the defaults. */
     public static PoolSettingsBuilder builder() {
-        return new PoolSettingsBuilder();
+        return defaults().toBuilder();
     }
 
     /** Returns a builder that starts from these settings. */

@@ -2,12 +2,14 @@ package io.otedama.pool.settings;
 
 import io.otedama.PoolConfig;
 import io.otedama.gateway.notify.NotifyTarget;
-import io.otedama.pool.input.ListenAddress;
+import io.otedama.internal.RecordCopy;
 import io.otedama.storage.journal.Durability;
 import io.otedama.stratum.transport.StratumLimits;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,197 +18,111 @@ import org.jspecify.annotations.Nullable;
  * not validate: see {@link PoolSettings#problems}. Not thread-safe.
  */
 public final class PoolSettingsBuilder {
-    private PoolConfig engine = PoolConfig.defaults().withStrictAlgorithm(true);
-    private CoinSettings coin = BitcoinSettings.of(List.of());
-    private InetSocketAddress listen = ListenAddress.parse(PoolSettings.DEFAULT_LISTEN);
-    private PortSettings ports = PortSettings.PLAIN;
-    private @Nullable Sv2Port sv2;
-    private @Nullable HttpPort http;
-    private ShareDifficulty difficulty = ShareDifficulty.DEFAULT;
-    private PoolSize size = PoolSize.STANDARD;
-    private @Nullable Path data;
-    private Durability durability = Durability.EVERY_BATCH;
-    private JournalSettings journal = JournalSettings.DEFAULT;
-    private SessionStoreType sessionStore = SessionStoreType.FILE;
-    private @Nullable StoreServer store;
-    private List<MergedSettings> merged = List.of();
-    private StratumLimits limits = StratumLimits.defaults();
-    private @Nullable FederationSettings federation;
-    private @Nullable ReplicaSettings replica;
-    private @Nullable RegionSettings region;
-    private @Nullable MainPoolSettings regions;
-    private List<NotifyTarget> notifyTargets = List.of();
-    private PluginSettings plugins = PluginSettings.NONE;
-    private CustomParts custom = CustomParts.NONE;
-    private UpstreamSettings upstreams = UpstreamSettings.NONE;
+    private final PoolSettings original;
+    private final Map<String, @Nullable Object> changes = new HashMap<>();
 
-    PoolSettingsBuilder() {}
-
-    PoolSettingsBuilder(PoolSettings from) {
-        engine = from.engine();
-        coin = from.coin();
-        listen = from.listen();
-        ports = from.ports();
-        sv2 = from.sv2();
-        http = from.http();
-        difficulty = from.difficulty();
-        size = from.size();
-        data = from.data();
-        durability = from.durability();
-        journal = from.journal();
-        sessionStore = from.sessionStore();
-        store = from.store();
-        merged = from.merged();
-        limits = from.limits();
-        federation = from.federation();
-        replica = from.replica();
-        region = from.region();
-        regions = from.regions();
-        notifyTargets = from.notifyTargets();
-        plugins = from.plugins();
-        custom = from.custom();
-        upstreams = from.upstreams();
+    PoolSettingsBuilder(PoolSettings original) {
+        this.original = original;
     }
 
     public PoolSettingsBuilder engine(PoolConfig engine) {
-        this.engine = engine;
-        return this;
+        return set("engine", engine);
     }
 
     public PoolSettingsBuilder coin(CoinSettings coin) {
-        this.coin = coin;
-        return this;
+        return set("coin", coin);
     }
 
     public PoolSettingsBuilder listen(InetSocketAddress listen) {
-        this.listen = listen;
-        return this;
+        return set("listen", listen);
     }
 
     public PoolSettingsBuilder ports(PortSettings ports) {
-        this.ports = ports;
-        return this;
+        return set("ports", ports);
     }
 
     public PoolSettingsBuilder sv2(@Nullable Sv2Port sv2) {
-        this.sv2 = sv2;
-        return this;
+        return set("sv2", sv2);
     }
 
     public PoolSettingsBuilder http(@Nullable HttpPort http) {
-        this.http = http;
-        return this;
+        return set("http", http);
     }
 
     public PoolSettingsBuilder difficulty(ShareDifficulty difficulty) {
-        this.difficulty = difficulty;
-        return this;
+        return set("difficulty", difficulty);
     }
 
     public PoolSettingsBuilder data(@Nullable Path data) {
-        this.data = data;
-        return this;
+        return set("data", data);
     }
 
     public PoolSettingsBuilder durability(Durability durability) {
-        this.durability = durability;
-        return this;
+        return set("durability", durability);
     }
 
     public PoolSettingsBuilder journal(JournalSettings journal) {
-        this.journal = journal;
-        return this;
+        return set("journal", journal);
     }
 
     public PoolSettingsBuilder size(PoolSize size) {
-        this.size = size;
-        return this;
+        return set("size", size);
     }
 
     public PoolSettingsBuilder sessionStore(SessionStoreType sessionStore) {
-        this.sessionStore = sessionStore;
-        return this;
+        return set("sessionStore", sessionStore);
     }
 
     public PoolSettingsBuilder store(@Nullable StoreServer store) {
-        this.store = store;
-        return this;
+        return set("store", store);
     }
 
     public PoolSettingsBuilder merged(List<MergedSettings> merged) {
-        this.merged = merged;
-        return this;
+        return set("merged", merged);
     }
 
     public PoolSettingsBuilder limits(StratumLimits limits) {
-        this.limits = limits;
-        return this;
+        return set("limits", limits);
     }
 
     public PoolSettingsBuilder federation(@Nullable FederationSettings federation) {
-        this.federation = federation;
-        return this;
+        return set("federation", federation);
     }
 
     public PoolSettingsBuilder replica(@Nullable ReplicaSettings replica) {
-        this.replica = replica;
-        return this;
+        return set("replica", replica);
     }
 
     public PoolSettingsBuilder region(@Nullable RegionSettings region) {
-        this.region = region;
-        return this;
+        return set("region", region);
     }
 
     public PoolSettingsBuilder regions(@Nullable MainPoolSettings regions) {
-        this.regions = regions;
-        return this;
+        return set("regions", regions);
     }
 
     public PoolSettingsBuilder notifyTargets(List<NotifyTarget> notifyTargets) {
-        this.notifyTargets = notifyTargets;
-        return this;
+        return set("notifyTargets", notifyTargets);
     }
 
     public PoolSettingsBuilder plugins(PluginSettings plugins) {
-        this.plugins = plugins;
-        return this;
+        return set("plugins", plugins);
     }
 
     public PoolSettingsBuilder custom(CustomParts custom) {
-        this.custom = custom;
-        return this;
+        return set("custom", custom);
     }
 
     public PoolSettingsBuilder upstreams(UpstreamSettings upstreams) {
-        this.upstreams = upstreams;
-        return this;
+        return set("upstreams", upstreams);
     }
 
     public PoolSettings build() {
-        return new PoolSettings(
-                engine,
-                coin,
-                listen,
-                ports,
-                sv2,
-                http,
-                difficulty,
-                size,
-                data,
-                durability,
-                journal,
-                sessionStore,
-                store,
-                merged,
-                limits,
-                federation,
-                replica,
-                region,
-                regions,
-                notifyTargets,
-                plugins,
-                custom,
-                upstreams);
+        return RecordCopy.with(original, changes);
+    }
+
+    private PoolSettingsBuilder set(String component, @Nullable Object value) {
+        changes.put(component, value);
+        return this;
     }
 }

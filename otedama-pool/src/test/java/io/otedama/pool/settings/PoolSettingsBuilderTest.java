@@ -2,10 +2,13 @@ package io.otedama.pool.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.internal.RecordCopy;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.FlatSettings;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -41,5 +44,18 @@ class PoolSettingsBuilderTest {
 
         assertThat(settings.toBuilder().build()).isEqualTo(settings);
         assertThat(settings.toBuilder().data(null).build().data()).isNull();
+    }
+
+    @Test
+    void everyComponentHasAWorkingSetter() throws ReflectiveOperationException {
+        PoolSettings defaults = PoolSettings.defaults();
+        for (RecordComponent component : PoolSettings.class.getRecordComponents()) {
+            Method setter = PoolSettingsBuilder.class.getMethod(component.getName(), component.getType());
+            PoolSettingsBuilder builder = defaults.toBuilder();
+
+            setter.invoke(builder, RecordCopy.value(component, defaults));
+
+            assertThat(builder.build()).as(component.getName()).isEqualTo(defaults);
+        }
     }
 }
