@@ -2,24 +2,17 @@ package io.otedama.payment;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
-import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
-import io.otedama.internal.StoredTimes;
 import io.otedama.payment.Obstacle.Occurrence;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
-import io.otedama.payment.PaymentPolicy.Approval;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.ComponentHealth;
-import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,12 +20,19 @@ import org.slf4j.LoggerFactory;
  * The body of the payout loop that {@link PayoutRun} runs. One iteration of that loop is called a round, which is
  * unrelated to a mining round. An iteration checks the pending payments, creates new ones if a payout is due, and
  * updates the payout status and health. Iterations run on the payment thread; any thread may read the status.
+ *
+ * <p>A run passes these steps in order. One that cannot pass throws an {@link ObstacleException} or, for an approval,
+ * returns; the next round starts from the top.
+ *
+ * <pre>
+ *   PaymentSettlement, OperatorHold   no open payment is in conflict, and the operator has not paused payouts
+ *   WalletReadiness                   the wallet can sign, and agrees with the journal
+ *   RunSchedule                       a run is due, and approved if the policy requires that
+ *   PayoutQueue, PaymentMaker         its accounts are paid, over several rounds if need be
+ * </pre>
  */
 final class PayoutRounds {
     private static final Logger LOG = LoggerFactory.getLogger(PayoutRounds.class);
-
-    /** How long repeats of the same failure are suppressed. */
-    private static final Duration REPORT_INTERVAL = Duration.ofMinutes(10);
 
     private final PaymentContext context;
     private final PaymentLedger ledger;
@@ -45,6 +45,10 @@ final class PayoutRounds {
     private final UpstreamReceipts receipts;
     private final OperatorHold operatorHold;
     private final OwnAddresses ownAddresses;
+    private final RunSchedule schedule;
+    private final WalletReadiness readiness;
+    private final FailureReports reports;
+    private final SkipWarnings skipWarnings;
 
     private volatile PayoutStatus status = new PayoutStatus(State.IDLE, "", 0, 0, 0);
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
@@ -57,25 +61,10 @@ final class PayoutRounds {
     /** Why all payouts are held or being retried. Written before the status. */
     private volatile Obstacle obstacle = Obstacle.OTHER;
 
-    private volatile SkippedAccounts skipped = SkippedAccounts.NONE;
-    private volatile boolean expectsNamedAccounts;
-    private volatile boolean lacksSigningKeys;
-
     // Confined to the payment thread.
-    private long lastSlot;
-    private boolean isMissedRunChecked;
-    private boolean isNewRunDue;
-    private boolean approved;
-    private boolean canSign;
-    private boolean isReconciled;
-    private boolean wasDue;
-    private boolean areSkippedCounted;
     private String receiptFailure = "";
     private String pendingApproval = "";
     private Optional<String> loggedHold = Optional.empty();
-    private boolean areUnpayableReported;
-    private @Nullable String lastReported;
-    private long reportedNs;
 
     /** Accounts that the current run has yet to pay. Others wait for the next run. */
     private final PayoutQueue unpaid = new PayoutQueue();
@@ -93,14 +82,17 @@ final class PayoutRounds {
         this.ownAddresses = new OwnAddresses(context.wallet());
         this.maker = new PaymentMaker(context, broadcastCheck, operatorHold);
         this.receipts = new UpstreamReceipts(context, broadcastCheck.sends());
-        this.lastSlot = slot(context.clock().epochMillis());
+        this.schedule = new RunSchedule(context);
+        this.readiness = new WalletReadiness(context.wallet(), broadcastCheck);
+        this.reports = new FailureReports(context.clock(), errors);
+        this.skipWarnings = new SkipWarnings(context, planner, reports);
     }
 
     /** Runs one round. Never throws; failures go to the status and the error handler. */
     void round() {
         List<Occurrence> paymentProblems = List.of();
         try {
-            checkSchedule();
+            schedule.advance();
             logHold();
             recordReceipts();
             broadcastCheck.reservedUtxos().unlockLeftovers();
@@ -121,24 +113,22 @@ final class PayoutRounds {
                 pay();
             }
             if (stuckDetail.isEmpty()) {
-                lastReported = null;
+                reports.onRecovered();
             } else {
-                report(new PoolException(stuckDetail));
+                reports.report(new PoolException(stuckDetail));
             }
         } catch (PaymentsWaitException e) {
             retry(e, paymentProblems);
             if (!paymentProblems.isEmpty()) {
-                report(new PoolException(status.reason()));
-            } else if (!Objects.equals(e.getMessage(), lastReported)) {
-                // The condition resolves itself, so it is not an error.
-                lastReported = e.getMessage();
-                LOG.info("{}: {}", PayoutRun.NAME, lastReported);
+                reports.report(new PoolException(status.reason()));
+            } else if (reports.noteWait(e.getMessage())) {
+                LOG.info("{}: {}", PayoutRun.NAME, e.getMessage());
             }
         } catch (RuntimeException | Error e) {
             // An uncaught exception or error would kill the thread and stop all payouts.
             if (!closed) {
                 retry(e, paymentProblems);
-                report(paymentProblems.isEmpty() ? e : new PoolException(status.reason(), e));
+                reports.report(paymentProblems.isEmpty() ? e : new PoolException(status.reason(), e));
             }
         }
     }
@@ -166,47 +156,9 @@ final class PayoutRounds {
         }
     }
 
-    /**
-     * Determines whether a run is due. Runs are due at multiples of the interval since the epoch, so that restarts do
-     * not change the schedule. With an interval of zero, one is due in every round.
-     */
-    private void checkSchedule() {
-        long now = context.clock().epochMillis();
-        long slot = slot(now);
-        isNewRunDue |= slot != lastSlot || context.policy().interval().isZero();
-        lastSlot = slot;
-        if (!isMissedRunChecked) { // A run that was missed while the pool was stopped is due now.
-            long last = ledger.lastPaymentMillis();
-            isNewRunDue |= last != 0 && (slot(last) < slot || StoredTimes.isInFuture(last, now));
-            isMissedRunChecked = true;
-        }
-    }
-
-    private long slot(long epochMillis) {
-        Duration interval = context.policy().interval();
-        return interval.isZero() ? 0 : epochMillis / TimeUnit.MILLISECONDS.convert(interval);
-    }
-
     /** See {@link PayoutRun#nextRunMillis}. Thread-safe. */
     long nextMillis(long notBeforeMillis) {
-        Duration interval = context.policy().interval();
-        if (interval.compareTo(PaymentPolicy.ON_REQUEST) >= 0) {
-            return 0;
-        }
-        long now = context.clock().epochMillis();
-        return interval.isZero()
-                ? Math.max(now, notBeforeMillis)
-                : (slot(Math.max(now, notBeforeMillis - 1)) + 1) * interval.toMillis();
-    }
-
-    private void report(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
-        long now = context.clock().nanoTime();
-        if (!message.equals(lastReported) || now - reportedNs >= REPORT_INTERVAL.toNanos()) {
-            lastReported = message;
-            reportedNs = now;
-            errors.onError(PayoutRun.NAME, failure, false);
-        }
+        return schedule.nextMillis(notBeforeMillis);
     }
 
     /**
@@ -229,26 +181,20 @@ final class PayoutRounds {
                 status.openPayments());
     }
 
-    /**
-     * Compares wallet and journal at startup, at each run, and for as long as they disagree; then pays if a run is due.
-     */
+    /** Verifies the wallet, then pays if a run is due. */
     private void pay() {
-        requireSigningKeys();
-        isReconciled &= !isDue() || wasDue;
+        readiness.requireSigningKeys();
         try {
-            if (!isReconciled) {
-                broadcastCheck.check();
-                isReconciled = true;
-            }
+            readiness.requireAgreement(isDue());
             transfers.returnStopped(); // Only now is it certain that the wallet has not paid them.
             if (isDue()) {
                 run();
             } else {
                 setStatus(State.IDLE, warnings());
             }
-            wasDue = isDue();
+            readiness.onRoundCompleted(isDue());
         } catch (PaymentsHeldException e) {
-            isReconciled = false;
+            readiness.onHeld();
             // A lost block cannot be reversed before the pending payments are resolved, so their remedy comes first
             boolean awaitsPayment = e.obstacle() == Obstacle.LOST_BLOCKS && !stuckDetail.isEmpty();
             obstacle = awaitsPayment ? stuckObstacle : e.obstacle();
@@ -258,27 +204,14 @@ final class PayoutRounds {
         }
     }
 
-    /** Verifies that the wallet can sign. Otherwise only the first payment would reveal that it cannot. */
-    private void requireSigningKeys() {
-        if (!canSign) {
-            try {
-                context.wallet().checkCanSign();
-            } catch (ConfigurationException e) {
-                lacksSigningKeys = true;
-                throw new ObstacleException(Obstacle.WALLET_CANNOT_SIGN, String.valueOf(e.getMessage()));
-            }
-            canSign = true;
-            lacksSigningKeys = false;
-        }
-    }
-
     /** See {@link PayoutRun#lacksSigningKeys}. */
     boolean lacksSigningKeys() {
-        return lacksSigningKeys;
+        return readiness.lacksSigningKeys();
     }
 
+    /** Whether a new run is due, or the current one has accounts left to pay. */
     private boolean isDue() {
-        return isNewRunDue || !unpaid.isEmpty();
+        return schedule.isDue() || !unpaid.isEmpty();
     }
 
     private void run() {
@@ -305,18 +238,17 @@ final class PayoutRounds {
      */
     private PayoutPlan startRunIfDue() {
         pendingApproval = "";
-        if (!isNewRunDue) {
+        if (!schedule.isDue()) {
             return payments().restrictedTo(unpaid::contains);
         }
         PayoutPlan preview = plan();
-        if (context.policy().approval() != Approval.AUTOMATIC && !approved && !preview.isEmpty()) {
+        if (schedule.lacksApproval() && !preview.isEmpty()) {
             pendingApproval = describeUnapproved(preview.restrictedTo(account -> !unpaid.contains(account)));
             return payments().restrictedTo(unpaid::contains);
         }
         PayoutPlan plan = preview.transfers().isEmpty() ? preview : transfer(preview.transfers());
         unpaid.startRun(BatchSearch.accounts(plan.batches()), plan.isEmpty() ? List.of() : ledger.recentPayments());
-        isNewRunDue = false;
-        approved = false;
+        schedule.onRunStarted();
         return plan;
     }
 
@@ -341,34 +273,22 @@ final class PayoutRounds {
             maker.pay(search);
         } finally {
             lastMade = new PayoutPlan(search.made(), plan.skipped());
-            skipped = SkippedAccounts.of(plan, context.policy().threshold());
-            areSkippedCounted = search.rejected().isEmpty();
-            reportRejected(search);
+            skipWarnings.onRun(plan, search);
         }
     }
 
     /** See {@link PayoutRun#expectNamedAccounts}. */
     void expectNamedAccounts() {
-        expectsNamedAccounts = true;
+        skipWarnings.expectNamedAccounts();
     }
 
     /** Returns a description of the problems that do not stop payouts. */
     private String warnings() {
-        // Recount, so that a fix shows before the next run.
-        if (!areSkippedCounted || skipped.obstacle().isPresent() || skipped.suspended() > 0) {
-            PayoutPlan withAllRejections =
-                    planner.payments(ledger.payables(0), context.clock().epochMillis());
-            skipped = SkippedAccounts.of(withAllRejections, context.policy().threshold());
-            areSkippedCounted = true;
-        }
+        SkippedAccounts skipped = skipWarnings.refresh();
         if (ownAddresses.isAnyWithheld()) {
             var unused = ownAddresses.allowed(plan().transfers());
         }
-
-        if (skipped.unaddressed() > 0 && !areUnpayableReported) {
-            areUnpayableReported = true;
-            report(new PoolException(skipped.describeUnaddressed()));
-        }
+        skipWarnings.reportUnaddressedOnce();
         return join(
                 stuckDetail,
                 skipped.describeRejected(),
@@ -380,16 +300,6 @@ final class PayoutRounds {
 
     private static String join(String... texts) {
         return Stream.of(texts).filter(s -> !s.isEmpty()).collect(Collectors.joining("; "));
-    }
-
-    /** Reports the rejected payees, unless nobody was paid: then the wallet is at fault rather than these payees. */
-    private void reportRejected(BatchSearch search) {
-        if (!search.made().isEmpty()) {
-            search.rejected()
-                    .forEach((payee, reason) ->
-                            report(new PoolException("the node rejects every payment to " + payee.address()
-                                    + ", so it is skipped for a day; the other miners were paid: " + reason)));
-        }
     }
 
     private void setStatus(State state, String reason) {
@@ -428,13 +338,12 @@ final class PayoutRounds {
 
     /** Makes a run due in the next round. */
     void makeDue() {
-        isNewRunDue = true;
+        schedule.makeDue();
     }
 
     /** Makes a run due and approves it. */
     void approve() {
-        isNewRunDue = true;
-        approved = true;
+        schedule.approve();
     }
 
     OperatorHold operatorHold() {
@@ -467,8 +376,7 @@ final class PayoutRounds {
      * stop the others.
      */
     private ComponentHealth healthWhileWorking(String name, String detail) {
-        return (stuckDetail.isEmpty() ? skipped.obstacle() : Optional.of(stuckObstacle))
-                .filter(problem -> problem != Obstacle.NO_ADDRESS || !expectsNamedAccounts)
+        return (stuckDetail.isEmpty() ? skipWarnings.obstacle() : Optional.of(stuckObstacle))
                 .or(() -> Optional.of(Obstacle.OWN_ADDRESS).filter(problem -> ownAddresses.isAnyWithheld()))
                 .map(problem -> problem.explain(ComponentHealth.degraded(name, detail)))
                 .orElseGet(() -> ComponentHealth.up(name, detail));

@@ -15,7 +15,8 @@
  * mines.
  *
  * <pre>
- *   PayoutRounds       decides when to pay    PaymentPlanner, PayoutQueue, PaymentMaker, BatchSearch, OtherPayers
+ *   PayoutRounds       decides when to pay    RunSchedule, WalletReadiness, PaymentPlanner, PayoutQueue
+ *   PaymentMaker       signs and journals     BatchSearch, OtherPayers, ReservedUtxos
  *   PaymentSettlement  tracks open payments   PaymentVersions (RBF), FinalPayments (reorganisations)
  *   BroadcastCheck     guards each broadcast  UnbookedTransactions, Withdrawals, LostPayments, MissingPayments, LostBlocks
  *   OperatorDecisions  book, ignore, cancel   LaterEarnings, Cancellations, CancelledPayments
