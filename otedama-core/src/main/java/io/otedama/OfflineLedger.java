@@ -7,7 +7,6 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
-import io.otedama.coin.OfflineReplay.StartPoint;
 import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.error.JournalException;
 import io.otedama.ledger.BlockBook;
@@ -50,8 +49,7 @@ public final class OfflineLedger {
      * @throws IllegalStateException if a record contradicts the ledger; the message names the record and the mismatch
      */
     public static OfflineLedger replay(JournalSource journal, LongConsumer progress) {
-        return new OfflineLedger(
-                new OfflineReplay(journal, null, progress, note -> {}).run(StartPoint.NEWEST, replayed -> false));
+        return new OfflineLedger(new OfflineReplay(journal, null, progress, note -> {}).wholeOrLatest());
     }
 
     /**
@@ -63,8 +61,7 @@ public final class OfflineLedger {
      */
     public static OfflineLedger replay(
             JournalSource journal, LedgerStore snapshots, LongConsumer progress, Consumer<String> notes) {
-        return new OfflineLedger(
-                new OfflineReplay(journal, snapshots, progress, notes).run(StartPoint.NEWEST, replayed -> false));
+        return new OfflineLedger(new OfflineReplay(journal, snapshots, progress, notes).wholeOrLatest());
     }
 
     /**

@@ -92,6 +92,26 @@ public final class Accounting implements AutoCloseable {
     }
 
     /**
+     * Returns a new ledger with the result of {@link #state()}.
+     *
+     * @throws IllegalStateException when the bytes are not such a state
+     */
+    public static Accounting restored(JournalSource journal, byte[] state) {
+        return restored(journal, state, PostingListener.NONE);
+    }
+
+    static Accounting restored(JournalSource journal, byte[] state, PostingListener postings) {
+        Accounting accounting = new Accounting(journal, postings);
+        try {
+            accounting.restore(state);
+        } catch (RuntimeException | Error e) {
+            accounting.close();
+            throw e;
+        }
+        return accounting;
+    }
+
+    /**
      * Applies the next journal record.
      *
      * @throws IllegalStateException if the record is a duplicate, is out of order, or contradicts the ledger

@@ -1,7 +1,6 @@
 package io.otedama.accounting;
 
 import io.otedama.spi.AccountRecord;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MergedRecord;
@@ -42,11 +41,7 @@ public record MergedBooks(MergedJournal journal, Accounting books) implements Au
 
     /** Applies all records that the journal currently holds. */
     public void replay(JournalSource pool) {
-        try (JournalCursor cursor = pool.readFrom(Math.max(pool.firstSequence(), books.lastSequence() + 1))) {
-            while (cursor.next()) {
-                apply(cursor.record());
-            }
-        }
+        new LedgerReplay(pool, books).applyingWith(this::apply).advanceToEnd();
     }
 
     /** Applies a record of the pool's journal, unless it has already been applied. */

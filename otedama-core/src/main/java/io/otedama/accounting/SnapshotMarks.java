@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * the ledger at an earlier sequence, and further shares may lie between that sequence and the record. All SNAPSHOT
  * records are therefore collected before the replay starts. Not thread-safe.
  */
-public final class SnapshotMarks {
+final class SnapshotMarks {
     private final TreeMap<Long, Mark> bySequence = new TreeMap<>();
     private long nextSequence;
 
@@ -22,7 +22,7 @@ public final class SnapshotMarks {
      *
      * @param from the sequence of the first record to scan
      */
-    public SnapshotMarks(JournalSource journal, long from) {
+    SnapshotMarks(JournalSource journal, long from) {
         JournalScan.withoutShares(journal, from, this::add);
         nextSequence = bySequence.isEmpty() ? Long.MAX_VALUE : bySequence.firstKey();
     }
@@ -39,7 +39,7 @@ public final class SnapshotMarks {
      *
      * @throws IllegalStateException if they differ; the message names the SNAPSHOT record
      */
-    public void check(Accounting accounting) {
+    void check(Accounting accounting) {
         long sequence = accounting.lastSequence();
         if (sequence < nextSequence) {
             return;

@@ -16,6 +16,7 @@
  *                                        -> Decisions       scheme changes, corrections, withdrawals, payments, account merges
  *
  *   LedgerState     holds those parts, and writes and reads snapshots of them
+ *   LedgerReplay    advances an Accounting through the journal, from nothing or from a stored state
  *   MergedBooks     a second Accounting for a merge-mined coin, fed through MergedJournal
  *   CoinbaseClaims  the accounts that the next coinbase should pay
  * </pre>

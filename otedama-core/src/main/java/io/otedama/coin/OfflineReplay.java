@@ -1,13 +1,13 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.SnapshotMarks;
+import io.otedama.accounting.LedgerReplay;
 import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
 import io.otedama.history.StatementEntries;
 import io.otedama.history.StoreProjection;
+import io.otedama.ledger.PostingListener;
 import io.otedama.snapshot.StoredSnapshots;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recomputes a ledger from a journal, starting at its first record or at a snapshot, and verifies the digests stored
- * in the journal on the way. Each call makes an independent replay.
+ * in the journal on the way. Each call makes an independent replay, and the caller closes the resulting ledger.
+ *
+ * <p>A replay throws {@link JournalException} if the journal cannot be read, or starts too late for every snapshot. It
+ * throws {@link IllegalStateException} if a record contradicts the ledger; the message names the record and the
+ * difference.
  */
 public final class OfflineReplay {
     /** The number of records between progress reports. */
@@ -51,44 +55,41 @@ public final class OfflineReplay {
         this(journal, store, sequence -> {}, note -> {});
     }
 
-    /** Selects the valid snapshot from which the replay starts. */
-    public enum StartPoint {
-        /** The first record or, if it has been deleted, the newest snapshot. */
-        NEWEST,
-        /** The first record or, if it has been deleted, the oldest snapshot. */
-        OLDEST,
-        /** The newest snapshot, for when only the current ledger is needed. */
-        LATEST
+    /** Returns the current ledger, starting from the newest snapshot if there is one. */
+    public Accounting latest() {
+        boolean isComplete = isComplete();
+        Optional<LedgerSnapshot> newest = snapshots().newest();
+        return run(isComplete && newest.isEmpty() ? null : requireStart(newest), accounting -> false);
+    }
+
+    /** Returns the current ledger, starting from the first record or, if that is deleted, from the newest snapshot. */
+    public Accounting wholeOrLatest() {
+        return run(isComplete() ? null : requireStart(snapshots().newest()), accounting -> false);
     }
 
     /**
-     * Applies records until the journal ends or the stop condition holds. The caller closes the ledger.
+     * Applies records until the journal ends or the stop condition holds, starting from the first record or, if that is
+     * deleted, from the oldest snapshot.
      *
      * @param shouldStop the stop condition, tested before the first record and after each one
-     * @throws JournalException if the journal cannot be read, or starts too late for every snapshot
-     * @throws IllegalStateException if a record contradicts the ledger; the message names the record and the difference
      */
-    public Accounting run(StartPoint start, Predicate<Accounting> shouldStop) {
-        return run(chooseSnapshot(start), shouldStop);
-    }
-
-    /** Returns the current ledger, starting from the newest snapshot. */
-    public Accounting latest() {
-        return run(StartPoint.LATEST, state -> false);
+    public Accounting run(Predicate<Accounting> shouldStop) {
+        return run(oldestStart(), shouldStop);
     }
 
     /**
-     * Like {@link #run}, but starts from the newest valid snapshot that does not contain the block, if there is one.
+     * Like {@link #run(Predicate)}, but starts from the newest valid snapshot that does not contain the block, if
+     * there is one.
      */
     public Accounting runFromBefore(Hash256 block, Predicate<Accounting> shouldStop) {
         return newestBefore(accounting -> accounting.blocks().find(block) != null)
                 .map(snapshot -> run(snapshot, shouldStop))
-                .orElseGet(() -> run(StartPoint.OLDEST, shouldStop));
+                .orElseGet(() -> run(shouldStop));
     }
 
     /** Returns the valid snapshots up to a record, newest first. Each is loaded lazily. */
     private Stream<LedgerSnapshot> validSnapshots(long latest) {
-        StoredSnapshots stored = new StoredSnapshots(store, journal, notices);
+        StoredSnapshots stored = snapshots();
         return stored.sequences().stream()
                 .filter(snapshotSequence -> snapshotSequence <= latest)
                 .flatMap(snapshotSequence -> stored.load(snapshotSequence).stream());
@@ -113,9 +114,10 @@ public final class OfflineReplay {
         return StoredSnapshots.hasWholeHistory(journal, store);
     }
 
-    /** Like {@link #run}, but replays from the first record into the ledger of a new projection. */
+    /** Like {@link #run(Predicate)}, but replays from the first record into the ledger of a new projection. */
     public Accounting run(StoreProjection projection, Predicate<Accounting> shouldStop) {
-        return run(projection.accounting(), projection::apply, null, shouldStop);
+        return advanceAndVerify(
+                new LedgerReplay(journal, projection.accounting()).applyingWith(projection::apply), null, shouldStop);
     }
 
     /** Receives each record of a replay after the ledger has applied it. */
@@ -126,9 +128,9 @@ public final class OfflineReplay {
         void afterRecord(Accounting accounting, RecordView record, List<StoredEntry> entries);
     }
 
-    /** Replays all the remaining history, to the end of the journal. The caller closes the result. */
+    /** Replays all the remaining history, to the end of the journal. */
     public Accounting observe(Observer observer) {
-        return observe(chooseSnapshot(StartPoint.OLDEST), observer);
+        return observe(oldestStart(), observer);
     }
 
     /** Like {@link #observe(Observer)}, but starts at the newest snapshot from before an event, if there is one. */
@@ -140,12 +142,10 @@ public final class OfflineReplay {
 
     private Accounting observe(@Nullable LedgerSnapshot snapshot, Observer observer) {
         StatementEntries entries = new StatementEntries();
-        Accounting accounting = new Accounting(journal, entries);
-        Consumer<RecordView> apply = record -> {
-            accounting.apply(record);
-            observer.afterRecord(accounting, record, entries.take(record, accounting));
-        };
-        return run(accounting, apply, snapshot, state -> false);
+        LedgerReplay replay = replayFrom(snapshot, entries);
+        Accounting accounting = replay.accounting();
+        replay.observing(record -> observer.afterRecord(accounting, record, entries.take(record, accounting)));
+        return advanceAndVerify(replay, snapshot, state -> false);
     }
 
     private Optional<LedgerSnapshot> newestBefore(Predicate<Accounting> hasHappened) {
@@ -155,28 +155,25 @@ public final class OfflineReplay {
     }
 
     private boolean holds(LedgerSnapshot snapshot, Predicate<Accounting> condition) {
-        try (Accounting accounting = new Accounting(journal)) {
-            accounting.restore(snapshot.state());
+        try (Accounting accounting = Accounting.restored(journal, snapshot.state())) {
             return condition.test(accounting);
         }
     }
 
     private Accounting run(@Nullable LedgerSnapshot snapshot, Predicate<Accounting> shouldStop) {
-        Accounting accounting = new Accounting(journal);
-        return run(accounting, accounting::apply, snapshot, shouldStop);
+        return advanceAndVerify(replayFrom(snapshot, PostingListener.NONE), snapshot, shouldStop);
     }
 
-    /** @param apply applies one record to the ledger */
-    private Accounting run(
-            Accounting accounting,
-            Consumer<RecordView> apply,
-            @Nullable LedgerSnapshot snapshot,
-            Predicate<Accounting> shouldStop) {
+    private LedgerReplay replayFrom(@Nullable LedgerSnapshot snapshot, PostingListener postings) {
+        return LedgerReplay.from(journal, snapshot == null ? null : snapshot.state(), postings);
+    }
+
+    /** @param snapshot the snapshot from which the replay starts, if any */
+    private Accounting advanceAndVerify(
+            LedgerReplay replay, @Nullable LedgerSnapshot snapshot, Predicate<Accounting> shouldStop) {
+        Accounting accounting = replay.accounting();
         try {
-            if (snapshot != null) {
-                accounting.restore(snapshot.state());
-            }
-            apply(accounting, apply, shouldStop);
+            replay.verifyingDigests().observing(this::reportProgress).advanceUntil(shouldStop);
             checkOrigin(accounting, snapshot);
         } catch (RuntimeException e) {
             accounting.close();
@@ -188,17 +185,24 @@ public final class OfflineReplay {
         return accounting;
     }
 
-    private @Nullable LedgerSnapshot chooseSnapshot(StartPoint start) {
+    private void reportProgress(RecordView record) {
+        if (record.sequence() % PROGRESS_STEP == 0) {
+            progress.accept(record.sequence());
+        }
+    }
+
+    private StoredSnapshots snapshots() {
+        return new StoredSnapshots(store, journal, notices);
+    }
+
+    /** Returns the oldest snapshot; null if the replay can start at the first record. */
+    private @Nullable LedgerSnapshot oldestStart() {
+        return isComplete() ? null : requireStart(snapshots().oldest());
+    }
+
+    /** Returns the snapshot from which the replay has to start, and reports it if the journal is pruned. */
+    private LedgerSnapshot requireStart(Optional<LedgerSnapshot> found) {
         long first = journal.firstSequence();
-        boolean isComplete = isComplete();
-        if (isComplete && start != StartPoint.LATEST) {
-            return null;
-        }
-        StoredSnapshots stored = new StoredSnapshots(store, journal, notices);
-        Optional<LedgerSnapshot> found = start == StartPoint.OLDEST ? stored.oldest() : stored.newest();
-        if (isComplete && found.isEmpty()) {
-            return null;
-        }
         LedgerSnapshot snapshot = found.orElseThrow(() -> new JournalException("the journal begins at record " + first
                 + ", and there is no valid snapshot to start from. Restore the snapshots or the older segments"
                 + " from a backup"));
@@ -207,21 +211,6 @@ public final class OfflineReplay {
                     + snapshot.sequence());
         }
         return snapshot;
-    }
-
-    private void apply(Accounting accounting, Consumer<RecordView> apply, Predicate<Accounting> shouldStop) {
-        long from = Math.max(journal.firstSequence(), accounting.lastSequence() + 1);
-        SnapshotMarks marks = new SnapshotMarks(journal, from);
-        marks.check(accounting);
-        try (JournalCursor cursor = journal.readFrom(from)) {
-            while (!shouldStop.test(accounting) && cursor.next()) {
-                apply.accept(cursor.record());
-                marks.check(accounting);
-                if (accounting.lastSequence() % PROGRESS_STEP == 0) {
-                    progress.accept(accounting.lastSequence());
-                }
-            }
-        }
     }
 
     private static void checkOrigin(Accounting accounting, @Nullable LedgerSnapshot snapshot) {

@@ -2,7 +2,6 @@ package io.otedama.offline;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.coin.OfflineReplay;
-import io.otedama.coin.OfflineReplay.StartPoint;
 import io.otedama.history.StoreComparison;
 import io.otedama.snapshot.BooksDifference;
 import io.otedama.snapshot.StoredSnapshots;
@@ -67,9 +66,8 @@ public final class AuditReplay {
             return false;
         };
         OfflineReplay replay = new OfflineReplay(journal, store, progress, distinctNotes);
-        Accounting accounting = comparison == null
-                ? replay.run(StartPoint.OLDEST, afterRecord)
-                : replay.run(comparison.projection(), afterRecord);
+        Accounting accounting =
+                comparison == null ? replay.run(afterRecord) : replay.run(comparison.projection(), afterRecord);
         if (!audit.pending.isEmpty()) {
             accounting.close();
             throw lostRecords(accounting.lastSequence(), audit.pending.last());

@@ -1,7 +1,7 @@
 package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.SnapshotMarks;
+import io.otedama.accounting.LedgerReplay;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
@@ -11,7 +11,6 @@ import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
 import io.otedama.share.DuplicateFilter;
 import io.otedama.spi.JobRecord;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.RegionBatchRecord;
@@ -80,15 +79,11 @@ public final class JournalReplay {
     /** Like {@link #run(ShareJournal, long)}. */
     public long run(JournalSource journal, long from) {
         restoreWorkers();
-        SnapshotMarks marks = new SnapshotMarks(journal, Math.max(from, accounting.lastSequence() + 1));
-        marks.check(accounting);
-        try (JournalCursor cursor = journal.readFrom(from)) {
-            while (cursor.next()) {
-                apply(cursor.record());
-                marks.check(accounting);
-                records++;
-            }
-        }
+        new LedgerReplay(journal, accounting)
+                .readingFrom(from)
+                .verifyingDigests()
+                .observing(this::afterRecord)
+                .advanceToEnd();
         restoreCounts();
         restoreBestShares();
         return records;
@@ -137,10 +132,8 @@ public final class JournalReplay {
         });
     }
 
-    private void apply(RecordView record) {
-        if (record.sequence() > accounting.lastSequence()) {
-            accounting.apply(record);
-        }
+    private void afterRecord(RecordView record) {
+        records++;
         switch (record.type()) {
             case BOOT -> {
                 runs.onBoot(record.epochMillis());

@@ -17,8 +17,7 @@ public final class BooksDifference {
 
     /** Describes the first difference, comparing balances, then credited work, then the raw state. */
     public static String first(LedgerSnapshot snapshot, Accounting recomputed) {
-        try (Accounting stored = new Accounting(new InMemoryJournal())) {
-            stored.restore(snapshot.state());
+        try (Accounting stored = Accounting.restored(new InMemoryJournal(), snapshot.state())) {
             String accountDifference = compareAccounts(stored, recomputed);
             String difference = accountDifference.isEmpty() ? compareCredits(stored, recomputed) : accountDifference;
             return difference.isEmpty()

@@ -33,12 +33,14 @@ final class ReplayReach {
     private final Map<Hash256, Long> firstJobByTip = RecentMap.byUse(DuplicateFilter.BLOCKS_KEPT);
 
     private final ArrayDeque<Mark> marks = new ArrayDeque<>(MAX_MARKS + 1);
+    private long lastMillis;
 
     /**
      * Observes a record. Records must arrive in journal order, starting at the first record or at a sequence that
      * {@link #replayFrom} returned earlier.
      */
     void onRecord(RecordView record) {
+        lastMillis = record.epochMillis();
         if (record.type() != RecordType.JOB) {
             return;
         }
@@ -58,12 +60,11 @@ final class ReplayReach {
      * Returns the sequence of the first record that a start-up must replay.
      *
      * @param sequence the sequence of the last record so far
-     * @param epochMillis the time of that record
      */
-    long replayFrom(long sequence, long epochMillis) {
+    long replayFrom(long sequence) {
         long first = firstJobByTip.values().stream().reduce(sequence + 1, Math::min);
         for (Mark mark : marks) {
-            if (epochMillis - mark.epochMillis <= Worker.REMEMBER_MILLIS) {
+            if (lastMillis - mark.epochMillis <= Worker.REMEMBER_MILLIS) {
                 first = Math.min(first, mark.sequence);
             }
         }

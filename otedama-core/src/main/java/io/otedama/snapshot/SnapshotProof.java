@@ -1,10 +1,10 @@
 package io.otedama.snapshot;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.LedgerReplay;
 import io.otedama.error.JournalException;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.spi.CoinState;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import java.util.ArrayList;
@@ -76,27 +76,19 @@ final class SnapshotProof {
     /** Returns the snapshot obtained by replaying the journal up to the given record. */
     LedgerSnapshot compute(long sequence, Optional<LedgerSnapshot> base) {
         long from = base.map(LedgerSnapshot::replayFrom).orElse(journal.firstSequence());
-        try (Accounting accounting = new Accounting(journal);
-                JournalCursor cursor = journal.readFrom(from)) {
-            base.ifPresent(b -> accounting.restore(b.state()));
-            ReplayReach reach = new ReplayReach();
-            BackgroundPause throttle = new BackgroundPause(pause);
-            long lastMillis = 0;
-            long lastRead = from - 1;
-            while (lastRead < sequence) {
-                if (!cursor.next()) {
-                    throw new JournalException("the journal ends before record " + sequence);
-                }
-                lastRead = cursor.record().sequence();
-                lastMillis = cursor.record().epochMillis();
-                reach.onRecord(cursor.record());
-                if (lastRead > accounting.lastSequence()) {
-                    accounting.apply(cursor.record());
-                }
-                checkInterrupted(lastRead);
+        ReplayReach reach = new ReplayReach();
+        BackgroundPause throttle = new BackgroundPause(pause);
+        try (LedgerReplay replay =
+                LedgerReplay.from(journal, base.map(LedgerSnapshot::state).orElse(null))) {
+            replay.readingFrom(from).observing(record -> {
+                reach.onRecord(record);
+                checkInterrupted(record.sequence());
                 throttle.afterRecord();
+            });
+            if (!replay.advanceTo(sequence)) {
+                throw new JournalException("the journal ends before record " + sequence);
             }
-            return snapshot(sequence, accounting, reach.replayFrom(sequence, lastMillis));
+            return snapshot(sequence, replay.accounting(), reach.replayFrom(sequence));
         }
     }
 

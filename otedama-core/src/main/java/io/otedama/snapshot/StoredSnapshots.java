@@ -211,8 +211,7 @@ public final class StoredSnapshots {
             throw new LedgerStoreException(name + " has ledger state format " + snapshot.format()
                     + ", which this version of Otedama does not support");
         }
-        try (Accounting accounting = new Accounting(journal)) {
-            accounting.restore(snapshot.state());
+        try (Accounting accounting = Accounting.restored(journal, snapshot.state())) {
             if (accounting.lastSequence() != snapshot.sequence()
                     || !accounting.genesis().equals(snapshot.genesis())
                     || !accounting.poolName().equals(snapshot.poolName())
