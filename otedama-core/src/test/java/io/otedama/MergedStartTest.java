@@ -40,7 +40,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the state of merge-mined coins across restarts. */
-@SuppressWarnings("removal")
 class MergedStartTest {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
     private static final String FINDER = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9.rig.NMC=N1";

@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Metrics for found blocks and their submission latency, and the health check for rejected blocks. Thread-safe. */
-@SuppressWarnings("removal")
 @Internal
 public final class BlockMeters {
     /** A rejected block is reported as a problem for this long, or until another block is accepted. */

@@ -1,5 +1,6 @@
 package io.otedama.block;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
@@ -17,10 +18,8 @@ import io.otedama.spi.MiningJob.Purpose;
 
 /**
  * Builds an unmined block exactly as the pool would, so that a node can validate it as a proposal (BIP 23).
- *
- * @deprecated internal to the pool, which makes its own proposals
  */
-@Deprecated(forRemoval = true)
+@Internal
 public final class BlockProposal {
     private BlockProposal() {}
 

@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * coinbases may pay that type from then on. If it rejects the proposal, that is logged and no coinbase pays that type.
  * If there is no result, the check is repeated for the next job.
  */
-@SuppressWarnings("removal")
 @Internal
 public final class ScriptForms {
     /**

@@ -1,13 +1,12 @@
 package io.otedama.chain;
 
+import io.otedama.annotation.Internal;
 import java.util.Arrays;
 
 /**
  * Encodes and decodes the block height at the start of a coinbase script (BIP 34), as a minimal script number.
- *
- * @deprecated internal to the pool, which writes the coinbase height itself
  */
-@Deprecated(forRemoval = true)
+@Internal
 public final class CoinbaseHeight {
     /** Returned by {@link #read} if the script does not start with a height. */
     public static final int NONE = -1;

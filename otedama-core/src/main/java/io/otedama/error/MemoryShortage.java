@@ -1,5 +1,6 @@
 package io.otedama.error;
 
+import io.otedama.annotation.Internal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -7,10 +8,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Distinguishes a temporarily full heap from one that is too small, by how often {@link OutOfMemoryError} recurs. The
  * latter needs a restart with more memory. Thread-safe.
- *
- * @deprecated internal to the pool; catch {@link OutOfMemoryError} yourself
  */
-@Deprecated(forRemoval = true)
+@Internal
 public final class MemoryShortage {
     /** The number of failures within {@link #WINDOW_NS} that indicates a heap that is too small. */
     static final int FAILURE_THRESHOLD = 10;

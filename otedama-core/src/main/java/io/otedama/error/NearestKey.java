@@ -1,5 +1,6 @@
 package io.otedama.error;
 
+import io.otedama.annotation.Internal;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
@@ -7,10 +8,8 @@ import java.util.Optional;
 
 /**
  * Suggests the known key closest to a misspelled one, by edit distance.
- *
- * @deprecated internal to the pool; there is no replacement
  */
-@Deprecated(forRemoval = true)
+@Internal
 public final class NearestKey {
     private NearestKey() {}
 

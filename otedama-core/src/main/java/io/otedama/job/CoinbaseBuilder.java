@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Version 2, the sequence and the lock time match the coinbase of Bitcoin Core 30 and later (ready for BIP 54).
  */
-@SuppressWarnings("removal")
 final class CoinbaseBuilder {
     /** The longest tag that always fits. With merged mining it may be truncated. */
     static final int MAX_TAG_BYTES = 40;

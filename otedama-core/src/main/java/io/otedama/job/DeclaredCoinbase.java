@@ -18,7 +18,6 @@ import java.util.Arrays;
  * script length, the script (block height, any tags, then the extranonce), the sequence number, the outputs, an
  * optional witness and the lock time.
  */
-@SuppressWarnings("removal")
 @Internal
 public final class DeclaredCoinbase {
     /** The longest extranonce that a Stratum V2 solution can carry. */

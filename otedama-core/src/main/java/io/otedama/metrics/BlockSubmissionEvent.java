@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 @Category("Otedama")
 @Enabled(false)
 @StackTrace(false)
-@SuppressWarnings("removal")
 @Internal
 public final class BlockSubmissionEvent extends Event {
     private static final BlockSubmissionEvent PROBE = new BlockSubmissionEvent();

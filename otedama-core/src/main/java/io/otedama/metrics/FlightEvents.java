@@ -1,5 +1,6 @@
 package io.otedama.metrics;
 
+import io.otedama.annotation.Internal;
 import java.util.function.Supplier;
 import jdk.jfr.Event;
 import jdk.jfr.FlightRecorder;
@@ -7,10 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts Flight Recorder duration events without initialising the recorder unnecessarily. Thread-safe.
- *
- * @deprecated internal to the pool; enable the events by name in a Flight Recorder recording
  */
-@Deprecated(forRemoval = true)
+@Internal
 public final class FlightEvents {
     private FlightEvents() {}
 

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 @Category("Otedama")
 @Enabled(false)
 @StackTrace(false)
-@SuppressWarnings("removal")
 @Internal
 public final class JobBroadcastEvent extends Event {
     private static final JobBroadcastEvent PROBE = new JobBroadcastEvent();

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 @Category("Otedama")
 @Enabled(false)
 @StackTrace(false)
-@SuppressWarnings("removal")
 @Internal
 public final class JournalFlushEvent extends Event {
     private static final JournalFlushEvent PROBE = new JournalFlushEvent();

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 @Category("Otedama")
 @Enabled(false)
 @StackTrace(false)
-@SuppressWarnings("removal")
 @Internal
 public final class PipelineStageEvent extends Event {
     private static final PipelineStageEvent PROBE = new PipelineStageEvent();

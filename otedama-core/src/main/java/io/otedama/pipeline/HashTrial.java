@@ -1,5 +1,6 @@
 package io.otedama.pipeline;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.pow.PowHasher;
@@ -13,12 +14,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Benchmarks whether an algorithm is faster on this host when it hashes several headers at once (SIMD).
- *
- * @deprecated internal to the pool; the {@code hashedTogether} fact of the {@code pipeline} health check reports the
- *     result
+ * Benchmarks whether an algorithm is faster on this host when it hashes several headers at once (SIMD). The {@code
+ * hashedTogether} fact of the {@code pipeline} health check reports the result.
  */
-@Deprecated(forRemoval = true)
+@Internal
 public final class HashTrial {
     private static final Logger LOG = LoggerFactory.getLogger(HashTrial.class);
 

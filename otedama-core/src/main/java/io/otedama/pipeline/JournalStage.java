@@ -37,7 +37,6 @@ import java.util.TreeMap;
  * record if they are needed, and finally the event's own record. A failed flush rolls back everything after the last
  * durable record.
  */
-@SuppressWarnings("removal")
 final class JournalStage implements Stage {
     private static final int MAX_RECENT_BLOCKS = 1_024;
 

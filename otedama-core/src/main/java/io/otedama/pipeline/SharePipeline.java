@@ -455,7 +455,6 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      * Runs several stages on one thread. Each stage processes the whole batch, including its end-of-batch work, before
      * the next stage starts. The Disruptor frees the batch's slots after the last stage.
      */
-    @SuppressWarnings("removal")
     private final class StageGroup implements EventHandler<ShareEvent> {
         private final List<Stage> stages;
         private long batchStart = -1;

@@ -16,7 +16,6 @@ import io.otedama.spi.PoolClock;
  * queued are hashed together if a benchmark has shown that to be faster; no share waits for a batch to fill. A solved
  * block is submitted from here, before any later stage can reject the share.
  */
-@SuppressWarnings("removal")
 final class ValidateStage implements EventHandler<ShareEvent> {
     /** The maximum number of SIMD lanes of any CPU. */
     private static final int MAX_LANES = 16;

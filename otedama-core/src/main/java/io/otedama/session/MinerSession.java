@@ -175,7 +175,6 @@ public final class MinerSession {
      *
      * @return the worker, or null if it is rejected; {@link #refusal()} has the reason
      */
-    @SuppressWarnings("removal")
     public @Nullable Worker authorize(String user, String password) {
         boolean isRepeated = workers.containsKey(user);
         Worker worker = authenticate(user, password);

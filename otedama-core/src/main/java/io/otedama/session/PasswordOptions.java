@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import io.otedama.internal.Calls;
 import io.otedama.security.PasswordList;
@@ -17,9 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param start {@code sd=}: the starting difficulty
  * @param minimum {@code md=}: the minimum difficulty
  * @param remark a message about an invalid option; empty if there is none
- * @deprecated public only for Otedama's own modules; the pool parses its miners' passwords itself
  */
-@Deprecated(forRemoval = true)
+@Internal
 public record PasswordOptions(
         @Nullable Difficulty fixed,
         @Nullable Difficulty start,

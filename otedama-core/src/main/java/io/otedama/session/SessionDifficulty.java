@@ -48,7 +48,6 @@ import org.slf4j.LoggerFactory;
  * <p>Values that the pool chooses itself are rounded down to a power of two: source 5, and the replacement for a
  * difficulty above the network's.
  */
-@SuppressWarnings("removal")
 final class SessionDifficulty {
     private static final RepeatLog LOG = new RepeatLog(LoggerFactory.getLogger(SessionDifficulty.class));
 

@@ -21,7 +21,6 @@ import java.util.TreeSet;
  * lacks them, from the journal's first record. It includes coins that were removed from the settings, so that they can
  * resume later. Used before the pipeline starts.
  */
-@SuppressWarnings("removal")
 @Internal
 public final class CoinsStart {
     private final JournalSource journal;

@@ -2,6 +2,7 @@ package io.otedama.snapshot;
 
 import io.otedama.accounting.JournalScan;
 import io.otedama.accounting.MergedJournal;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
@@ -24,11 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes snapshots on a follower node of a cluster. The leader's SNAPSHOT records give the sequence and the digest, and
  * the ledger recomputed here must match them. Not thread-safe; the calling thread may be interrupted.
- *
- * @deprecated public only for Otedama's own modules; a pool that has a {@code LedgerStore} takes snapshots
- *     automatically
  */
-@Deprecated(forRemoval = true)
+@Internal
 public final class FollowedSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(FollowedSnapshots.class);
 

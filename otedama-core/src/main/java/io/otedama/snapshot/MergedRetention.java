@@ -1,5 +1,6 @@
 package io.otedama.snapshot;
 
+import io.otedama.annotation.Internal;
 import io.otedama.spi.ShareJournal;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -8,11 +9,8 @@ import java.util.function.LongConsumer;
  * Allows the journal to delete old records once snapshots cover them. Records are kept if they hold the ledger of a
  * formerly merge-mined coin that is not in the snapshots, because its balances are needed if the coin is mined again.
  * Not thread-safe.
- *
- * @deprecated public only for Otedama's own modules; a pool that has a {@code LedgerStore} retains the records of its
- *     merge-mined coins automatically
  */
-@Deprecated(forRemoval = true)
+@Internal
 public final class MergedRetention implements LongConsumer {
     private final ShareJournal journal;
     private final BooleanSupplier inSnapshots;

@@ -1,5 +1,6 @@
 package io.otedama.snapshot;
 
+import io.otedama.annotation.Internal;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordView;
@@ -13,10 +14,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param intervalNanos the minimum time between two reports
  * @param told receives the last sequence read
- * @deprecated public only for Otedama's own modules; there is no replacement
  */
-@Deprecated(forRemoval = true)
-@SuppressWarnings("removal")
+@Internal
 public record ProgressJournal(JournalSource journal, long intervalNanos, LongConsumer told) implements JournalSource {
     /** The number of records between two checks of the clock. */
     static final int CLOCK_CHECK_RECORDS = 1_024;
@@ -57,6 +56,7 @@ public record ProgressJournal(JournalSource journal, long intervalNanos, LongCon
     }
 
     @Override
+    @SuppressWarnings("removal") // The wrapped journal may override it.
     public boolean hasTargetsInShares() {
         return journal.hasTargetsInShares();
     }

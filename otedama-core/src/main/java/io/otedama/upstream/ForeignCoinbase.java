@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param total the sum of all outputs, in base units; 0 if they cannot be verified
  * @param paid the part of {@code total} that goes to the expected script
  */
-@SuppressWarnings("removal")
 record ForeignCoinbase(int height, long total, long paid) {
 
     /** The placeholder for a coinbase that cannot be parsed, as happens with some chains' transaction formats. */

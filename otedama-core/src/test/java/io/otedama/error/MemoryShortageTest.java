@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("removal")
 class MemoryShortageTest {
     private final MemoryShortage shortage = new MemoryShortage();
 

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@SuppressWarnings("removal")
 class NearestKeyTest {
     private static final List<String> KNOWN = List.of("address", "listen", "nodes", "data", "coinbaseTag");
 

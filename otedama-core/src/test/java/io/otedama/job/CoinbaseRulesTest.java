@@ -24,7 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rules 11 and 28: the contents of a coinbase. */
-@SuppressWarnings("removal")
 class CoinbaseRulesTest {
     private static final String POOL = "00146f58bac9506f9bfb821d62e69330410bb56f0085";
     private static final long VALUE = 625_024_600;

@@ -10,7 +10,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rule 18: the difficulty options that miners put in the password. */
-@SuppressWarnings("removal")
 class PasswordOptionsTest {
     @Test
     void rule18_parsesFixedStartAndMinimumDifficulty() {

@@ -20,7 +20,6 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** A miner's own fixed difficulty must not let it monopolize the verifier threads of a coin family. */
-@SuppressWarnings("removal")
 class RequestedDifficultyLimitTest {
     private static final int HARD_NETWORK = 0x18013ce9;
     private static final Difficulty REQUESTED = Difficulty.of(100);

@@ -9,7 +9,6 @@ import io.otedama.session.SessionDifficulty.TargetHistory;
 import org.junit.jupiter.api.Test;
 
 /** A miner can make a session store or compute only a bounded amount. */
-@SuppressWarnings("removal")
 class SessionMemoryTest {
     @Test
     void onlyPrefixOfLongPasswordIsParsed() {

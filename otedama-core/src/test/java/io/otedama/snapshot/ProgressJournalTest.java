@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("removal")
 class ProgressJournalTest {
     @Test
     void longReadReportsProgress() {

@@ -48,7 +48,6 @@ import org.junit.jupiter.api.Test;
  * Tests the ledgers of merge-mined coins across restarts from snapshots, with a journal whose oldest records are
  * deleted. Every run ends as if the process were killed.
  */
-@SuppressWarnings("removal")
 class SnapshotCoinsTest {
     private static final int RECORDS = 1_000;
     private static final SnapshotPolicy POLICY = new SnapshotPolicy(RECORDS, Duration.ofMinutes(10));

@@ -50,7 +50,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests when snapshots are taken, how they are verified, and which journal records may be deleted afterwards. */
-@SuppressWarnings("removal")
 class SnapshotKeeperTest {
     private static final int RECORDS = 1_500;
     private static final SnapshotPolicy POLICY = new SnapshotPolicy(RECORDS, Duration.ofMinutes(10));

@@ -69,7 +69,6 @@ public final class ScriptedUpstream implements UpstreamPool {
     }
 
     /** Returns the current work, as a pool sends it again under a new job id. */
-    @SuppressWarnings("removal")
     UpstreamJob job(boolean clean) {
         byte[] script = ByteArrays.concat(CoinbaseHeight.write(height + heightError), new byte[] {id});
         ByteBuffer prefix = LittleEndian.bytes(42 + script.length);

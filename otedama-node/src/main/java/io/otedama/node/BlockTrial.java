@@ -1,5 +1,6 @@
 package io.otedama.node;
 
+import io.otedama.annotation.Internal;
 import io.otedama.block.BlockProposal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hex;
@@ -17,10 +18,8 @@ import java.util.List;
  * those payees.
  *
  * @param said the daemon's rejection reason; empty if it would accept the block
- * @deprecated public only for the pool's own modules; use the {@code check} command to test a block
  */
-@Deprecated(forRemoval = true)
-@SuppressWarnings("removal")
+@Internal
 public record BlockTrial(Outcome outcome, String said) {
     /** A pay-to-pubkey-hash script, which every chain supports, for a key that nobody holds. */
     private static final byte[] DUMMY_PAYOUT_SCRIPT = Hex.decode("76a914" + "00".repeat(20) + "88ac");

@@ -1,5 +1,6 @@
 package io.otedama.node;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.ChainRules;
 import io.otedama.chain.DaemonNeeds.Upgrade;
 import io.otedama.chain.DaemonVersion;
@@ -20,10 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Checks whether a daemon's version supports its chain's consensus rules, both now and in the coming weeks. An outdated
  * daemon can follow a branch that the network rejects and provide templates for it. The version is fetched once and
  * evaluated on demand. Immutable.
- *
- * @deprecated public only for the pool's own modules; a node's health status reports an outdated daemon
  */
-@Deprecated(forRemoval = true)
+@Internal
 public final class DaemonAge {
     /** How many days in advance an upgrade is reported. */
     private static final int NOTICE_DAYS = 42;

@@ -6,7 +6,6 @@ import io.otedama.spi.ComponentHealth;
 import java.util.concurrent.TimeUnit;
 
 /** Computes the health of one daemon from its latest probe and its circuit breaker. Thread-safe; never blocks. */
-@SuppressWarnings("removal")
 final class DaemonHealth {
     private DaemonHealth() {}
 

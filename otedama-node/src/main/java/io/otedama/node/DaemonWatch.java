@@ -30,7 +30,6 @@ import org.slf4j.LoggerFactory;
  * height. It stores the result in {@link CoinDaemon#probe()} for failover and health checks, and sends a {@link
  * TipHint} when a daemon becomes usable. Runs on one thread.
  */
-@SuppressWarnings("removal")
 final class DaemonWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DaemonWatch.class);
     private static final String THREAD_NAME = "otedama-node-watch";

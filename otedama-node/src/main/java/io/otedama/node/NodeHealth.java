@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Computes the health of the node adapter as a whole: whether miners get current block templates, and if not, the cause
  * and its remedy. Each daemon is a part of the result, as {@link DaemonHealth} describes it. Never blocks.
  */
-@SuppressWarnings("removal")
 final class NodeHealth {
     /** How long miners may continue on their last job, with no daemon providing templates, before the status is DOWN. */
     private static final long OUTAGE_GRACE_NS = TimeUnit.SECONDS.toNanos(60);

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param branchProblem why it may be on the wrong side of a chain split, empty if there is no sign of that
  * @param versionProblem the problem with its version, null if none is known
  */
-@SuppressWarnings("removal")
 record Probe(
         @Nullable ChainState state,
         String problem,

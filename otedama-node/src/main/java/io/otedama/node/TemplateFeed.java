@@ -42,7 +42,6 @@ import org.slf4j.LoggerFactory;
  * <p>On a new tip it first delivers a coinbase-only template, where the chain allows that, and then requests the full
  * one.
  */
-@SuppressWarnings("removal")
 final class TemplateFeed implements TemplateSource {
     private static final Logger LOG = LoggerFactory.getLogger(TemplateFeed.class);
     private static final String THREAD_NAME = "otedama-node-feed";

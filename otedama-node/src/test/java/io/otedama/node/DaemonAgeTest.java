@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the daemon version deadlines in chain definition files. All dates are in the past, so the results do not depend
  * on today's date.
  */
-@SuppressWarnings("removal")
 class DaemonAgeTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String SOON_TOO_OLD = "a node will soon be too old for its network";

@@ -47,7 +47,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs a whole pool on the templates that mainnet daemons return. {@code main/README.md} lists their sources. */
-@SuppressWarnings("removal")
 class MainTemplatesTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final byte[] SCRIPT = Hex.decode("76a914" + "fe".repeat(20) + "88ac");

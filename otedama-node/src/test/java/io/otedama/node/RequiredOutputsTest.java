@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
  * A fake daemon requires coinbase outputs as real ones do, and the tests check them in the block that the pool
  * proposes.
  */
-@SuppressWarnings("removal")
 class RequiredOutputsTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final long VALUE = 312_500_000L;

@@ -60,7 +60,6 @@ import picocli.CommandLine.Option;
                     + " the pool rejects the login.",
             "The last line of output is 'mine: accepted=N refused=R hashes=H'."
         })
-@SuppressWarnings("removal")
 final class MineCommand extends PoolCommand {
     private static final int MAX_THREADS = 256;
     private static final int EXTRANONCE_BYTES = 4;

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * empty one is rejected rather than ignored, because it may have been meant to restrict the request: ignoring a
  * misspelled {@code dryRun}, for example, would turn a preview into a real change.
  */
-@SuppressWarnings("removal")
 final class RequestKeyValidator {
     /** Clients request the first page with an empty cursor, and forms send an empty search field. */
     private static final Set<String> MAY_BE_EMPTY = Set.of("cursor", "after", "search");

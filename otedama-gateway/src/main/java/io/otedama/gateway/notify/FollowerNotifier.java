@@ -1,6 +1,7 @@
 package io.otedama.gateway.notify;
 
 import io.otedama.PoolHealth;
+import io.otedama.annotation.Internal;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.ShareJournal;
@@ -17,10 +18,8 @@ import org.slf4j.LoggerFactory;
  * Replaces the {@link Notifier} on a cluster node that is not the leader. While another node is the leader, that node
  * sends all notifications and this class sends none. While the cluster has no leader, this class notifies the operator
  * of the reason.
- *
- * @deprecated public only for the pool's own modules
  */
-@Deprecated(forRemoval = true)
+@Internal
 public final class FollowerNotifier implements AutoCloseable {
     private static final RepeatLog REPEAT_LOG = new RepeatLog(LoggerFactory.getLogger(Notifier.class));
 

@@ -16,7 +16,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@SuppressWarnings("removal")
 class FollowerNotifierTest {
     private static final PoolHealth DEGRADED_HEALTH = new PoolHealth(
             PoolState.NEW,

@@ -53,7 +53,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Use it from one thread at a time; {@link #health} and {@link #close} are thread-safe. It starts no threads.
  */
-@SuppressWarnings("removal")
 public final class CoreWallet implements Wallet, AutoCloseable {
     private static final String NAME = "wallet";
 

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #find} throws while the daemon lacks the blocks that created the inputs, because the state cannot be known
  * then.
  */
-@SuppressWarnings("removal")
 final class TransactionTracker {
     /** How many outputs to probe in the UTXO set for a transaction that the wallet does not know. */
     private static final int MAX_OUTPUTS_PROBED = 16;

@@ -25,7 +25,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks the nodes and the wallet of a Bitcoin-like coin over Bitcoin Core's RPC interface. */
-@SuppressWarnings("removal")
 final class BitcoinCheck implements CoinCheck {
     private static final Logger LOG = LoggerFactory.getLogger(BitcoinCheck.class);
     private static final int CONNECT_MS = 2_000;

@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks the nodes and the wallet of one merge-mined chain. Blocks up to the RPC timeouts.
  */
-@SuppressWarnings("removal")
 final class MergedCheck {
     private static final Logger LOG = LoggerFactory.getLogger(MergedCheck.class);
 

@@ -35,7 +35,6 @@ import org.slf4j.LoggerFactory;
  * @param failure why the pool cannot use this node; null if it can
  * @param age why the node's software version is unsafe to mine with; null if it has no known problem
  */
-@SuppressWarnings("removal")
 record NodeReport(
         String name,
         @Nullable Network network,

@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
  * Validates the settings against the host, the nodes and the wallet without starting a pool, for {@code check} and
  * {@code init}. Blocks up to the RPC time-outs; not thread-safe.
  */
-@SuppressWarnings("removal")
 public final class PoolCheck {
     private static final Logger LOG = LoggerFactory.getLogger(PoolCheck.class);
 

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * before {@code run --replace} stops the old pool, and by a cluster follower that may have to take over. Blocks up to
  * the RPC timeouts; not thread-safe.
  */
-@SuppressWarnings("removal")
 public final class StartCheck {
     private final PoolSettings settings;
     private final Problems problems;

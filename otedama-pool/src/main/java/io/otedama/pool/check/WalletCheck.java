@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * Checks that the payout wallet could pay miners. Otherwise a mistake would only show when the first block matures,
  * about a day later. Blocks up to the RPC timeouts.
  */
-@SuppressWarnings("removal")
 final class WalletCheck {
     private static final String WALLET = "wallet";
     private static final String PASSPHRASE = "walletPassphrase";

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * OTEDAMA_PAYMENTS_MAX_FEE} sets {@code payments.maxFee}, and {@code OTEDAMA_PAYMENTS_MAXFEE_FILE} names a file that
  * contains the value. Not thread-safe.
  */
-@SuppressWarnings("removal")
 public final class EnvironmentSettings {
     private static final String PREFIX = "OTEDAMA_";
     private static final String FILE_SUFFIX = "_FILE";

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * {@link #end} reports the keys that were never read. An invalid value is recorded in {@link Problems} and treated as
  * absent. {@link StringValues} and {@link NumberValue} do the conversions. Not thread-safe.
  */
-@SuppressWarnings("removal")
 public final class Section {
     private static final Set<String> YES = Set.of("true", "yes", "on");
     private static final Set<String> NO = Set.of("false", "no", "off", "none");

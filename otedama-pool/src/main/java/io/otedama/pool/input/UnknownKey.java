@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Suggests what the operator meant by a key that is not a setting. */
-@SuppressWarnings("removal")
 final class UnknownKey {
     /** The keys of other mining software, which are a likelier mistake than a typing error. */
     private static final Map<String, String> SYNONYMS = Map.of(

@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * query store current for a fast takeover, warns if its settings could not start a pool, and sends a notification when
  * the cluster has no leader.
  */
-@SuppressWarnings("removal")
 final class FollowerServices implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FollowerServices.class);
     private static final long POLL_INTERVAL_S = 1;

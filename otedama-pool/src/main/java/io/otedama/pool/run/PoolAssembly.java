@@ -302,7 +302,6 @@ public record PoolAssembly(
      * Handles errors from the threads that fetch block templates. Persistent out-of-memory errors stop the pool,
      * because miners would otherwise stay on an old block. Thread-safe.
      */
-    @SuppressWarnings("removal")
     static final class WorkFetchErrors implements ErrorHandler {
         private final RepeatLog repeatLog = new RepeatLog(LOG);
         private final MemoryShortage memory = new MemoryShortage();

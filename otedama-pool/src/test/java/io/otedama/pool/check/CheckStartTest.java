@@ -177,7 +177,6 @@ class CheckStartTest {
     }
 
     @Test
-    @SuppressWarnings("removal")
     void wideHasherWithoutSpeedupIsNotLogged() {
         record NoOpProofOfWork(String name, CostClass costClass, long shareMultiplier, Optional<ProofOfWork> wide)
                 implements ProofOfWork {

@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Cluster node a finds a block of a merged chain just before it fails, and reports it to node b, which then becomes the
  * leader.
  */
-@SuppressWarnings("removal")
 class BlockNotesTest {
     private static final int BITS = 0x2000ffff;
     private static final Network NAMECOIN = Network.named("namecoin-regtest").orElseThrow();

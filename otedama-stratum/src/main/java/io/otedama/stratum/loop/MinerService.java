@@ -103,7 +103,6 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
      * Starts timing a job broadcast. Each loop runs the returned callback after writing the job, and the last one
      * records the latency.
      */
-    @SuppressWarnings("removal")
     private Runnable measureFanOut(MiningJob job) {
         JobBroadcastEvent recording = FlightEvents.begin(JobBroadcastEvent::beginIfWanted);
         AtomicInteger remainingLoops = new AtomicInteger(loops.size());

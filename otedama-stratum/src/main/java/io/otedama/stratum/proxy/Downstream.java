@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * The proxy's connection to one Stratum V1 miner, linked to that miner's upstream channel. Confined to the
  * connection's event loop.
  */
-@SuppressWarnings("removal")
 final class Downstream extends ChannelInboundHandlerAdapter implements LineSink {
     /**
      * The limit on bytes queued for a miner that is not reading. It must hold the responses to one whole read, which

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param fixed whether that difficulty is fixed rather than a starting value
  * @param minimum the miner's minimum difficulty
  */
-@SuppressWarnings("removal")
 record MinerProfile(String userAgent, @Nullable Difficulty requested, boolean fixed, Difficulty minimum) {
     static final MinerProfile UNKNOWN = new MinerProfile("", null, false, Difficulty.MIN);
 

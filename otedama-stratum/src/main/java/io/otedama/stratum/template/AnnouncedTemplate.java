@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param value base units for the pool's outputs
  * @param commitment script of the witness commitment
  */
-@SuppressWarnings({"ArrayRecordComponent", "removal"}) // The arrays are passed on, never compared.
+@SuppressWarnings("ArrayRecordComponent") // The arrays are passed on, never compared.
 record AnnouncedTemplate(
         long id,
         int version,

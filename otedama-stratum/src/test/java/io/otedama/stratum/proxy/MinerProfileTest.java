@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the translation of a miner's V1 login into Stratum V2 terms. */
-@SuppressWarnings("removal")
 class MinerProfileTest {
     private static final Target HARD = Difficulty.of("1e14").toTarget(1);
     private static final String ADDRESS = "1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2";
