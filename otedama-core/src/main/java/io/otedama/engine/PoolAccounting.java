@@ -64,7 +64,6 @@ import org.jspecify.annotations.Nullable;
  * Creates, opens and closes a pool's accounting components: the share pipeline with its duplicate filter, the ledger of
  * each coin, and the ledger snapshots.
  */
-@SuppressWarnings("removal")
 final class PoolAccounting {
     private static final int BOOT_BYTES = 256;
 

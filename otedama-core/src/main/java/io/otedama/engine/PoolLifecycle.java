@@ -20,7 +20,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The state machine of a pool: starts it once, and closes it on request or after a fatal error. Thread-safe. */
-@SuppressWarnings("removal")
 public final class PoolLifecycle {
     /** Named after the public type, by which applications configure their logging. */
     private static final Logger LOG = LoggerFactory.getLogger("io.otedama.Pool");
