@@ -26,8 +26,7 @@ final class LedgerCopy implements BooksGate, AutoCloseable {
     /** @param state the result of {@link Accounting#state} */
     LedgerCopy(JournalSource original, byte[] state) {
         this.original = original;
-        this.accounting = new Accounting(original);
-        accounting.restore(state);
+        this.accounting = Accounting.restored(original, state);
         this.lastOriginalSequence = accounting.lastSequence();
     }
 
