@@ -1,15 +1,14 @@
 package io.otedama.payment;
 
-import io.otedama.accounting.Accounting;
 import io.otedama.accounting.LastJobSearch;
+import io.otedama.accounting.LedgerReplay;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
+import io.otedama.ledger.PostingListener;
 import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.BlockRecord;
-import io.otedama.spi.JournalCursor;
-import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import io.otedama.spi.TxOutPoint;
@@ -161,21 +160,12 @@ final class LedgerHistory {
 
     /** Replays the journal to find what a mature block's coinbase paid; empty if those records were deleted. */
     Optional<List<CoinbasePayment>> coinbasePayments(Hash256 block) {
-        JournalSource journal = pipeline.journal();
-        try (Accounting replay = new Accounting(journal)) {
-            if (isPruned()) {
-                oldestState.get().ifPresent(replay::restore);
-            }
-            if (replay.lastSequence() + 1 < journal.firstSequence()
-                    || replay.blocks().hasMatured(block)) {
+        try (LedgerReplay replay = LedgerReplay.fromOldest(pipeline.journal(), oldestState, PostingListener.NONE)) {
+            if (replay.hasGap() || replay.accounting().blocks().hasMatured(block)) {
                 return Optional.empty();
             }
-            try (JournalCursor cursor = journal.readFrom(replay.lastSequence() + 1)) {
-                while (!replay.blocks().hasMatured(block) && cursor.next()) {
-                    replay.apply(cursor.record());
-                }
-            }
-            return Optional.of(replay.coinbasePayments(block));
+            replay.advanceUntil(accounting -> accounting.blocks().hasMatured(block));
+            return Optional.of(replay.accounting().coinbasePayments(block));
         }
     }
 
