@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Earnings;
+import io.otedama.accounting.LedgerReplay;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -11,7 +12,6 @@ import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JobRecord;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.ReceiptRecord;
@@ -60,7 +60,8 @@ final class LaterEarnings implements AutoCloseable {
     private static final long NODE_CATCH_UP_MS = 20 * 60_000;
 
     private final JournalSource journal;
-    private final Accounting replay;
+    private final LedgerReplay replay;
+    private final Accounting accounting;
     private final Map<Hash256, Tally> tallies = new HashMap<>();
     private final JobRecord job = new JobRecord();
     private final BlockRecord block = new BlockRecord();
@@ -86,11 +87,12 @@ final class LaterEarnings implements AutoCloseable {
     /** @param oldestState supplies the ledger state to start from; called only if the journal is pruned */
     LaterEarnings(JournalSource journal, Supplier<Optional<byte[]>> oldestState) {
         this.journal = journal;
-        this.replay = new Accounting(journal, (sequence, account, bucket, delta) -> onPosting(account, bucket, delta));
-        this.position = journal.firstSequence() - 1;
-        if (position > 0) {
-            oldestState.get().ifPresentOrElse(replay::restore, () -> position = Long.MAX_VALUE);
-        }
+        long first = journal.firstSequence();
+        this.replay = LedgerReplay.fromOldest(
+                        journal, oldestState, (sequence, account, bucket, delta) -> onPosting(account, bucket, delta))
+                .readingFrom(first)
+                .applyingWith(this::apply);
+        this.accounting = replay.accounting();
     }
 
     /**
@@ -105,13 +107,8 @@ final class LaterEarnings implements AutoCloseable {
 
     /** Continues the replay up to and including this record. */
     void advanceTo(long sequence) {
-        if (position >= sequence) {
-            return;
-        }
-        try (JournalCursor cursor = journal.readFrom(position + 1)) {
-            while (cursor.next() && cursor.record().sequence() <= sequence) {
-                apply(cursor.record());
-            }
+        if (!replay.hasGap()) {
+            replay.advanceTo(sequence);
         }
     }
 
@@ -123,15 +120,15 @@ final class LaterEarnings implements AutoCloseable {
         Map<Integer, Long> byOwner = new HashMap<>();
         tally(send)
                 .earned
-                .forEach((account, units) -> add(byOwner, replay.ledger().owner(account), units));
+                .forEach((account, units) -> add(byOwner, accounting.ledger().owner(account), units));
         return byOwner;
     }
 
     /** Returns whether an account has mined or been credited, apart from transfers, in the records read so far. */
     boolean hasEarned(int account) {
         return credited.get(account)
-                || (account < replay.accounts().size()
-                        && logins.contains(replay.accounts().name(account)));
+                || (account < accounting.accounts().size()
+                        && logins.contains(accounting.accounts().name(account)));
     }
 
     /** Returns the charges that an interrupted booking of this transaction has journaled. */
@@ -156,7 +153,7 @@ final class LaterEarnings implements AutoCloseable {
 
     /** Whether a per-share scheme has yet to credit shares that are older than the transaction. */
     boolean hasUncreditedShares(WalletSend send) {
-        PayoutBook scheme = replay.book();
+        PayoutBook scheme = accounting.book();
         return scheme != null && lastShareSequence < tally(send).boundary && scheme.unsettled() > 0;
     }
 
@@ -177,12 +174,12 @@ final class LaterEarnings implements AutoCloseable {
     private void apply(RecordView record) {
         position = record.sequence();
         locateBoundaries(record);
-        if (position <= replay.lastSequence()) {
+        if (position <= accounting.lastSequence()) {
             return; // The snapshot already includes this record.
         }
-        int backlogHeight = replay.regions().backlogCreditedBy(record);
-        replay.apply(record);
-        if (record.type() == RecordType.TRANSFER && !replay.isRefused(position)) {
+        int backlogHeight = accounting.regions().backlogCreditedBy(record);
+        accounting.apply(record);
+        if (record.type() == RecordType.TRANSFER && !accounting.isRefused(position)) {
             noteCharge(TransferRecord.of(record));
         }
         noteEarners(record);
@@ -265,7 +262,7 @@ final class LaterEarnings implements AutoCloseable {
             reward.forEach((account, units) -> add(payable, account, -units));
         } else if (record.type() == RecordType.REVERSAL) {
             Hash256 lost = ReversalRecord.of(record).block();
-            int height = Objects.requireNonNull(replay.blocks().find(lost)).height();
+            int height = Objects.requireNonNull(accounting.blocks().find(lost)).height();
             Map<Integer, Long> reversed = new HashMap<>(payable);
             reversed.values().removeIf(units -> units > 0);
             tallies.values().forEach(tally -> tally.addIf(height > tally.newestPaidReward(), reversed));
@@ -277,7 +274,7 @@ final class LaterEarnings implements AutoCloseable {
     }
 
     private void attributeReceipt(Hash256 txid, String address, boolean isAdditional) {
-        Earnings earnings = replay.earnings();
+        Earnings earnings = accounting.earnings();
         int height = earnings.spendableHeight(
                 Objects.requireNonNull(earnings.find(txid, address)).paid());
         for (Tally tally : tallies.values()) {
@@ -288,8 +285,8 @@ final class LaterEarnings implements AutoCloseable {
     private Map<Integer, Long> correctedAmounts(RecordView record) {
         correction.wrap(record);
         Map<Integer, Long> amounts = new HashMap<>();
-        add(amounts, replay.ledger().owner(replay.accounts().find(correction.to())), correction.amount());
-        add(amounts, replay.ledger().owner(replay.accounts().find(correction.from())), -correction.amount());
+        add(amounts, accounting.ledger().owner(accounting.accounts().find(correction.to())), correction.amount());
+        add(amounts, accounting.ledger().owner(accounting.accounts().find(correction.from())), -correction.amount());
         return amounts;
     }
 
@@ -328,13 +325,14 @@ final class LaterEarnings implements AutoCloseable {
 
         Timing timing() {
             // With regional servers, the first sighting has the height of the wallet's chain, whatever the nodes lack.
-            boolean isBoundedBySighting = send.height() <= 0 && replay.regions().hasServers();
+            boolean isBoundedBySighting =
+                    send.height() <= 0 && accounting.regions().hasServers();
             int height = isBoundedBySighting ? Math.max(chainHeight, firstSeenHeight) : chainHeight;
             return new Timing(newestPaidBlock, height, completeUntilMillis);
         }
 
         int newestPaidReward() {
-            return timing().newestPaidReward(replay.regions().maturity());
+            return timing().newestPaidReward(accounting.regions().maturity());
         }
 
         void onJob() {
@@ -347,7 +345,7 @@ final class LaterEarnings implements AutoCloseable {
             firstLaterJobMillis = Math.min(firstLaterJobMillis, job.epochMillis());
             // A node that is still catching up must not make old blocks look new, and those of regional servers may not
             // even be journaled yet.
-            boolean mayLackBlocks = send.height() > 0 && replay.regions().hasServers();
+            boolean mayLackBlocks = send.height() > 0 && accounting.regions().hasServers();
             if (!mayLackBlocks || job.epochMillis() - firstLaterJobMillis >= NODE_CATCH_UP_MS) {
                 newestPaidBlock = Math.min(newestPaidBlock, Math.max(job.height() - 1, highestBlock));
             }
