@@ -1,11 +1,13 @@
 package io.otedama;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.offline.StoppedPoolPayouts;
+import io.otedama.operator.OperatorLedger;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.LedgerStore;
@@ -111,6 +113,12 @@ public final class OfflinePayouts implements AutoCloseable {
     /** Returns the object that plans, sends and cancels payments. */
     public PayoutRun run() {
         return payouts.run();
+    }
+
+    /** Returns the ledger on which commands run the actions that need the wallet. */
+    @Internal
+    public OperatorLedger operatorLedger() {
+        return payouts.operatorLedger();
     }
 
     /**

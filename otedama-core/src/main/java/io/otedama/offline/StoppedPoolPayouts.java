@@ -7,6 +7,9 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.host.LoggedErrors;
 import io.otedama.internal.SafeClose;
+import io.otedama.operator.AccountScope;
+import io.otedama.operator.CoinLedger;
+import io.otedama.operator.OperatorLedger;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
@@ -15,12 +18,15 @@ import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A payout service on the journal of a stopped pool, which pays only on request. It owns the journal and the wallet. */
-public record StoppedPoolPayouts(ShareJournal journal, OfflineLedgerWriter writer, PayoutRun run)
+public record StoppedPoolPayouts(
+        ShareJournal journal, OfflineLedgerWriter writer, PayoutRun run, OperatorLedger operatorLedger)
         implements AutoCloseable {
     /** Replays the journal, then opens the wallet and starts tracking pending payments. */
     public static StoppedPoolPayouts open(
@@ -53,7 +59,10 @@ public record StoppedPoolPayouts(ShareJournal journal, OfflineLedgerWriter write
                 errors);
         errors.run = run;
         run.start();
-        return new StoppedPoolPayouts(journal, writer, run);
+        AccountScope noAccounts = new AccountScope(List.of(), Duration.ZERO);
+        CoinLedger coin = new CoinLedger(
+                writer.chain(), writer.gate(), ledger.replay(journal), PoolClock.system(), run, () -> noAccounts);
+        return new StoppedPoolPayouts(journal, writer, run, new OperatorLedger(coin));
     }
 
     @Override

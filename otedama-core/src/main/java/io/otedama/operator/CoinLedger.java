@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param gate queries the current ledger and appends to its journal
  * @param replay recomputes earlier states of the ledger
- * @param payouts the service that is paying from this ledger; null without a wallet or while the pool is stopped
+ * @param payouts the service that is paying from this ledger; null unless the pool or command has opened a wallet
  * @param accounts supplies what changes to customer accounts are checked against; only such actions call it
  */
 public record CoinLedger(

@@ -6,7 +6,7 @@ package io.otedama.operator;
  * with the reason and the remedy.
  *
  * <p>Commands send an action to a running pool as JSON, so it must be a record in this package whose components are
- * plain values. So must its report, which may also be in {@code io.otedama}.
+ * plain values. So must its report, which may also be in an exported package.
  *
  * @param <R> the report of the entry's effect
  */

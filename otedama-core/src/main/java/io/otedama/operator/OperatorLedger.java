@@ -22,8 +22,14 @@ public final class OperatorLedger {
         return action.preview(ledger);
     }
 
-    /** Applies one action at a time, so that two never spend the same balance. Its records are durable on return. */
-    public synchronized <R> R apply(OperatorAction<R> action) {
+    /** Applies an action. Its records are durable on return. */
+    public <R> R apply(OperatorAction<R> action) {
+        // The payment thread orders its own actions, and a booking that takes minutes must not hold up the others.
+        return action instanceof PayoutAction ? action.apply(ledger) : applyExclusively(action);
+    }
+
+    /** Applies one action at a time, so that two never spend the same balance. */
+    private synchronized <R> R applyExclusively(OperatorAction<R> action) {
         return action.apply(ledger);
     }
 

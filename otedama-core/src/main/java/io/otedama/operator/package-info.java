@@ -8,6 +8,8 @@
  *                                                               +--&gt; OperatorLedger --&gt; OperatorAction --&gt; CoinLedger
  * stopped pool   OfflineTreasury, commands --&gt; StoredLedger ----+
  * </pre>
+ *
+ * <p>A {@link io.otedama.operator.PayoutAction} needs the wallet too. On a stopped pool, {@code OfflinePayouts} opens both.
  */
 @NullMarked
 package io.otedama.operator;

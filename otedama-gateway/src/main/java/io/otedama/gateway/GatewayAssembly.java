@@ -165,7 +165,7 @@ final class GatewayAssembly implements AutoCloseable {
                         new PublicPoolRoutes(views).routes(),
                         new OtherPoolsRoutes(views, parts.clock()).routes(),
                         new ControlRoutes(pool).routes(),
-                        new PayoutRoutes(parts.clock()).routes(),
+                        new PayoutRoutes(pool, parts.clock()).routes(),
                         new LedgerRoutes(pool, parts.clock()).routes(),
                         new FundsRoutes(pool).routes(),
                         ledgerFeed.routes(),

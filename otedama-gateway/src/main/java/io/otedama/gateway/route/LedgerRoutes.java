@@ -207,11 +207,12 @@ public final class LedgerRoutes {
 
     /** Returns the coin that the request selects. */
     static PoolCoin coinOf(PoolSource pool, ApiRequest request) {
+        return findCoin(pool, request).orElseThrow(ApiRequest::notStarted);
+    }
+
+    static Optional<PoolCoin> findCoin(PoolSource pool, ApiRequest request) {
         String chain = request.coin().name().chain();
-        return pool.coins().stream()
-                .filter(coin -> coin.isCalled(chain))
-                .findFirst()
-                .orElseThrow(ApiRequest::notStarted);
+        return pool.coins().stream().filter(coin -> coin.isCalled(chain)).findFirst();
     }
 
     static <T> T validated(Supplier<T> action) {

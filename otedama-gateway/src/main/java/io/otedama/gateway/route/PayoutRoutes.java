@@ -12,7 +12,14 @@ import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.view.PaymentViews;
+import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PreviewViews;
+import io.otedama.internal.Threads;
+import io.otedama.operator.BookSendsAction;
+import io.otedama.operator.CancelPaymentAction;
+import io.otedama.operator.FeeBumpAction;
+import io.otedama.operator.IgnoreSendsAction;
+import io.otedama.operator.PayoutAction;
 import io.otedama.payment.Charge;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
@@ -24,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -39,9 +47,11 @@ public final class PayoutRoutes {
     private static final String PATH = "/api/v1/admin/payout";
     private static final int MAX_TRANSACTIONS = 900;
 
+    private final PoolSource pool;
     private final RunningPreview runningPreview;
 
-    public PayoutRoutes(PoolClock clock) {
+    public PayoutRoutes(PoolSource pool, PoolClock clock) {
+        this.pool = pool;
         this.runningPreview = new RunningPreview(clock);
     }
 
@@ -54,23 +64,23 @@ public final class PayoutRoutes {
                 commandRoute("release", PayoutRoutes::release),
                 previewedRoute(
                         "raise",
-                        (run, request) -> run.raise(paymentId(request)),
+                        applying(request -> new FeeBumpAction(paymentId(request))),
                         (run, request) -> run.previewRaise(paymentId(request)).thenApply(PreviewViews.FeeBump::of),
                         "payment"),
                 previewedRoute(
                         "cancel",
-                        (run, request) -> run.cancel(paymentId(request)),
+                        applying(request -> new CancelPaymentAction(paymentId(request))),
                         (run, request) -> run.previewCancel(paymentId(request)).thenApply(PreviewViews.Balances::of),
                         "payment"),
                 previewedRoute(
                         "book",
-                        (run, request) -> run.bookSends(transactions(request), charges(request)),
+                        applying(request -> new BookSendsAction(transactions(request), charges(request))),
                         (run, request) -> run.previewBooking(transactions(request), charges(request))
                                 .thenApply(PreviewViews.Balances::of),
                         "txid",
                         "txids",
                         "charge"),
-                commandRoute("ignore", PayoutRoutes::ignore, "txid", "reason"));
+                commandRoute("ignore", applying(PayoutRoutes::ignore), "txid", "reason"));
     }
 
     /**
@@ -106,6 +116,21 @@ public final class PayoutRoutes {
                                 ? runPreview(name, request, preview)
                                 : runCommand(request, command))
                 .withCoins();
+    }
+
+    /**
+     * Returns the command that applies an action. It waits on a thread of its own, because it may outlast the request; the
+     * payout service's queue bounds their number. A source that supplies only the payout service has no ledger to apply it on.
+     */
+    private Command applying(Function<ApiRequest, PayoutAction> parser) {
+        return (run, request) -> {
+            PayoutAction action = parser.apply(request);
+            return LedgerRoutes.findCoin(pool, request)
+                    .map(coin -> CompletableFuture.supplyAsync(
+                            () -> coin.treasury().operatorLedger().apply(action),
+                            task -> Threads.of("otedama-payout-request", task).start()))
+                    .orElseGet(() -> action.submit(run));
+        };
     }
 
     private static long paymentId(ApiRequest request) {
@@ -190,8 +215,8 @@ public final class PayoutRoutes {
         return run.refresh();
     }
 
-    private static CompletableFuture<PayoutStatus> ignore(PayoutRun run, ApiRequest request) {
-        return run.ignoreSends(transactions(request), request.bodyText("reason", MAX_REASON_CHARS));
+    private static PayoutAction ignore(ApiRequest request) {
+        return new IgnoreSendsAction(transactions(request), request.bodyText("reason", MAX_REASON_CHARS));
     }
 
     private Reply runCommand(ApiRequest request, Command command) {

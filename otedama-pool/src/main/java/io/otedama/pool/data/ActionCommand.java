@@ -90,7 +90,7 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
     }
 
     @Override
-    protected final int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
+    protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
         Network chain = coin.chain(journal, snapshots);
         StoredLedger ledger = new StoredLedger(ledgerChain(journal, snapshots), snapshots, progress, output()::note);
         print(ledger.apply(journal, action(chain), accountSetup(journal, snapshots)), chain);

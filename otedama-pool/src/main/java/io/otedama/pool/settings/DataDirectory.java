@@ -149,7 +149,7 @@ public enum DataDirectory {
         if (Files.exists(REPLICA_MEMBERS.in(data))) {
             throw new JournalException("the journal in " + data
                     + " is replicated by a cluster and cannot be written standalone. Use the leader's admin "
-                    + "API; the `ledger` commands and `payout paid` also work on the running leader's host. To leave the"
+                    + "API; the `ledger`, `account` and `payout` commands, except `payout run`, also work on the running leader's host. To leave the"
                     + " cluster permanently, delete "
                     + REPLICA.in(data));
         }

@@ -29,11 +29,15 @@ import io.otedama.operator.AcceptRegionLossAction;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
+import io.otedama.operator.BookSendsAction;
+import io.otedama.operator.CancelPaymentAction;
 import io.otedama.operator.ConfirmNewLedgerAction;
 import io.otedama.operator.CorrectionAction;
 import io.otedama.operator.DepositAction;
 import io.otedama.operator.EditAccountAction;
+import io.otedama.operator.FeeBumpAction;
 import io.otedama.operator.HandPaymentAction;
+import io.otedama.operator.IgnoreSendsAction;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.PayoutHoldAction;
 import io.otedama.operator.PutAccountsAction;
@@ -45,7 +49,9 @@ import io.otedama.operator.SettlementAction;
 import io.otedama.operator.WatcherAction;
 import io.otedama.operator.WithdrawalAction;
 import io.otedama.operator.WriteOffAction;
+import io.otedama.payment.Charge;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
+import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.request.RequestCodec.Request;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -140,11 +146,18 @@ class RequestCodecTest {
             new PayoutHoldAction(true, "restore"),
             true);
 
+    private static final PayoutStatus STATUS = new PayoutStatus(PayoutStatus.State.HELD, "audit", 1, 2, 3, 4);
+    private static final Map<OperatorAction<?>, Object> PAYOUT_SAMPLES = Map.of(
+            new FeeBumpAction(7), STATUS,
+            new CancelPaymentAction(7), STATUS,
+            new BookSendsAction(List.of(HASH), List.of(new Charge("a", "alice", 5L), new Charge("b", "bob"))), STATUS,
+            new IgnoreSendsAction(List.of(), "cold storage"), STATUS);
+
     private static final Map<OperatorAction<?>, Object> REGION_SAMPLES =
             Map.of(new AcceptRegionLossAction("eu1"), new AcceptRegionLossAction.Report("eu1", 1, 2));
 
     private static final Map<OperatorAction<?>, Object> REPORT_BY_ACTION = Stream.of(
-                    LEDGER_SAMPLES, ACCOUNT_SAMPLES, FUNDS_SAMPLES, REGION_SAMPLES)
+                    LEDGER_SAMPLES, ACCOUNT_SAMPLES, FUNDS_SAMPLES, PAYOUT_SAMPLES, REGION_SAMPLES)
             .flatMap(samples -> samples.entrySet().stream())
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 

@@ -2,6 +2,7 @@ package io.otedama.pool.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.Withdrawal;
@@ -78,12 +79,19 @@ class RunningPoolCommandsIT {
     }
 
     private CommandThread startPool(String moreSettings) throws Exception {
+        return start("manualPayments: true\n" + moreSettings);
+    }
+
+    private CommandThread startPoolWithWallet() throws Exception {
+        return start("wallet: " + node.url() + "\npayments: {interval: 0}\n");
+    }
+
+    private CommandThread start(String moreSettings) throws Exception {
         String settings = """
                 nodes: %s
                 address: %s
                 data: %s
                 payout: prop
-                manualPayments: true
                 listen: 127.0.0.1:0
                 http: off
                 """.formatted(node.url(), POOL_ADDRESS, data);
@@ -125,6 +133,55 @@ class RunningPoolCommandsIT {
         assertThat(payable(ALICE)).isEqualTo(99_000_000);
         assertThat(commands.run("ledger", "verify").exitCode()).isZero();
         assertThat(DataDirectory.REQUESTS.in(data)).doesNotExist();
+    }
+
+    /** Replaces the data directory with a backup that lacks the wallet's payment to Alice. */
+    private void loseAPayment() throws Exception {
+        node.chain().mineBlocks(102);
+        startPool("").close();
+        commands.copy("backup", directory);
+        try (CommandThread pool = startPoolWithWallet()) {
+            await().untilAsserted(() -> assertThat(commands.payout("status").toString())
+                    .as(pool.err())
+                    .containsIgnoringCase("BROADCAST"));
+        }
+        data = directory.resolve("restored");
+        commands = new DataCommands(data);
+        commands.copy("restore", directory);
+    }
+
+    @Test
+    void aLostPaymentIsBookedOnARunningPool() throws Exception {
+        loseAPayment();
+        try (CommandThread pool = startPoolWithWallet()) {
+            CommandRun otherPolicy = commands.run("payout", "book", "all", "--fee", "miners");
+            assertThat(otherPolicy.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(otherPolicy.err()).contains("--fee", "does not apply to a running pool");
+
+            CommandRun book = commands.run("payout", "book", "all");
+            assertThat(book.out()).as(book.err() + pool.err()).containsExactly("payout: booked=all");
+            assertThat(commands.payout("status").path("open")).hasSize(1);
+            assertThat(commands.run("payout", "ignore", "all", "--reason", "mine")
+                            .out())
+                    .containsExactly("payout: ignored=none");
+            assertThat(commands.run("payout", "cancel", "1").exitCode())
+                    .as("it may confirm")
+                    .isEqualTo(ExitCode.FAILURE);
+            CommandRun raise = commands.run("payout", "raise", "7");
+            assertThat(raise.exitCode()).isEqualTo(ExitCode.FAILURE);
+            assertThat(raise.err()).contains("no open payment 7");
+        }
+        assertThat(commands.run("ledger", "verify").exitCode()).isZero();
+    }
+
+    @Test
+    void aRunningPoolWithoutAWalletRejectsActionsThatNeedOne() throws Exception {
+        try (CommandThread pool = startPool("")) {
+            CommandRun cancel = commands.run("payout", "cancel", "1");
+
+            assertThat(cancel.exitCode()).as(pool.err()).isEqualTo(ExitCode.FAILURE);
+            assertThat(cancel.err()).contains("has no BTC wallet");
+        }
     }
 
     @Test

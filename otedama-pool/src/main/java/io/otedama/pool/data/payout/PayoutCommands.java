@@ -5,22 +5,32 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Calls;
+import io.otedama.operator.BookSendsAction;
+import io.otedama.operator.CancelPaymentAction;
+import io.otedama.operator.FeeBumpAction;
 import io.otedama.operator.HandPaymentAction;
+import io.otedama.operator.IgnoreSendsAction;
 import io.otedama.operator.OperatorAction;
+import io.otedama.operator.PayoutAction;
 import io.otedama.payment.PayoutPlan;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.data.ActionCommand;
+import io.otedama.pool.data.StoppedPoolCommand;
 import io.otedama.pool.data.amounts.PaidAmounts;
 import io.otedama.pool.data.amounts.WrittenAmounts;
+import io.otedama.spi.LedgerStore;
+import io.otedama.storage.journal.FileJournal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,9 +40,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "payout",
-        description =
-                "Shows and manages payments. 'plan', 'status', 'hold', 'release' and 'paid' work at any time; the others need the pool"
-                        + " stopped.",
+        description = "Shows and manages payments. 'run' needs the pool stopped; the others work at any time.",
         subcommands = {
             PayoutPlanCommand.class,
             PayoutCommands.Run.class,
@@ -59,9 +67,23 @@ public final class PayoutCommands extends CommandGroup {
                 "Exit code 0 if the payments were made, 1 with the reason if not, 2 if the journal is"
                         + " unreadable or in use."
             })
-    static final class Run extends PayingCommand {
+    static final class Run extends StoppedPoolCommand {
+
+        @Mixin
+        private final WalletOptions wallet = new WalletOptions();
+
         @Override
-        protected int pay(PayoutRun run) {
+        protected String runningPoolRemedy() {
+            return "ask the running pool, POST /api/v1/admin/payout/run, or stop it first";
+        }
+
+        @Override
+        protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
+            return wallet.withPayouts(
+                    location(), coin, journal, snapshots, progress, (payouts, chain) -> pay(payouts.run(), chain));
+        }
+
+        private int pay(PayoutRun run, Network chain) {
             PayoutStatus status = run.approve().join();
             boolean paid = status.completedRuns() > 0;
             PayoutPlan plan = run.lastMade();
@@ -79,7 +101,7 @@ public final class PayoutCommands extends CommandGroup {
                 plan.batches().stream()
                         .flatMap(batch -> batch.payees().stream())
                         .forEach(p -> output().note(p.address() + " "
-                                + coinUnit().format(p.output().amount())));
+                                + CoinUnit.of(chain).format(p.output().amount())));
             } else {
                 output().printMessage("not everything is paid: " + status.reason()
                         + (run.isHeldByOperator() ? ". End the hold with payout release" : ""));
@@ -92,7 +114,7 @@ public final class PayoutCommands extends CommandGroup {
     @Command(
             name = "raise",
             description = "Bumps the fee of an unconfirmed payment (RBF). The pool pays the difference, and miners"
-                    + " receive the same. The pool must be stopped.",
+                    + " receive the same.",
             footer = {
                 "",
                 "The replacement spends the same inputs, so only one version can confirm. Exit code 1 if the"
@@ -100,13 +122,18 @@ public final class PayoutCommands extends CommandGroup {
                         + " does not accept replacements (Litecoin Core needs mempoolreplacement=1). A running pool"
                         + " bumps a fee by itself when a node rejects it as too low, and after 6, 12, 24 and 48 hours."
             })
-    static final class Raise extends PayingCommand {
+    static final class Raise extends PayoutActionCommand {
         @Parameters(paramLabel = "PAYMENT", description = "The payment number shown by 'payout status'.")
         private long payment;
 
         @Override
-        protected int pay(PayoutRun run) {
-            return await(run.raise(payment), "raised", status -> payment);
+        protected PayoutAction action(Network chain) {
+            return new FeeBumpAction(payment);
+        }
+
+        @Override
+        protected void print(PayoutStatus status, Network chain) {
+            report("payout", Map.of("raised", payment));
         }
     }
 
@@ -114,7 +141,7 @@ public final class PayoutCommands extends CommandGroup {
     @Command(
             name = "cancel",
             description = "Cancels a payment that cannot confirm or that you abandoned in the wallet, and returns its"
-                    + " amounts to the miners' balances. The pool must be stopped.",
+                    + " amounts to the miners' balances.",
             footer = {
                 "",
                 "To prevent paying twice, the command fails with exit code 1 in two cases: a transaction of"
@@ -122,13 +149,18 @@ public final class PayoutCommands extends CommandGroup {
                         + " the wallet, or another transaction has spent the payment's inputs and pays one of the same"
                         + " miners."
             })
-    static final class Cancel extends PayingCommand {
+    static final class Cancel extends PayoutActionCommand {
         @Parameters(paramLabel = "PAYMENT", description = "The payment number shown by 'payout status'.")
         private long payment;
 
         @Override
-        protected int pay(PayoutRun run) {
-            return await(run.cancel(payment), "cancelled", status -> payment);
+        protected PayoutAction action(Network chain) {
+            return new CancelPaymentAction(payment);
+        }
+
+        @Override
+        protected void print(PayoutStatus status, Network chain) {
+            report("payout", Map.of("cancelled", payment));
         }
     }
 
@@ -138,8 +170,7 @@ public final class PayoutCommands extends CommandGroup {
      */
     @Command(
             name = "book",
-            description = "Records a wallet transaction that is missing from the journal as a payment. The pool must be"
-                    + " stopped.",
+            description = "Records a wallet transaction that is missing from the journal as a payment.",
             footer = {
                 "",
                 "If the wallet has sent payments that a restored backup does not contain, the pool puts all"
@@ -149,7 +180,7 @@ public final class PayoutCommands extends CommandGroup {
                         + " again. If 'payout paid' recorded a larger amount than the transaction really paid, the"
                         + " difference is credited back."
             })
-    static final class Book extends PayingCommand {
+    static final class Book extends PayoutActionCommand {
         @Parameters(
                 paramLabel = "TXID",
                 description = "The transaction id, or 'all' for every transaction that blocks payouts.")
@@ -163,15 +194,17 @@ public final class PayoutCommands extends CommandGroup {
         private List<String> charges = new ArrayList<>();
 
         @Override
-        protected int pay(PayoutRun run) {
-            return await(
-                    run.bookSends(
-                            transactions(transaction),
-                            charges.stream()
-                                    .map(text -> ChargeOption.parse(text, coinTicker()))
-                                    .toList()),
-                    "booked",
-                    status -> resolvedTransaction(status, transaction));
+        protected PayoutAction action(Network chain) {
+            return new BookSendsAction(
+                    transactions(transaction),
+                    charges.stream()
+                            .map(text -> ChargeOption.parse(text, chain.rules().ticker()))
+                            .toList());
+        }
+
+        @Override
+        protected void print(PayoutStatus status, Network chain) {
+            report("payout", Map.of("booked", resolvedTransaction(status, transaction)));
         }
     }
 
@@ -179,13 +212,13 @@ public final class PayoutCommands extends CommandGroup {
     @Command(
             name = "ignore",
             description = "Marks a wallet transaction as not being a payment of this pool, or accepts the loss of a"
-                    + " block. The pool must be stopped.",
+                    + " block.",
             footer = {
                 "",
                 "Use it for money that you sent to an address that also mines here. No balance changes, and"
                         + " what 'payout paid' recorded stays recorded."
             })
-    static final class Ignore extends PayingCommand {
+    static final class Ignore extends PayoutActionCommand {
         @Parameters(
                 paramLabel = "TXID",
                 description = "The transaction id, or 'all' for every transaction that blocks payouts.")
@@ -199,11 +232,13 @@ public final class PayoutCommands extends CommandGroup {
         private String reason = "";
 
         @Override
-        protected int pay(PayoutRun run) {
-            return await(
-                    run.ignoreSends(transactions(transaction), reason),
-                    "ignored",
-                    status -> resolvedTransaction(status, transaction));
+        protected PayoutAction action(Network chain) {
+            return new IgnoreSendsAction(transactions(transaction), reason);
+        }
+
+        @Override
+        protected void print(PayoutStatus status, Network chain) {
+            report("payout", Map.of("ignored", resolvedTransaction(status, transaction)));
         }
     }
 

@@ -1,0 +1,14 @@
+package io.otedama.operator;
+
+import io.otedama.payment.PayoutRun;
+import io.otedama.payment.PayoutStatus;
+import java.util.concurrent.CompletableFuture;
+
+/** Bumps the fee of an unconfirmed payment; see {@link PayoutRun#raise}. */
+public record FeeBumpAction(long payment) implements PayoutAction {
+
+    @Override
+    public CompletableFuture<PayoutStatus> submit(PayoutRun payouts) {
+        return payouts.raise(payment);
+    }
+}
