@@ -24,6 +24,7 @@
     <module>otedama-stratum</module>
     <module>otedama-p2p</module>
     <module>otedama-kafka</module>
+    <module>otedama-s3</module>
     <module>otedama-gateway</module>
     <module>otedama-monero</module>
     <module>otedama-pool</module>
@@ -37,6 +38,7 @@
 
     <!-- libraries -->
     <agrona.version>1.23.1</agrona.version>
+    <aws-lightweight.version>0.1.24</aws-lightweight.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <chronicle.map.version>2026.1</chronicle.map.version>
     <chronicle.core.version>2026.3</chronicle.core.version>
@@ -118,7 +120,7 @@
     <test.day>-Dotedama.lastDay=2026-12-22</test.day> <!-- pins the date, so that ageing chain definitions cannot break the tests -->
     <!-- The tiers of tests are JUnit tag expressions; io.otedama.testkit.Tags defines the tags. A tier lists what it
          leaves out, so a test with no tag or an unknown one runs in every tier. -->
-    <tags.ci>daemon | browser | postgres | kafka | guide | benchmark | simulation</tags.ci>
+    <tags.ci>daemon | browser | postgres | kafka | s3 | guide | benchmark | simulation</tags.ci>
     <tags.excluded>${tags.ci} | long | manual</tags.excluded>
     <tags.excluded.unit>${tags.excluded}</tags.excluded.unit>
     <tags.excluded.integration>${tags.excluded}</tags.excluded.integration>
@@ -306,6 +308,11 @@
         <groupId>org.apache.httpcomponents.client5</groupId>
         <artifactId>httpclient5</artifactId>
         <version>${httpclient5.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.davidmoten</groupId>
+        <artifactId>aws-lightweight-client-java</artifactId>
+        <version>${aws-lightweight.version}</version>
       </dependency>
       <dependency>
         <groupId>net.java.dev.jna</groupId>

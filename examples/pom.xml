@@ -49,6 +49,10 @@
       <groupId>io.otedama</groupId>
       <artifactId>otedama-kafka</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-s3</artifactId>
+    </dependency>
     <!-- for high availability: next to the runnable jar, not in it -->
     <dependency>
       <groupId>org.apache.ratis</groupId>
@@ -327,6 +331,12 @@
               <artifactId>*</artifactId>
             </exclusion>
           </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-s3</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.otedama</groupId>

@@ -128,6 +128,12 @@
       <artifactId>otedama-kafka</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- for a continuous backup to S3 -->
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-s3</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
@@ -176,6 +182,12 @@
         <dependency>
           <groupId>io.otedama</groupId>
           <artifactId>otedama-monero</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-s3</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

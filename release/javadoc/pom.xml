@@ -35,6 +35,10 @@
         </dependency>
         <dependency>
           <groupId>io.otedama</groupId>
+          <artifactId>otedama-s3</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
           <artifactId>otedama-testkit</artifactId>
         </dependency>
         <dependency>

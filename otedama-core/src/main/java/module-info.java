@@ -58,6 +58,7 @@ module io.otedama.core {
             io.otedama.node.regtest,
             io.otedama.p2p,
             io.otedama.pool,
+            io.otedama.s3,
             io.otedama.storage,
             io.otedama.stratum;
 

@@ -11,6 +11,11 @@ public final class MissingTool {
         if ("true".equals(System.getenv("CI"))) {
             throw new AssertionError(remedy);
         }
+        return skip(remedy);
+    }
+
+    /** Never returns: skips the calling test, even in CI. For programs that {@code .ci/run} cannot always obtain. */
+    public static <T> T skip(String remedy) {
         return Assumptions.abort(remedy);
     }
 }

@@ -22,6 +22,9 @@ public final class Tags {
     /** Starts a Kafka broker. */
     public static final String KAFKA = "kafka";
 
+    /** Starts an S3 server. */
+    public static final String S3 = "s3";
+
     /** Follows a page of the manual. */
     public static final String GUIDE = "guide";
 

@@ -36,7 +36,7 @@ class ModuleArchitectureTest {
 
     /** The modules other than the core, by the package that each owns. */
     private static final List<String> ADAPTERS =
-            List.of("gateway", "kafka", "monero", "node", "p2p", REGTEST, "storage", "stratum");
+            List.of("gateway", "kafka", "monero", "node", "p2p", REGTEST, "s3", "storage", "stratum");
 
     /** Every package outside the core. Add a new package here first. */
     private static final Set<String> PACKAGES = Set.of(
@@ -69,6 +69,7 @@ class ModuleArchitectureTest {
             "io.otedama.p2p.link",
             "io.otedama.p2p.service",
             "io.otedama.p2p.wire",
+            "io.otedama.s3",
             "io.otedama.storage.backup",
             "io.otedama.storage.chronicle",
             "io.otedama.storage.guard",
@@ -135,7 +136,7 @@ class ModuleArchitectureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {CORE, "gateway", "kafka", "monero", "node", "p2p", REGTEST, "storage", "stratum"})
+    @ValueSource(strings = {CORE, "gateway", "kafka", "monero", "node", "p2p", REGTEST, "s3", "storage", "stratum"})
     void moduleDependsOnlyOnItselfAndTheCore(String module) {
         noClasses()
                 .that(DescribedPredicate.describe("are of " + module, type -> belongsTo(module, type)))
