@@ -59,10 +59,14 @@ class ArchitectureTest {
             Set.of("pow", "spi", "event", "traits"),
             Set.of("job", "security", "ledger", "metrics", "plugin"),
             Set.of("share", "block", "payout"),
+            Set.of("accounting.restore"),
             Set.of("accounting", "session", "merged"),
             Set.of("pipeline", "family"),
-            Set.of("payment", "snapshot", "history", "watch", "upstream"),
+            Set.of("snapshot", "history", "watch", "upstream"),
+            Set.of("payment.restore"),
+            Set.of("payment"),
             Set.of("funds"),
+            Set.of("coin.restore"),
             Set.of("coin"),
             Set.of("host", "outcome"),
             Set.of(VALUES),
@@ -72,7 +76,7 @@ class ArchitectureTest {
 
     /** The domain logic packages: they receive time and randomness as parameters, and do no I/O. */
     private static final Set<String> DOMAIN_PACKAGES =
-            Set.of("chain", "pow", "share", "ledger", "payout", "accounting");
+            Set.of("chain", "pow", "share", "ledger", "payout", "accounting", "accounting.restore");
 
     /** Packages that handle money, targets and credited work, and so must not use floating point. */
     private static final Set<String> NO_FLOATING_POINT = Set.of(
@@ -85,8 +89,10 @@ class ArchitectureTest {
             "block",
             "payout",
             "accounting",
+            "accounting.restore",
             "merged",
             "payment",
+            "payment.restore",
             "funds");
 
     /** Classes that create an unbounded queue, each with the reason why it stays short. */
@@ -158,7 +164,15 @@ class ArchitectureTest {
         noClasses()
                 .that(areIn(Set.of(VALUES)))
                 .should()
-                .dependOnClassesThat(areIn(Set.of("accounting", "coin", "history", "host", "outcome")))
+                .dependOnClassesThat(areIn(Set.of(
+                        "accounting",
+                        "accounting.restore",
+                        "coin",
+                        "coin.restore",
+                        "payment.restore",
+                        "history",
+                        "host",
+                        "outcome")))
                 .check(CLASSES);
     }
 
@@ -332,14 +346,18 @@ class ArchitectureTest {
         return name.equals(ROOT) || name.startsWith(ROOT + ".");
     }
 
-    /** Returns the first segment after {@code io.otedama}, or a rank of that package. Arrays count as their elements. */
+    /**
+     * Returns the first segment after {@code io.otedama}, or a rank of that package. A {@code restore} subpackage has its
+     * own rank, so that it cannot use its parent. Arrays count as their elements.
+     */
     private static String packageOf(JavaClass type) {
         JavaClass element = type.getBaseComponentType();
         String name = element.getPackageName();
         if (name.equals(ROOT)) {
             return isValue(element) ? VALUES : FACADES;
         }
-        return name.substring(ROOT.length() + 1).replaceFirst("\\..*", "");
+        String relative = name.substring(ROOT.length() + 1);
+        return relative.endsWith(".restore") ? relative : relative.replaceFirst("\\..*", "");
     }
 
     private static boolean isValue(JavaClass type) {

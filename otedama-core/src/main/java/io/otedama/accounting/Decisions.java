@@ -1,6 +1,8 @@
 package io.otedama.accounting;
 
 import io.otedama.account.RegisteredAccount;
+import io.otedama.accounting.restore.Overpayments;
+import io.otedama.accounting.restore.RepeatedTransfers;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -66,7 +68,7 @@ final class Decisions {
         this.payments = payments;
         this.carriedDebts = carriedDebts;
         this.overpayments = overpayments;
-        this.repeatedTransfers = new RepeatedTransfers(accounts, ledger, overpayments, transfers.unpaid());
+        this.repeatedTransfers = new RepeatedTransfers(accounts, ledger, overpayments, transfers.unpaid()::onOffset);
     }
 
     void apply(ConfigRecord terms) {

@@ -1,7 +1,8 @@
 package io.otedama.accounting;
 
-import io.otedama.accounting.Overpayments.ReceiptCredits;
 import io.otedama.accounting.WaitingReceipts.Match;
+import io.otedama.accounting.restore.Overpayments;
+import io.otedama.accounting.restore.Overpayments.ReceiptCredits;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -234,7 +235,7 @@ public final class Earnings {
                 .map(match -> ReceiptShares.of(paid, match, terms, ownFees, accounts))
                 .map(shares -> isAdditional
                         ? shares
-                        : shares.withAlreadyPaid(overpayments.alreadyPaid(credits(shares, terms, CHOSEN_BY_OPERATOR))));
+                        : shares.withAlreadyPaid(alreadyPaid(credits(shares, terms, CHOSEN_BY_OPERATOR))));
     }
 
     /** Returns the earnings account that a recorded receipt was paid to. */
@@ -262,9 +263,13 @@ public final class Earnings {
         lastShared = shares;
         if (!isAdditional) {
             ReceiptCredits credits = credits(shares, terms, workEndMillis);
-            lastShared = shares.withAlreadyPaid(overpayments.alreadyPaid(credits));
+            lastShared = shares.withAlreadyPaid(alreadyPaid(credits));
             overpayments.onReceipt(credits);
         }
+    }
+
+    private AccountAmounts alreadyPaid(ReceiptCredits credits) {
+        return AccountAmounts.of(overpayments.alreadyPaid(credits));
     }
 
     private ReceiptCredits credits(ReceiptShares shares, PayoutTerms terms, long workEndMillis) {

@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.accounting.restore.Overpayments;
 import io.otedama.ledger.AccountTable;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.WalletReceipt;

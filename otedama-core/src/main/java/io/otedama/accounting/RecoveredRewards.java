@@ -1,6 +1,7 @@
 package io.otedama.accounting;
 
-import io.otedama.accounting.Overpayments.RewardCredits;
+import io.otedama.accounting.restore.Overpayments;
+import io.otedama.accounting.restore.Overpayments.RewardCredits;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;

@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.accounting.restore.Overpayments;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.RecordView;

@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.accounting.restore.Overpayments;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;

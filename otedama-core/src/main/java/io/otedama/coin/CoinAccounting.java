@@ -12,6 +12,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
+import io.otedama.coin.restore.MissingCoinbases;
 import io.otedama.error.ErrorHandler;
 import io.otedama.funds.AuditedCoin;
 import io.otedama.funds.FundsAudit;
@@ -403,7 +404,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             gate.write(PaymentNoteRecord.coinbasesChecked(clock.epochMillis()));
             return;
         }
-        MissingCoinbases search = new MissingCoinbases(context, poolScript, lateBlocks, this::onFound);
+        MissingCoinbases search =
+                new MissingCoinbases(new CoinRestoreAdapter(context, lateBlocks, this::onFound), poolScript);
         node.templates()
                 .subscribe(update -> search.onTip(
                         update.template().previousBlock(), update.template().height() - 1));

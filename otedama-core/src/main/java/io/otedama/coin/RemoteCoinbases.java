@@ -2,12 +2,15 @@ package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.block.BlockListener.TrackedBlock;
+import io.otedama.block.RawCoinbase;
 import io.otedama.chain.Address;
+import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
 import io.otedama.ledger.BlockBook;
+import io.otedama.merged.AuxPowRules;
 import io.otedama.payout.PayoutBook;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.BlockRecord;
@@ -18,6 +21,7 @@ import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.traits.FamilyTraits;
+import java.nio.BufferUnderflowException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -189,8 +193,18 @@ final class RemoteCoinbases implements ChainView {
     private List<PaymentOutput> outputsOf(Hash256 block) {
         return coin.view()
                 .block(block)
-                .flatMap(raw -> ChainCoinbase.outputsOf(raw, !gate.journal().isPoolPaid()))
+                .flatMap(raw -> parseOutputs(raw, !gate.journal().isPoolPaid()))
                 .orElseThrow(() -> new NodeException("no node has the transactions of block " + block));
+    }
+
+    /** Returns the coinbase outputs of a serialised block; empty if it cannot be parsed. */
+    private static Optional<List<PaymentOutput>> parseOutputs(byte[] raw, boolean hasAuxPow) {
+        try {
+            int headerBytes = BlockHeader.BYTES + (hasAuxPow ? AuxPowRules.length(raw, BlockHeader.BYTES) : 0);
+            return Optional.of(new RawCoinbase(raw, headerBytes).outputs());
+        } catch (IllegalArgumentException | BufferUnderflowException e) {
+            return Optional.empty();
+        }
     }
 
     private static Set<String> payeesOf(TrackedBlock block, Accounting accounting) {

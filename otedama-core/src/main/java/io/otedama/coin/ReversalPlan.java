@@ -1,7 +1,7 @@
 package io.otedama.coin;
 
+import io.otedama.accounting.WaitingTransfer;
 import io.otedama.chain.Hash256;
-import io.otedama.payment.WaitingTransfer;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ReversalRecord.CoinbasePayment;

@@ -2,6 +2,8 @@ package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
+import io.otedama.coin.restore.OffsetCredits;
+import io.otedama.coin.restore.SuspendedTransfers;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PaymentPlanner.Owed;
@@ -112,7 +114,8 @@ final class UnpaidBalances implements AutoCloseable {
 
     private void pollSuspended() {
         try {
-            ComponentHealth latest = SuspendedTransfers.health(coin, gate, clock.epochMillis());
+            ComponentHealth latest = SuspendedTransfers.health(
+                    NamedBalances.COMPONENT, coin.chain(), coin.payments(), gate, clock.epochMillis());
             if (suspendedHealth == null && latest != null) {
                 coin.warn(LOG, latest.detail() + ". " + latest.remedy());
             }

@@ -14,6 +14,7 @@
  *
  *   at start-up     PayoutSchemeChange journals a new payout scheme; LedgerWarnings reports what needs the operator
  *   without a pool  OfflineReplay recomputes the ledger; OfflineLedgerWriter appends to it; UnpaidCredits prepares a reversal
+ *   after a restore the subpackage restore, which reaches the coin through CoinRestoreAdapter
  * </pre>
  *
  * <p>Only the journal distinguishes the coins: it wraps the records of a merge-mined coin, and {@code MergedJournal}

@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.internal.ConfigChecks;
+import io.otedama.payment.restore.StatedCharge;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 public record Charge(
         String address, String account, @Nullable Long amount) {
     /** Stands for every address that no named account lists. Valid only with {@link #POOL}. */
-    public static final String OTHERS = "others";
+    public static final String OTHERS = StatedCharge.OTHERS;
 
     /** Stands for every payout address that has never earned anything itself. Valid only with {@link #PAY_TO}. */
-    public static final String LISTED = "listed";
+    public static final String LISTED = StatedCharge.LISTED;
 
     /** Stands for every payout address that has also mined or been credited itself. Valid only with {@link #PAY_TO}. */
-    public static final String MINING = "mining";
+    public static final String MINING = StatedCharge.MINING;
 
     /** Charges the account that lists the address. An address in several accounts' splits is divided by those splits. */
     public static final String PAY_TO = "payTo";
 
     /** Charges no named account. The pool bears the amount, as the wallet holds the rewards that earned it. */
-    public static final String POOL = "pool:fee";
+    public static final String POOL = StatedCharge.POOL;
 
     private static final Map<String, String> ACCOUNT_BY_GROUP = Map.of(OTHERS, POOL, LISTED, PAY_TO, MINING, PAY_TO);
 
@@ -59,6 +60,10 @@ public record Charge(
     /** Charges everything that an address received beyond its balance to one account. */
     public Charge(String address, String account) {
         this(address, account, null);
+    }
+
+    StatedCharge stated() {
+        return new StatedCharge(address, account, amount, isForGroup());
     }
 
     boolean isForGroup() {

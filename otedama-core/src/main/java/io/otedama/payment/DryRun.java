@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
+import io.otedama.payment.restore.Charges;
 import io.otedama.spi.WalletSend;
 import java.util.LinkedHashSet;
 import java.util.List;

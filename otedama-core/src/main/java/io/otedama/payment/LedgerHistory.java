@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.accounting.LastJobSearch;
 import io.otedama.accounting.LedgerReplay;
+import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PostingListener;
@@ -169,14 +170,13 @@ final class LedgerHistory {
         }
     }
 
-    /** Starts a replay of the journal, which the caller must close. */
-    LaterEarnings laterEarnings() {
-        return new LaterEarnings(pipeline.journal(), oldestState);
+    JournalSource source() {
+        return pipeline.journal();
     }
 
-    /** See {@link PaymentJournal#withdrawals}. Scans the journal. */
-    List<BookedWithdrawals.Entry> withdrawals() {
-        return journal().withdrawals();
+    /** Loads the oldest ledger state from which a pruned journal can be replayed. */
+    Optional<byte[]> oldestState() {
+        return oldestState.get();
     }
 
     /** See {@link PaymentJournal#announcedLocks}. Scans the journal since the last payment. */
@@ -209,7 +209,7 @@ final class LedgerHistory {
             journal()
                     .firstPayableHeights()
                     .forEach((name, height) -> byScript.merge(
-                            ByteBuffer.wrap(PaymentPlanner.script(name, ledger.network())), height, Math::min));
+                            ByteBuffer.wrap(MinerScripts.script(name, ledger.network())), height, Math::min));
         }
         return byScript;
     }

@@ -6,6 +6,9 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.Cancellations.Replacement;
 import io.otedama.payment.FinalPayments.Discrepancy;
+import io.otedama.payment.restore.Bookings;
+import io.otedama.payment.restore.Charges;
+import io.otedama.payment.restore.PayoutAccess;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
@@ -35,7 +38,7 @@ final class OperatorDecisions {
     private final MissingPayments missingPayments;
     private final Cancellations cancellations;
     private final CancelledPayments cancelledPayments;
-    private final OverpaymentRecorder overpayments;
+    private final PayoutAccess restoreAccess;
 
     OperatorDecisions(PaymentContext context, BroadcastCheck broadcastCheck, PaymentSettlement settlement) {
         this.context = context;
@@ -48,7 +51,7 @@ final class OperatorDecisions {
         this.cancellations = new Cancellations(context, broadcastCheck);
         this.cancelledPayments = broadcastCheck.cancelledPayments();
         this.settlement = settlement;
-        this.overpayments = new OverpaymentRecorder(context);
+        this.restoreAccess = new PayoutRestoreAdapter(context);
     }
 
     /** See {@link Cancellations#cancel}. */
@@ -72,16 +75,16 @@ final class OperatorDecisions {
         Set<Hash256> handled = correct(txids, charges);
         List<WalletSend> unrecorded = findUnrecorded();
         List<WalletSend> chosen = choose(unrecorded, txids, handled);
-        Charges validated = new Charges(charges, chosen, ledger);
-        try (LaterEarnings laterEarnings = ledger.history().laterEarnings()) {
-            chosen.forEach(send -> track(send, laterEarnings));
+        Charges validated = new Charges(charges.stream().map(Charge::stated).toList(), chosen, restoreAccess);
+        try (Bookings bookings = startBookings()) {
+            chosen.forEach(send -> bookings.track(send, sends.firstSeen(send)));
             for (int i = 0; i < chosen.size(); i++) {
                 // Keep the order, because the next comparison starts at the ledger's last payment.
                 if (!chosen.get(i).equals(unrecorded.get(i))) {
                     throw new PoolException("book or ignore the older transaction "
                             + unrecorded.get(i).txid() + " first; nothing more was booked");
                 }
-                book(chosen.get(i), validated, laterEarnings);
+                book(chosen.get(i), validated, bookings);
                 handled.add(chosen.get(i).txid());
             }
         }
@@ -91,14 +94,14 @@ final class OperatorDecisions {
 
     /** Records one transaction, whose charges and place in the order have been checked. */
     void bookChecked(WalletSend send, Charges charges) {
-        try (LaterEarnings laterEarnings = ledger.history().laterEarnings()) {
-            track(send, laterEarnings);
-            book(send, charges, laterEarnings);
+        try (Bookings bookings = startBookings()) {
+            bookings.track(send, sends.firstSeen(send));
+            book(send, charges, bookings);
         }
     }
 
-    private void track(WalletSend send, LaterEarnings laterEarnings) {
-        laterEarnings.track(send, sends.firstSeen(send), overpayments.chainHeight(send));
+    private Bookings startBookings() {
+        return new Bookings(restoreAccess, context.policy().feePayer(), sends::isFromBeforeStartup);
     }
 
     /** Records a manual payment. The wallet may have sent it, so it is compared with the journal again. */
@@ -189,7 +192,7 @@ final class OperatorDecisions {
                 .toList();
     }
 
-    private void book(WalletSend send, Charges charges, LaterEarnings laterEarnings) {
+    private void book(WalletSend send, Charges charges, Bookings bookings) {
         if (send.payeesUnknown()) {
             cancellations.requireNoneDue(account -> true);
             throw new PoolException("nothing more was booked: " + UnbookedTransactions.explainUnknownPayees(send));
@@ -199,35 +202,13 @@ final class OperatorDecisions {
                 .orElseThrow(() -> new PoolException("the wallet lists transaction " + send.txid()
                         + " but cannot return it; check the wallet and try again"));
         settleIfAtLimit();
-        laterEarnings.advanceTo(ledger.lastSequence());
-        boolean mayBeLost = mayBeLostByRestore(send, laterEarnings);
-        overpayments.openAccounts(
-                send, laterEarnings.timing(send), (miners, output) -> mayBeLost || charges.concerns(miners, output));
-        MinerScripts miners = ledger.minerScripts();
-        Replacement replacement =
-                new Replacement(transaction, charges.payees(send, miners), () -> overpays(send, miners, laterEarnings));
-        if (cancellations.replacesAny(replacement)) {
-            rehearse(send, charges);
-            cancellations.cancelReplaced(replacement);
-        }
-        cancellations.requireNoneDue(replacement.payees()::contains);
-        Booking booking = new Booking(
+        // A partly recorded transaction was made manually, so the fee policy does not apply to it.
+        long fee = sends.isPartlyRecorded(send) ? 0 : transaction.fee();
+        List<Output> outputs = bookings.debit(
                 send,
-                miners,
-                owedAtSendTime(send, laterEarnings),
-                ledger.query(WaitingTransfer::all),
-                laterEarnings.charges(send));
-        if (!sends.isPartlyRecorded(send)) { // Otherwise it was made manually, and the fee policy does not apply.
-            booking.shareFee(transaction.fee(), context.policy().feePayer());
-        }
-        // Otherwise the operator would be asked about amounts that are still changing.
-        requireOlderEarningsCredited(send, booking.underfundedAccounts(), laterEarnings);
-        List<Output> outputs = booking.debit(charges, mayBeLost, laterEarnings::hasEarned);
-        requireOlderEarningsCredited(send, booking.overpaid(), laterEarnings);
-        new TransferWriter(ledger).charge(booking, send);
-        if (mayBeLost) {
-            overpayments.record(send, laterEarnings.timing(send), booking.excess());
-        }
+                fee,
+                charges,
+                (payees, overpays) -> cancelReplaced(new Replacement(transaction, payees, overpays), send, charges));
         if (outputs.isEmpty()) {
             ledger.recordIgnored(send.txid(), "it pays no address");
         } else {
@@ -236,52 +217,13 @@ final class OperatorDecisions {
         sends.markResolved(send.txid());
     }
 
-    /**
-     * Whether a restore may have removed this payment from the journal. If not, the ledger has lost no credits, and any
-     * overpayment is at the operator's expense.
-     */
-    private boolean mayBeLostByRestore(WalletSend send, LaterEarnings laterEarnings) {
-        return ledger.isUnreconciled()
-                || sends.isFromBeforeStartup(send)
-                || switch (wallet.origin(send.txid())) {
-                    case POOL -> true;
-                    case OTHER -> false;
-                    case UNKNOWN -> laterEarnings.wasSentWhileDown(send);
-                };
-    }
-
-    private void requireOlderEarningsCredited(WalletSend send, Set<Integer> accounts, LaterEarnings laterEarnings) {
-        if (accounts.isEmpty()) {
-            return;
+    /** Cancels the payments that a transaction has replaced, and throws if another must be cancelled first. */
+    private void cancelReplaced(Replacement replacement, WalletSend send, Charges charges) {
+        if (cancellations.replacesAny(replacement)) {
+            rehearse(send, charges);
+            cancellations.cancelReplaced(replacement);
         }
-        if (ledger.mayOweMore(accounts, laterEarnings.newestPaidReward(send))) {
-            throw new PoolException("transaction " + send.txid()
-                    + " may have paid for blocks that are not mature in this ledger yet. Run the pool until they"
-                    + " mature (payouts stay on hold), then book it");
-        }
-        if (laterEarnings.hasUncreditedShares(send)) {
-            throw new PoolException(
-                    "transaction " + send.txid() + " may have paid for shares that this ledger has not credited"
-                            + " yet. Run the pool until the next block (payouts stay on hold), then book it");
-        }
-    }
-
-    private boolean overpays(WalletSend send, MinerScripts miners, LaterEarnings laterEarnings) {
-        Map<Integer, Long> owed = owedAtSendTime(send, laterEarnings);
-        return miners.paid(send.outputs()).entrySet().stream()
-                .anyMatch(paid -> Booking.sum(owed, paid.getKey()) < paid.getValue());
-    }
-
-    /** Returns the payable balances without what was earned after the transaction was made. */
-    private Map<Integer, Long> owedAtSendTime(WalletSend send, LaterEarnings laterEarnings) {
-        PaymentLedger.Balances balances = ledger.balances();
-        laterEarnings.advanceTo(balances.sequence());
-        Map<Integer, Long> owed = new HashMap<>(balances.payable());
-        laterEarnings
-                .earnedSince(send)
-                .forEach((account, units) ->
-                        owed.computeIfPresent(account, (a, balance) -> Math.max(0, balance - Math.max(0, units))));
-        return owed;
+        cancellations.requireNoneDue(replacement.payees()::contains);
     }
 
     /** Settles confirmed payments if the limit on open payments has been reached. */

@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.accounting.MinerScripts;
 import io.otedama.spi.PaymentOutput;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.WaitingTransfer;
 import io.otedama.annotation.Internal;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PaymentPlanner.Owed;

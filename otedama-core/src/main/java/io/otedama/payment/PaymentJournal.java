@@ -18,7 +18,6 @@ import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TxOutPoint;
-import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WorkerRecord;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -219,18 +218,6 @@ final class PaymentJournal {
                 .mapToObj(intent::input)
                 .map(input -> new TxOutPoint(input.txid(), input.index()))
                 .toList();
-    }
-
-    /** Returns the operator's withdrawals, oldest first. */
-    List<BookedWithdrawals.Entry> withdrawals() {
-        List<BookedWithdrawals.Entry> entries = new ArrayList<>();
-        WithdrawalRecord withdrawal = new WithdrawalRecord();
-        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
-            while (seek(cursor, record -> withdrawal.wrap(record).type() == RecordType.WITHDRAWAL)) {
-                entries.add(new BookedWithdrawals.Entry(withdrawal.epochMillis(), withdrawal.amount()));
-            }
-        }
-        return entries;
     }
 
     /**

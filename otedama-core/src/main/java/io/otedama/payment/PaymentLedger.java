@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
@@ -14,7 +15,6 @@ import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.pipeline.BooksGate;
-import io.otedama.spi.BlockRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Input;
@@ -369,24 +369,7 @@ final class PaymentLedger {
 
     /** Returns the positive payable balances by account number. */
     Map<Integer, Long> payable() {
-        return byAccount(owed());
-    }
-
-    private static Map<Integer, Long> byAccount(List<Owed> owed) {
-        return owed.stream().collect(Collectors.toMap(Owed::account, Owed::payable));
-    }
-
-    /** Whether blocks up to this height may still add to the payable balance of one of these accounts. */
-    boolean mayOweMore(Set<Integer> accounts, int height) {
-        return query(accounting -> {
-            boolean hasImmature =
-                    accounts.stream().anyMatch(account -> accounting.ledger().balance(account, Bucket.IMMATURE) > 0);
-            return accounting.blocks().list().stream()
-                    .filter(block -> block.height() <= height)
-                    // The block's reward has not been attributed yet.
-                    .anyMatch(block -> block.status() == BlockRecord.Status.FOUND
-                            || (hasImmature && block.status() == BlockRecord.Status.IN_CHAIN));
-        });
+        return owed().stream().collect(Collectors.toMap(Owed::account, Owed::payable));
     }
 
     /** Returns the most recent credited blocks, lowest first. Older ones are beyond the reach of a reorganisation. */
@@ -399,11 +382,6 @@ final class PaymentLedger {
 
     long lastSequence() {
         return query(Accounting::lastSequence);
-    }
-
-    /** Returns the payable balances together with the journal sequence at which they were read. */
-    Balances balances() {
-        return query(accounting -> new Balances(accounting.lastSequence(), byAccount(Owed.all(accounting))));
     }
 
     /** Returns the ids of recent payments, and of ignored transactions and blocks, that the ledger state retains. */
@@ -425,7 +403,7 @@ final class PaymentLedger {
                         .map(o -> accounting.accounts().name(o.account()))
                         .toList())
                 .stream()
-                .map(name -> PaymentPlanner.script(name, network))
+                .map(name -> MinerScripts.script(name, network))
                 .toList();
     }
 
@@ -435,15 +413,6 @@ final class PaymentLedger {
 
     MinerScripts minerScripts() {
         return new MinerScripts(network, miners(), query(Accounting::customers));
-    }
-
-    /** Whether a named account has, or has had, payout addresses for this coin. */
-    boolean hasHadPayoutAddresses() {
-        String ticker = network.rules().ticker();
-        return query(accounting -> accounting.transfers().hasTransferred()
-                || accounting.customers().all().stream()
-                        .anyMatch(account ->
-                                !MinerScripts.payoutAddresses(account, ticker).isEmpty()));
     }
 
     boolean hasNamedAccounts() {
@@ -481,7 +450,4 @@ final class PaymentLedger {
                 timeoutMs,
                 "the ledger is not responding; the share pipeline is overloaded or has stopped");
     }
-
-    /** Payable base units by account, as of the journal record with this sequence. */
-    record Balances(long sequence, Map<Integer, Long> payable) {}
 }

@@ -1,8 +1,8 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.MinerScripts;
 import io.otedama.annotation.Internal;
-import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
@@ -60,7 +60,7 @@ public final class PaymentPlanner {
     private final Network network;
     private final String ticker;
 
-    /** Output scripts by account name; {@link #NO_SCRIPT} for a name that is not an address. */
+    /** Output scripts by account name; empty for a name that is not an address. */
     private final Map<String, byte[]> scripts = Collections.synchronizedMap(RecentMap.byAge(MAX_CACHED_SCRIPTS));
 
     /** Per-account thresholds by output script, which all spellings of an address share. */
@@ -71,7 +71,7 @@ public final class PaymentPlanner {
         this.network = network;
         this.ticker = network.rules().ticker();
         policy.thresholds().forEach((address, units) -> {
-            byte[] script = script(address, network);
+            byte[] script = MinerScripts.script(address, network);
             thresholds.merge(ByteBuffer.wrap(script), units, Math::max);
         });
     }
@@ -182,7 +182,7 @@ public final class PaymentPlanner {
     private byte[] script(Payable payable) {
         return payable.standing().isNamed()
                 ? NO_SCRIPT
-                : scripts.computeIfAbsent(payable.name(), name -> script(name, network));
+                : scripts.computeIfAbsent(payable.name(), name -> MinerScripts.script(name, network));
     }
 
     private long threshold(byte[] script) {
@@ -217,11 +217,6 @@ public final class PaymentPlanner {
      */
     long minOutput() {
         return policy.feePayer() == FeePayer.OUTPUTS ? Math.multiplyExact(2, policy.dust()) : policy.dust();
-    }
-
-    /** Returns the output script for an account name; empty if the name is not an address. */
-    static byte[] script(String name, Network network) {
-        return Address.tryParse(name, network).map(Address::script).orElse(NO_SCRIPT);
     }
 
     /** Groups payees, in their order, into transactions that the policy and the chain allow. */

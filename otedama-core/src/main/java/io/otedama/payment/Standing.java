@@ -5,6 +5,7 @@ import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Transfers;
+import io.otedama.accounting.WaitingTransfer;
 import io.otedama.annotation.Internal;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import java.util.Objects;

@@ -4,6 +4,7 @@ import io.otedama.account.RegisteredAccount;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Customers;
 import io.otedama.accounting.SplitTotals;
+import io.otedama.accounting.WaitingTransfer;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
@@ -19,6 +20,7 @@ import io.otedama.spi.WalletSend;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -62,17 +64,22 @@ final class TransferWriter {
     /**
      * Journals the transfers that a wallet transaction has already paid, after the returns that fund them.
      *
+     * @param amounts base units by named account, and then by address
      * @throws PoolException if one may not have been stored
      */
-    void charge(Booking booking, WalletSend send) {
-        List<WaitingTransfer> unreturned = write(booking.returns(), this::returnOf);
+    void charge(WalletSend send, List<WaitingTransfer> returns, Map<String, Map<String, Long>> amounts) {
+        List<WaitingTransfer> unreturned = write(returns, this::returnOf);
         if (!unreturned.isEmpty()) {
             throw notBooked(send.txid(), unreturned.get(0).source().name());
         }
-        charge(booking.transfers(ledger.query(Accounting::customers)), send.txid(), send.epochMillis());
+        Customers customers = ledger.query(Accounting::customers);
+        List<Transfer> transfers = new ArrayList<>();
+        amounts.forEach((name, byAddress) -> transfers.add(
+                new Transfer(name, Objects.requireNonNull(customers.find(name)).version(), byAddress)));
+        charge(transfers, send.txid(), send.epochMillis());
     }
 
-    /** Like {@link #charge(Booking, WalletSend)}, for transfers that need no returns. */
+    /** Like {@link #charge(WalletSend, List, Map)}, for transfers that need no returns. */
     void charge(List<Transfer> transfers, Hash256 txid, long sentMillis) {
         Customers customers = ledger.query(Accounting::customers);
         List<Transfer> unwritten = write(

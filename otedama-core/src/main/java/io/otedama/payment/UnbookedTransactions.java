@@ -1,9 +1,12 @@
 package io.otedama.payment;
 
+import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.OutputMatching.Evidence;
 import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
+import io.otedama.payment.restore.LostPayments;
+import io.otedama.payment.restore.Sighting;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.WalletSend;
@@ -68,7 +71,8 @@ final class UnbookedTransactions {
         this.context = context;
         this.ledger = context.ledger();
         this.withdrawals = new Withdrawals(ledger);
-        this.lostPayments = new LostPayments(context);
+        this.lostPayments = new LostPayments(
+                new PayoutRestoreAdapter(context), context.policy().maxFee());
     }
 
     /** Takes over what another instance has seen, so that a {@link DryRun} judges each transaction as that one would. */
@@ -362,13 +366,4 @@ final class UnbookedTransactions {
                 + "`, up to the balances that `payout plan` shows. Book a named account's money under its name, not its"
                 + " address. Then, or if it paid none, run `payout ignore " + send.txid() + "`";
     }
-
-    /**
-     * The moment at which this process first saw a wallet transaction. The transaction cannot have paid anything that
-     * miners earned after that moment.
-     *
-     * @param sequence the last journal record at that moment
-     * @param height an upper bound on the height of every block that the pool had found
-     */
-    record Sighting(long sequence, int height) {}
 }

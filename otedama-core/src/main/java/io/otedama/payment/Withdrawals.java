@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.spi.WalletSend;

@@ -18,13 +18,14 @@
  *   PayoutRounds       decides when to pay    RunSchedule, WalletReadiness, PaymentPlanner, PayoutQueue
  *   PaymentMaker       signs and journals     BatchSearch, OtherPayers, ReservedUtxos
  *   PaymentSettlement  tracks open payments   PaymentVersions (RBF), FinalPayments (reorganisations)
- *   BroadcastCheck     guards each broadcast  UnbookedTransactions, Withdrawals, LostPayments, MissingPayments, LostBlocks
- *   OperatorDecisions  book, ignore, cancel   LaterEarnings, Cancellations, CancelledPayments
+ *   BroadcastCheck     guards each broadcast  UnbookedTransactions, Withdrawals, MissingPayments, LostBlocks
+ *   OperatorDecisions  book, ignore, cancel   Cancellations, CancelledPayments, DryRun
  *   PaymentContext     shared by all of them  the wallet, the chain, the policy, PaymentLedger and LedgerHistory
  * </pre>
  *
  * <p>{@code BroadcastCheck} blocks every broadcast while the wallet and the journal disagree about who has been paid.
- * {@link io.otedama.payment.HandPayments} records manual payments.
+ * {@link io.otedama.payment.HandPayments} records manual payments. What has to be inferred about a transaction that the
+ * journal lacks, as after the restore of an old copy, is in the subpackage {@code restore}.
  */
 @NullMarked
 package io.otedama.payment;

@@ -11,6 +11,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
+import io.otedama.coin.restore.MissingCoinbases;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
@@ -251,7 +252,9 @@ class ForgottenCoinbasesTest {
     }
 
     private MissingCoinbases start() {
-        MissingCoinbases search = new MissingCoinbases(context, output(POOL, 1).script(), late, this::onFound);
+        MissingCoinbases search = new MissingCoinbases(
+                new CoinRestoreAdapter(context, late, this::onFound),
+                output(POOL, 1).script());
         search.onTip(chain.tip, chain.height);
         search.start();
         return search;

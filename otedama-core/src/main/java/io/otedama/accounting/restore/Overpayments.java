@@ -1,5 +1,6 @@
-package io.otedama.accounting;
+package io.otedama.accounting.restore;
 
+import io.otedama.account.AccountDirectory;
 import io.otedama.account.AddressChange;
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
@@ -53,7 +54,7 @@ public final class Overpayments {
     /** More than a year of hourly payments; the oldest are dropped. */
     static final int MAX_PAYMENTS = 10_000;
 
-    static final Predicate<Timing> ANY_PAYMENT = timing -> true;
+    public static final Predicate<Timing> ANY_PAYMENT = timing -> true;
 
     private static final int NO_PAYEE = -1;
 
@@ -75,13 +76,13 @@ public final class Overpayments {
     /** An overpayment that is journaled while its payment is not yet. */
     private @Nullable Overpayment announced;
 
-    Overpayments(AccountTable accounts, Ledger ledger, IntSupplier maturity) {
+    public Overpayments(AccountTable accounts, Ledger ledger, IntSupplier maturity) {
         this.maturity = maturity;
         this.accounts = accounts;
         this.ledger = ledger;
     }
 
-    void onRecord(OverpaymentRecord record) {
+    public void onRecord(OverpaymentRecord record) {
         Map<Integer, Long> excess = new TreeMap<>();
         record.amounts().forEach((name, amount) -> excess.put(accounts.acquire(name), amount));
         excess.values().removeIf(amount -> amount <= 0);
@@ -95,7 +96,7 @@ public final class Overpayments {
         }
     }
 
-    void onPayment(PaymentIntentRecord payment) {
+    public void onPayment(PaymentIntentRecord payment) {
         if (announced != null && announced.txid().equals(payment.txid())) {
             byPayment.put(payment.paymentId(), announced);
         }
@@ -106,7 +107,7 @@ public final class Overpayments {
      * Reverts the offsets of a cancelled payment. It paid nothing, so the credits that were offset against it are owed
      * after all.
      */
-    void onCancelled(long paymentId) {
+    public void onCancelled(long paymentId) {
         Overpayment cancelled = byPayment.remove(paymentId);
         if (cancelled != null) {
             cancelled.recovered().forEach((account, amount) -> post(account, -amount));
@@ -115,16 +116,16 @@ public final class Overpayments {
     }
 
     /** Returns how much of a correction in favour of this account would be offset. Changes nothing. */
-    public long alreadyPaid(String name, long amount, Customers customers) {
+    public long alreadyPaid(String name, long amount, AccountDirectory customers) {
         return alreadyPaid(name, amount, customers, ANY_PAYMENT);
     }
 
-    long alreadyPaid(String name, long amount, Customers customers, Predicate<Timing> mayHavePaid) {
+    public long alreadyPaid(String name, long amount, AccountDirectory customers, Predicate<Timing> mayHavePaid) {
         return sum(ofCorrection(name, amount, customers, mayHavePaid));
     }
 
     /** Offsets a correction that may repeat a lost one, and returns the amount that was offset. */
-    long onCorrection(String name, long amount, Customers customers, Predicate<Timing> mayHavePaid) {
+    public long onCorrection(String name, long amount, AccountDirectory customers, Predicate<Timing> mayHavePaid) {
         return apply(ofCorrection(name, amount, customers, mayHavePaid));
     }
 
@@ -144,7 +145,7 @@ public final class Overpayments {
     }
 
     /** Notes which of an account's offsets an additional credit may have made up for. */
-    void onAdditional(String name, long amount) {
+    public void onAdditional(String name, long amount) {
         int account = ledger.owner(accounts.find(name));
         Map<Long, Long> offsets = new TreeMap<>(lateOffsets.of(name));
         byPayment.forEach((id, overpayment) -> {
@@ -161,17 +162,17 @@ public final class Overpayments {
         return byPayment.isEmpty();
     }
 
-    boolean hasAny(Predicate<Timing> mayHavePaid) {
+    public boolean hasAny(Predicate<Timing> mayHavePaid) {
         return !matching(mayHavePaid).isEmpty();
     }
 
     /** Selects the payments that may have paid for shares that were mined on the block at this height. */
-    static Predicate<Timing> mayHavePaidShares(int height) {
+    public static Predicate<Timing> mayHavePaidShares(int height) {
         return timing -> height <= timing.newestPaidBlock();
     }
 
     /** Selects the payments that may have paid the reward of the block at this height. */
-    Predicate<Timing> mayHavePaidReward(int height) {
+    public Predicate<Timing> mayHavePaidReward(int height) {
         return timing -> height <= timing.newestPaidReward(maturity.getAsInt());
     }
 
@@ -179,7 +180,7 @@ public final class Overpayments {
      * Selects the payments that may have paid a recovered reward, which the wallet could spend from this height. A payment
      * that was booked before it confirmed may have no chain height, but has the height of the newest block that it may have paid for.
      */
-    static Predicate<Timing> mayHaveSpent(int spendableHeight) {
+    public static Predicate<Timing> mayHaveSpent(int spendableHeight) {
         return timing -> spendableHeight <= Math.max(timing.chainHeight(), timing.newestPaidBlock());
     }
 
@@ -187,7 +188,8 @@ public final class Overpayments {
         return new Plan(Map.of(account, amount)).offsetOwnExcess(mayHavePaid, false);
     }
 
-    private List<Offset> ofCorrection(String name, long amount, Customers customers, Predicate<Timing> mayHavePaid) {
+    private List<Offset> ofCorrection(
+            String name, long amount, AccountDirectory customers, Predicate<Timing> mayHavePaid) {
         int account = accounts.find(name);
         // An address that the ledger does not know is in no payment.
         return account < 0
@@ -198,14 +200,14 @@ public final class Overpayments {
     }
 
     /** Selects the payout addresses of a named account, or the named accounts that pay to an address. */
-    private static Predicate<String> linkedTo(String name, Customers customers) {
+    private static Predicate<String> linkedTo(String name, AccountDirectory customers) {
         return customers.isRegisteredName(name)
                 ? payoutAddresses(name, customers)::contains
                 : payee -> payoutAddresses(payee, customers).contains(name);
     }
 
     /** Returns the current and the last replaced addresses of every coin. A ledger knows only those of its own. */
-    private static Set<String> payoutAddresses(String name, Customers customers) {
+    private static Set<String> payoutAddresses(String name, AccountDirectory customers) {
         RegisteredAccount account = customers.find(name);
         if (account == null) {
             return Set.of();
@@ -219,12 +221,12 @@ public final class Overpayments {
     }
 
     /** Runs the postings of a block's reward, and offsets those that a recorded payment may have paid. */
-    void creditBlock(int height, Runnable postings) {
+    public void creditBlock(int height, Runnable postings) {
         credit(mayHavePaidReward(height), postings);
     }
 
     /** Runs postings, and offsets them against the selected payments. */
-    void credit(Predicate<Timing> mayHavePaid, Runnable postings) {
+    public void credit(Predicate<Timing> mayHavePaid, Runnable postings) {
         Map<Integer, Long> credits = new HashMap<>();
         matching(mayHavePaid).stream()
                 .flatMap(overpayment -> overpayment.excess().keySet().stream())
@@ -242,16 +244,16 @@ public final class Overpayments {
      * @param workEndMillis the end of the time that it pays for; {@link Long#MAX_VALUE} if the operator chose the days,
      *     because other days may have been chosen before the restore
      */
-    record ReceiptCredits(Map<Integer, Long> amounts, int spendableHeight, long workEndMillis) {}
+    public record ReceiptCredits(Map<Integer, Long> amounts, int spendableHeight, long workEndMillis) {}
 
-    /** Returns how much of each credit would be offset. Changes nothing. */
-    AccountAmounts alreadyPaid(ReceiptCredits credits) {
+    /** Returns how much of each credit would be offset, by account. Changes nothing. */
+    public Map<Integer, Long> alreadyPaid(ReceiptCredits credits) {
         Map<Integer, Long> amounts = new TreeMap<>();
         ofReceipt(credits).forEach(offset -> amounts.merge(offset.account, offset.amount, Math::addExact));
-        return AccountAmounts.of(amounts);
+        return amounts;
     }
 
-    void onReceipt(ReceiptCredits credits) {
+    public void onReceipt(ReceiptCredits credits) {
         apply(ofReceipt(credits));
     }
 
@@ -268,10 +270,10 @@ public final class Overpayments {
      *
      * @param spendableHeight the chain height from which the wallet could spend it
      */
-    record RewardCredits(Map<Integer, Long> amounts, int spendableHeight) {}
+    public record RewardCredits(Map<Integer, Long> amounts, int spendableHeight) {}
 
     /** Returns how much would be offset in all if these rewards were shared in this order. Changes nothing. */
-    long alreadyPaid(List<RewardCredits> rewards) {
+    public long alreadyPaid(List<RewardCredits> rewards) {
         Plan plan = new Plan(Map.of());
         for (RewardCredits reward : rewards) {
             plan = plan.offsetReward(reward);
@@ -279,7 +281,7 @@ public final class Overpayments {
         return sum(plan.offsets);
     }
 
-    void onReward(RewardCredits credits) {
+    public void onReward(RewardCredits credits) {
         apply(new Plan(Map.of()).offsetReward(credits).offsets);
     }
 
@@ -306,7 +308,7 @@ public final class Overpayments {
         ledger.post(PostingCause.OVERPAYMENT, AccountTable.POOL, Bucket.PAYABLE, amount);
     }
 
-    void write(StateWriter out) {
+    public void write(StateWriter out) {
         out.putAll(byPayment, (id, overpayment) -> overpayment.write(out.putLong(id)));
         out.putBoolean(announced != null);
         if (announced != null) {
@@ -314,7 +316,7 @@ public final class Overpayments {
         }
     }
 
-    void read(StateReader in) {
+    public void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
             byPayment.put(in.getLong(), Overpayment.read(in));
         }

@@ -1,9 +1,9 @@
-package io.otedama.payment;
+package io.otedama.payment.restore;
 
-import io.otedama.accounting.Customers;
+import io.otedama.accounting.MinerScripts;
+import io.otedama.accounting.WaitingTransfer;
 import io.otedama.internal.Apportionment;
-import io.otedama.payment.Charges.Excess;
-import io.otedama.payment.PayoutPlan.Transfer;
+import io.otedama.payment.restore.Charges.Excess;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionPlan.FeePayer;
@@ -46,6 +46,9 @@ final class Booking {
     private final Map<Integer, Long> excess = new TreeMap<>();
     private final Set<Integer> overpaid = new HashSet<>();
 
+    /** A transfer from a named account that a booking has journaled, in base units by address. */
+    record JournaledCharge(String account, Map<String, Long> amounts) {}
+
     /**
      * @param owed the payable balances when the transaction was made
      * @param journaled the charges of an interrupted booking. They are taken back, so that the same command gives the
@@ -56,7 +59,7 @@ final class Booking {
             MinerScripts miners,
             Map<Integer, Long> owed,
             List<WaitingTransfer> waiting,
-            List<Transfer> journaled) {
+            List<JournaledCharge> journaled) {
         this.waiting = waiting.stream()
                 .collect(Collectors.groupingBy(transfer -> transfer.source().name()));
         this.send = send;
@@ -65,7 +68,7 @@ final class Booking {
         Set<List<Integer>> addresses = miners.paid(send.outputs()).keySet();
         Map<String, Integer> byName = new HashMap<>();
         addresses.forEach(spellings -> byName.put(miners.name(spellings.get(0)), spellings.get(0)));
-        for (Transfer charge : journaled) {
+        for (JournaledCharge charge : journaled) {
             int source = Objects.requireNonNull(miners.named().get(charge.account()));
             charge.amounts().forEach((name, amount) -> {
                 Integer address = byName.get(name);
@@ -209,15 +212,13 @@ final class Booking {
                 .toList();
     }
 
-    /** Returns the transfers that must precede the payment. */
-    List<Transfer> transfers(Customers customers) {
-        List<Transfer> pending = new ArrayList<>();
+    /** Returns the transfers that must precede the payment, by named account and then by address. */
+    Map<String, Map<String, Long>> transfers() {
+        Map<String, Map<String, Long>> pending = new LinkedHashMap<>();
         transfers.forEach((source, amounts) -> {
             amounts.values().removeIf(amount -> amount <= 0);
             if (!amounts.isEmpty()) {
-                String name = miners.name(source);
-                pending.add(new Transfer(
-                        name, Objects.requireNonNull(customers.find(name)).version(), amounts));
+                pending.put(miners.name(source), amounts);
             }
         });
         return pending;

@@ -1,12 +1,18 @@
-package io.otedama.payment;
+package io.otedama.payment.restore;
 
+import io.otedama.accounting.JournalScan;
 import io.otedama.chain.Hash256;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.RecordType;
 import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletSend;
+import io.otedama.spi.WithdrawalRecord;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -18,7 +24,7 @@ final class BookedWithdrawals {
     private static final Duration MAX_DELAY = Duration.ofHours(1);
 
     /** One booking, in base units and including the transaction fee. */
-    record Entry(long epochMillis, long amount) {}
+    private record Entry(long epochMillis, long amount) {}
 
     private BookedWithdrawals() {}
 
@@ -27,28 +33,40 @@ final class BookedWithdrawals {
      *
      * @param sends oldest first
      */
-    static Set<Hash256> among(Collection<WalletSend> sends, PaymentContext context) {
+    static Set<Hash256> among(Collection<WalletSend> sends, PayoutAccess payouts, long maxFee) {
         Set<Hash256> booked = new HashSet<>();
-        for (Entry entry : context.ledger().history().withdrawals()) {
+        for (Entry entry : entries(payouts.journal())) {
             sends.stream()
-                    .filter(send -> !booked.contains(send.txid()) && matches(send, entry, context))
+                    .filter(send -> !booked.contains(send.txid()) && matches(send, entry, payouts, maxFee))
                     .findFirst()
                     .ifPresent(send -> booked.add(send.txid()));
         }
         return booked;
     }
 
-    private static boolean matches(WalletSend send, Entry entry, PaymentContext context) {
+    /** Returns the operator's withdrawals, oldest first. */
+    private static List<Entry> entries(JournalSource journal) {
+        List<Entry> entries = new ArrayList<>();
+        JournalScan.withoutShares(journal, journal.firstSequence(), record -> {
+            if (record.type() == RecordType.WITHDRAWAL) {
+                entries.add(new Entry(
+                        record.epochMillis(), WithdrawalRecord.of(record).amount()));
+            }
+        });
+        return entries;
+    }
+
+    private static boolean matches(WalletSend send, Entry entry, PayoutAccess payouts, long maxFee) {
         long fee = entry.amount
                 - send.outputs().stream().mapToLong(PaymentOutput::amount).sum();
         return send.epochMillis() <= entry.epochMillis + MAX_DELAY.toMillis()
                 && fee >= 0
-                && fee <= context.policy().maxFee() // This saves a wallet call for nearly every transaction.
+                && fee <= maxFee // This saves a wallet call for nearly every transaction.
                 && (fee == 0
-                        || context.wallet()
+                        || payouts.wallet()
                                 .find(send.txid())
                                 .filter(found -> found.fee() == fee)
                                 .isPresent())
-                && context.wallet().origin(send.txid()) != Origin.POOL;
+                && payouts.wallet().origin(send.txid()) != Origin.POOL;
     }
 }

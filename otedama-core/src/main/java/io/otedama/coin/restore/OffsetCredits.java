@@ -1,7 +1,7 @@
-package io.otedama.coin;
+package io.otedama.coin.restore;
 
-import io.otedama.accounting.DoubledCredits;
-import io.otedama.accounting.LateOffsets;
+import io.otedama.accounting.restore.DoubledCredits;
+import io.otedama.accounting.restore.LateOffsets;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.spi.ComponentHealth;
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Reports the {@link LateOffsets} and {@link DoubledCredits} of one coin. Only the log names the accounts. Updated by one
  * thread, read by any.
  */
-final class OffsetCredits {
+public final class OffsetCredits {
     private static final String COMPONENT = "offset credits";
     private static final String CODE = "CREDITS_OFFSET";
     private static final String CAUSE =
@@ -28,12 +28,12 @@ final class OffsetCredits {
     private volatile Map<String, Long> amounts = Map.of();
     private volatile Map<String, Long> doubled = Map.of();
 
-    OffsetCredits(Network chain) {
+    public OffsetCredits(Network chain) {
         this.chain = chain;
     }
 
     /** @param latest base units by named account */
-    void update(Map<String, Long> latest) {
+    public void update(Map<String, Long> latest) {
         latest.forEach((account, amount) -> {
             if (amount > amounts.getOrDefault(account, 0L)) {
                 LOG.warn(
@@ -48,7 +48,7 @@ final class OffsetCredits {
     }
 
     /** @param latest base units by account */
-    void updateDoubled(Map<String, Long> latest) {
+    public void updateDoubled(Map<String, Long> latest) {
         latest.forEach((account, amount) -> {
             if (amount > doubled.getOrDefault(account, 0L)) {
                 LOG.warn(
@@ -62,8 +62,7 @@ final class OffsetCredits {
     }
 
     /** Returns null if there is nothing to report. */
-    @Nullable
-    ComponentHealth health() {
+    public @Nullable ComponentHealth health() {
         Map<String, Long> twice = doubled;
         return twice.isEmpty() ? offsetHealth() : doubledHealth(twice);
     }

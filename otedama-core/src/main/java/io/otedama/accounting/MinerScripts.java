@@ -1,9 +1,8 @@
-package io.otedama.payment;
+package io.otedama.accounting;
 
 import io.otedama.account.AddressChange;
 import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
-import io.otedama.accounting.Customers;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.security.WorkerNames;
@@ -22,7 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A snapshot of the ledger's miners that finds whom a transaction output may pay. */
-final class MinerScripts {
+public final class MinerScripts {
+    private static final byte[] NO_SCRIPT = {};
+
     private final Network network;
     private final Map<Integer, String> names;
 
@@ -37,13 +38,13 @@ final class MinerScripts {
     private final Map<String, Integer> named = new HashMap<>();
 
     /** @param names the miners' account names by number, in order */
-    MinerScripts(Network network, Map<Integer, String> names, Customers customers) {
+    public MinerScripts(Network network, Map<Integer, String> names, Customers customers) {
         this.network = network;
         this.names = names;
         names.forEach((account, name) -> {
             RegisteredAccount customer = customers.find(name);
             if (customer == null || customer.isAddress()) {
-                addAddress(account, PaymentPlanner.script(name, network));
+                addAddress(account, script(name, network));
             } else {
                 named.put(name, account);
                 this.customers.put(account, customer);
@@ -62,8 +63,13 @@ final class MinerScripts {
         }
     }
 
+    /** Returns the output script for an account name; empty if the name is not an address. */
+    public static byte[] script(String name, Network network) {
+        return Address.tryParse(name, network).map(Address::script).orElse(NO_SCRIPT);
+    }
+
     /** Returns the addresses that an account lists for a coin, and those that its last change replaced. */
-    static Set<String> payoutAddresses(RegisteredAccount account, String ticker) {
+    public static Set<String> payoutAddresses(RegisteredAccount account, String ticker) {
         return splits(account, ticker).stream()
                 .flatMap(List::stream)
                 .map(Payout.Part::address)
@@ -78,31 +84,31 @@ final class MinerScripts {
     }
 
     /** Returns the accounts of the address that an output pays; empty if it has none. */
-    List<Integer> accounts(PaymentOutput output) {
+    public List<Integer> accounts(PaymentOutput output) {
         return byScript.getOrDefault(ByteBuffer.wrap(output.script()), List.of());
     }
 
     /** Returns the accounts of all spellings of an address. */
-    List<Integer> accounts(String address) {
-        return byScript.getOrDefault(ByteBuffer.wrap(PaymentPlanner.script(address, network)), List.of());
+    public List<Integer> accounts(String address) {
+        return byScript.getOrDefault(ByteBuffer.wrap(script(address, network)), List.of());
     }
 
-    String ticker() {
+    public String ticker() {
         return network.rules().ticker();
     }
 
     /** Returns the named accounts that have the output's address among their {@link #payoutAddresses}. */
-    List<Integer> listing(PaymentOutput output) {
+    public List<Integer> listing(PaymentOutput output) {
         return named.isEmpty() ? List.of() : byPayoutAddress.getOrDefault(address(output), List.of());
     }
 
     /** Returns the part of a named account's payouts that goes to the output's address now; 0 if none does. */
-    int basisPoints(int account, PaymentOutput output) {
+    public int basisPoints(int account, PaymentOutput output) {
         return basisPoints(customer(account).settings().payout(ticker()).payTo(), output);
     }
 
     /** Returns the part of a split that goes to the output's address; 0 if none does. */
-    int basisPoints(List<Payout.Part> split, PaymentOutput output) {
+    public int basisPoints(List<Payout.Part> split, PaymentOutput output) {
         String address = address(output);
         return split.stream()
                 .filter(part -> part.address().equals(address))
@@ -111,7 +117,7 @@ final class MinerScripts {
     }
 
     /** Returns the newest split that has the output's address, of an account that is {@linkplain #listing listing} it. */
-    List<Payout.Part> splitWith(int account, PaymentOutput output) {
+    public List<Payout.Part> splitWith(int account, PaymentOutput output) {
         return splits(customer(account), ticker()).stream()
                 .filter(split -> basisPoints(split, output) > 0)
                 .findFirst()
@@ -123,30 +129,30 @@ final class MinerScripts {
     }
 
     /** Returns the accounts whose balances an output may pay: those of its address, then those that list it. */
-    List<Integer> owners(PaymentOutput output) {
+    public List<Integer> owners(PaymentOutput output) {
         return Stream.concat(accounts(output).stream(), listing(output).stream())
                 .toList();
     }
 
     /** Returns whether any of these outputs has an {@linkplain #owners owner}. */
-    boolean hasOwner(List<PaymentOutput> outputs) {
+    public boolean hasOwner(List<PaymentOutput> outputs) {
         return outputs.stream().anyMatch(output -> !owners(output).isEmpty());
     }
 
     /** Returns the canonical address that an output pays; empty if it has none. */
-    String address(PaymentOutput output) {
+    public String address(PaymentOutput output) {
         return Address.ofScript(output.script(), network)
                 .map(Address::canonical)
                 .orElse("");
     }
 
     /** Returns the canonical spelling of an address; any other name is returned as it is. */
-    String canonical(String name) {
+    public String canonical(String name) {
         return WorkerNames.canonical(name, network);
     }
 
     /** Returns the base units that these outputs pay to miners, keyed by the accounts of each address. */
-    Map<List<Integer>, Long> paid(List<PaymentOutput> outputs) {
+    public Map<List<Integer>, Long> paid(List<PaymentOutput> outputs) {
         Map<List<Integer>, Long> paid = new LinkedHashMap<>();
         outputs.forEach(output -> paid.merge(accounts(output), output.amount(), Math::addExact));
         paid.remove(List.of());
@@ -154,16 +160,16 @@ final class MinerScripts {
     }
 
     /** Returns the output script of an account; empty if it is not an address. */
-    byte[] script(int account) {
-        return PaymentPlanner.script(names.getOrDefault(account, ""), network);
+    public byte[] script(int account) {
+        return script(names.getOrDefault(account, ""), network);
     }
 
-    String name(int account) {
+    public String name(int account) {
         return Objects.requireNonNull(names.get(account));
     }
 
     /** Returns the numbers of the named accounts, by name. */
-    Map<String, Integer> named() {
+    public Map<String, Integer> named() {
         return Collections.unmodifiableMap(named);
     }
 }

@@ -1,7 +1,8 @@
-package io.otedama.payment;
+package io.otedama.payment.restore;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.EarningsAccount;
+import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Address;
 import io.otedama.error.PoolException;
 import io.otedama.spi.OverpaymentRecord;
@@ -19,12 +20,10 @@ import java.util.stream.Collectors;
  * payment. The ledger then offsets credits that the transaction may already have paid. Confined to the payment thread.
  */
 final class OverpaymentRecorder {
-    private final PaymentContext context;
-    private final PaymentLedger ledger;
+    private final PayoutAccess payouts;
 
-    OverpaymentRecorder(PaymentContext context) {
-        this.context = context;
-        this.ledger = context.ledger();
+    OverpaymentRecorder(PayoutAccess payouts) {
+        this.payouts = payouts;
     }
 
     /**
@@ -35,12 +34,12 @@ final class OverpaymentRecorder {
         if (send.height() > 0) {
             return send.height() - 1;
         }
-        Set<String> addresses = ledger.query(accounting -> accounting.earnings().accounts().stream()
+        Set<String> addresses = payouts.query(accounting -> accounting.earnings().accounts().stream()
                 .map(EarningsAccount::address)
                 .collect(Collectors.toSet()));
         return addresses.isEmpty()
                 ? 0
-                : context.wallet().receipts(addresses, Integer.MAX_VALUE).stream()
+                : payouts.wallet().receipts(addresses, Integer.MAX_VALUE).stream()
                         .mapToInt(receipt -> receipt.height() + receipt.confirmations() - 1)
                         .max()
                         .orElse(0);
@@ -52,12 +51,12 @@ final class OverpaymentRecorder {
      * @param isPayee selects the outputs that count
      */
     void openAccounts(WalletSend send, Timing timing, BiPredicate<MinerScripts, PaymentOutput> isPayee) {
-        MinerScripts miners = ledger.minerScripts();
+        MinerScripts miners = payouts.minerScripts();
         Map<String, Long> unknown = new LinkedHashMap<>();
         send.outputs().stream()
                 .filter(output ->
                         output.amount() > 0 && miners.accounts(output).isEmpty() && isPayee.test(miners, output))
-                .flatMap(output -> Address.ofScript(output.script(), ledger.network()).stream())
+                .flatMap(output -> Address.ofScript(output.script(), payouts.network()).stream())
                 .forEach(address -> unknown.put(address.canonical(), 0L));
         write(send, timing, unknown);
     }
@@ -67,10 +66,9 @@ final class OverpaymentRecorder {
      *
      * @param excess base units by account, including the payee's share of the fee
      */
-    void record(WalletSend send, Timing timing, Map<Integer, Long> excess) {
+    void record(WalletSend send, Timing timing, Map<Integer, Long> excess, MinerScripts miners) {
         Map<String, Long> byName = new LinkedHashMap<>();
-        Map<Integer, String> names = ledger.miners();
-        excess.forEach((account, amount) -> byName.put(names.get(account), amount));
+        excess.forEach((account, amount) -> byName.put(miners.name(account), amount));
         write(send, timing, byName);
     }
 
@@ -78,13 +76,13 @@ final class OverpaymentRecorder {
         if (amounts.isEmpty()) {
             return;
         }
-        if (!ledger.query(Accounting::tracksRestores)) {
+        if (!payouts.query(Accounting::tracksRestores)) {
             throw new PoolException("transaction " + send.txid() + " paid more than this ledger owed, which a journal"
                     + " in the format of an older version cannot record. Start the pool once with this version (payouts"
                     + " stay on hold; in a cluster, upgrade every node first), then book it");
         }
-        ledger.writeDurably(
-                OverpaymentRecord.of(context.clock().epochMillis(), send.txid(), timing, amounts),
+        payouts.writeDurably(
+                OverpaymentRecord.of(payouts.clock().epochMillis(), send.txid(), timing, amounts),
                 "the payees of transaction " + send.txid());
     }
 }

@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.accounting.restore;
 
 import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.StateReader;
@@ -31,7 +31,7 @@ public final class LateOffsets {
     }
 
     /** Notes an additional credit, with which the operator makes up for offsets, those of the oldest payment first. */
-    void onAdditional(String account, long amount) {
+    public void onAdditional(String account, long amount) {
         byAccount.computeIfPresent(account, (name, offsets) -> {
             long left = amount;
             for (Map.Entry<Long, Long> offset : offsets.byPayment.entrySet()) {

@@ -1,8 +1,6 @@
-package io.otedama.payment;
+package io.otedama.accounting;
 
 import io.otedama.account.RegisteredAccount;
-import io.otedama.accounting.Accounting;
-import io.otedama.annotation.Internal;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -21,7 +19,6 @@ import java.util.Objects;
  *
  * @param amount base units
  */
-@Internal
 public record WaitingTransfer(RegisteredAccount source, String address, long amount) {
     /** Reads the ledger, on its thread. */
     public static List<WaitingTransfer> all(Accounting accounting) {
@@ -29,7 +26,7 @@ public record WaitingTransfer(RegisteredAccount source, String address, long amo
     }
 
     /** Like {@link #all}, for some account numbers. The amounts are limited to what each address's balance still has. */
-    static List<WaitingTransfer> at(Accounting accounting, List<Integer> addresses) {
+    public static List<WaitingTransfer> at(Accounting accounting, List<Integer> addresses) {
         AccountTable accounts = accounting.accounts();
         List<WaitingTransfer> found = new ArrayList<>();
         for (int address : addresses) {
@@ -57,7 +54,7 @@ public record WaitingTransfer(RegisteredAccount source, String address, long amo
     }
 
     /** Returns whether the source is on hold, is in its address delay, or no longer lists the address. */
-    boolean isStopped(String ticker, long nowMillis) {
+    public boolean isStopped(String ticker, long nowMillis) {
         return source.settings().held()
                 || source.pendingChange(ticker, nowMillis).isPresent()
                 || !isListed(address, ticker);
@@ -68,7 +65,7 @@ public record WaitingTransfer(RegisteredAccount source, String address, long amo
      * needs a change of addresses: one that took effect after the payment, as a repeated one does, or one that the two
      * addresses show. After a hold, the money goes back to the same address.
      */
-    boolean mayHaveGoneTo(String payee, String ticker, long paymentMillis) {
+    public boolean mayHaveGoneTo(String payee, String ticker, long paymentMillis) {
         return source.pendingChange(ticker, paymentMillis).isPresent()
                 || !isListed(address, ticker)
                 || !isListed(payee, ticker);

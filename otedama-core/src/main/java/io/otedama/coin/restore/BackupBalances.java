@@ -1,4 +1,4 @@
-package io.otedama.coin;
+package io.otedama.coin.restore;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims.Payment;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 final class BackupBalances {
     private final Accounting backup;
-    private final MinedCoin coin;
+    private final CoinAccess coin;
     private final byte[] poolScript;
     private final Map<ByteBuffer, Integer> accounts = new HashMap<>();
     private final List<BlockBook.Entry> immature = new ArrayList<>();
@@ -46,7 +46,7 @@ final class BackupBalances {
     record CoinbaseBreakdown(long value, List<Payment> payees, Map<String, Long> excess) {}
 
     /** @param backup the ledger as it was restored; it is modified and must not be used afterwards */
-    BackupBalances(Accounting backup, MinedCoin coin, byte[] poolScript) {
+    BackupBalances(Accounting backup, CoinAccess coin, byte[] poolScript) {
         this.backup = backup;
         this.coin = coin;
         this.poolScript = poolScript;

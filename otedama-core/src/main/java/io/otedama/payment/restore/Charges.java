@@ -1,5 +1,6 @@
-package io.otedama.payment;
+package io.otedama.payment.restore;
 
+import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.CoinUnit;
 import io.otedama.error.PoolException;
 import io.otedama.security.WorkerNames;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * to it, may have earned the money instead, so the operator is asked unless the amount matches that account's balance.
  * Immutable.
  */
-final class Charges {
+public final class Charges {
     private static final int MAX_LISTED = 20;
 
     private static final String CARRIED_OVER =
@@ -34,7 +35,7 @@ final class Charges {
                     + " what they transferred to it in earlier transactions and were not charged for.";
 
     private final CoinUnit unit;
-    private final Map<String, List<Charge>> byAddress = new HashMap<>();
+    private final Map<String, List<StatedCharge>> byAddress = new HashMap<>();
     private final Set<String> groups;
 
     /**
@@ -49,14 +50,14 @@ final class Charges {
     private enum Doubt {
         SHARED("", ""),
         UNLISTED(
-                Charge.OTHERS,
+                StatedCharge.OTHERS,
                 " `--charge others=pool:fee` says so for all remaining addresses that no account lists."),
         MINING(
-                Charge.MINING,
+                StatedCharge.MINING,
                 " If the remaining addresses with earnings of their own received only the money of the accounts that"
                         + " list them, add `--charge mining=payTo`."),
         LISTED(
-                Charge.LISTED,
+                StatedCharge.LISTED,
                 " If the remaining addresses without earnings of their own received only the money of the accounts"
                         + " that list them, add `--charge listed=payTo`.");
 
@@ -73,18 +74,21 @@ final class Charges {
      * @param sends the transactions that the command books
      * @throws PoolException if a charge fits neither them nor the ledger
      */
-    Charges(List<Charge> charges, List<WalletSend> sends, PaymentLedger ledger) {
-        this.unit = CoinUnit.of(ledger.network());
-        this.groups =
-                charges.stream().filter(Charge::isForGroup).map(Charge::address).collect(Collectors.toSet());
+    public Charges(List<StatedCharge> charges, List<WalletSend> sends, PayoutAccess payouts) {
+        this.unit = CoinUnit.of(payouts.network());
+        this.groups = charges.stream()
+                .filter(StatedCharge::isForGroup)
+                .map(StatedCharge::address)
+                .collect(Collectors.toSet());
         charges.stream()
                 .filter(charge -> !charge.isForGroup())
                 .forEach(charge -> byAddress
                         .computeIfAbsent(
-                                WorkerNames.canonical(charge.address(), ledger.network()), address -> new ArrayList<>())
+                                WorkerNames.canonical(charge.address(), payouts.network()),
+                                address -> new ArrayList<>())
                         .add(charge));
         if (!byAddress.isEmpty() && !sends.isEmpty()) {
-            validate(sends, ledger.minerScripts());
+            validate(sends, payouts.minerScripts());
         }
     }
 
@@ -98,9 +102,10 @@ final class Charges {
             require(
                     charges.stream().filter(charge -> charge.amount() == null).count() <= 1,
                     address + " has several charges without an amount. Give an amount for all but one");
-            for (Charge charge : charges) {
+            for (StatedCharge charge : charges) {
                 require(
-                        charge.account().equals(Charge.POOL) || miners.named().containsKey(charge.account()),
+                        charge.account().equals(StatedCharge.POOL)
+                                || miners.named().containsKey(charge.account()),
                         charge.account() + " is not a named account. Check the name, or create the account first");
                 require(
                         charge.amount() == null || sends.size() == 1,
@@ -167,7 +172,7 @@ final class Charges {
         });
         throw rejection("in transaction " + send.txid() + ", " + String.join("; ", cases) + ". "
                 + (mayBeLost ? "First repeat the changes of payout addresses that the backup lacks. Then say" : "Say")
-                + " whose money that was with `--charge ADDRESS=NAME[:AMOUNT]`. Use the name " + Charge.POOL
+                + " whose money that was with `--charge ADDRESS=NAME[:AMOUNT]`. Use the name " + StatedCharge.POOL
                 + " for what an address earned itself, by mining or from a correction."
                 + (mayBeLost && open.values().stream().flatMap(List::stream).anyMatch(listed::hasOwnEarnings)
                         ? CARRIED_OVER
@@ -220,7 +225,7 @@ final class Charges {
      */
     Map<Integer, Long> divide(Excess excess, MinerScripts miners, ListedAccounts listed) {
         String address = miners.address(excess.output);
-        List<Charge> charges = byAddress.get(address);
+        List<StatedCharge> charges = byAddress.get(address);
         if (charges == null) {
             return listed.divide(excess);
         }
@@ -236,13 +241,13 @@ final class Charges {
                         + " more than its balance, counting its share of the fee. Correct the amounts, or omit one to charge it the rest");
         Map<Integer, Long> parts = new LinkedHashMap<>();
         charges.stream()
-                .filter(charge -> !charge.account().equals(Charge.POOL))
+                .filter(charge -> !charge.account().equals(StatedCharge.POOL))
                 .forEach(charge -> parts.merge(
                         Objects.requireNonNull(miners.named().get(charge.account())),
                         Objects.requireNonNullElse(charge.amount(), excess.amount - sum),
                         Math::addExact));
         charges.stream()
-                .filter(charge -> charge.amount() == null && !charge.account().equals(Charge.POOL))
+                .filter(charge -> charge.amount() == null && !charge.account().equals(StatedCharge.POOL))
                 .forEach(charge -> requireNobodyOverlooked(excess, charge.account(), parts, miners, listed));
         return parts;
     }

@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.accounting.restore;
 
 import io.otedama.internal.StoredTimes;
 import io.otedama.ledger.StateReader;
@@ -41,7 +41,7 @@ public final class DoubledCredits {
         madeUp.keySet().retainAll(paymentIds);
     }
 
-    void onCancelled(long paymentId, long nowMillis) {
+    public void onCancelled(long paymentId, long nowMillis) {
         byAccount.values().removeIf(doubled -> nowMillis - doubled.sinceMillis >= REPORTED_MS);
         madeUp.getOrDefault(paymentId, Map.of())
                 .forEach((account, amount) -> byAccount.merge(
@@ -52,7 +52,7 @@ public final class DoubledCredits {
     }
 
     /** Notes a correction that takes money from an account. */
-    void onTakenBack(String account, long amount) {
+    public void onTakenBack(String account, long amount) {
         byAccount.computeIfPresent(
                 account,
                 (name, doubled) ->
@@ -70,7 +70,7 @@ public final class DoubledCredits {
         return amounts;
     }
 
-    void write(StateWriter out) {
+    public void write(StateWriter out) {
         out.putAll(
                 madeUp,
                 (id, amounts) -> out.putLong(id)
@@ -83,7 +83,7 @@ public final class DoubledCredits {
                         out.putText(account).putLong(doubled.amount).putLong(doubled.sinceMillis));
     }
 
-    void read(StateReader in) {
+    public void read(StateReader in) {
         madeUp.putAll(in.getMap(in::getLong, () -> new TreeMap<>(in.getMap(in::getText, in::getLong))));
         byAccount.putAll(in.getMap(in::getText, () -> new Doubled(in.getLong(), in.getLong())));
     }

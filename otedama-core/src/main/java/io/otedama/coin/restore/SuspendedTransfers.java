@@ -1,9 +1,11 @@
-package io.otedama.coin;
+package io.otedama.coin.restore;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
 import io.otedama.payment.Payables;
 import io.otedama.payment.PaymentPlanner;
+import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.ComponentHealth;
@@ -19,18 +21,19 @@ public final class SuspendedTransfers {
 
     private SuspendedTransfers() {}
 
-    static boolean isSuspended(Accounting accounting) {
+    public static boolean isSuspended(Accounting accounting) {
         return accounting.transfers().isSuspended(accounting.restoreStatus());
     }
 
     /** Returns null unless transfers are suspended. Blocks on the ledger. */
-    static @Nullable ComponentHealth health(MinedCoin coin, BooksGate gate, long nowMillis) {
+    public static @Nullable ComponentHealth health(
+            String component, Network chain, PaymentPolicy policy, BooksGate gate, long nowMillis) {
         Payables payables = gate.ask(
                 accounting -> isSuspended(accounting) ? Payables.read(accounting, nowMillis, nowMillis) : null);
         if (payables == null) {
             return null;
         }
-        PaymentPlanner planner = new PaymentPlanner(coin.payments(), coin.chain());
+        PaymentPlanner planner = new PaymentPlanner(policy, chain);
         LongSummaryStatistics due = payables.accounts().stream()
                 .filter(payable ->
                         payable.standing().isNamed() || payable.standing().hasUnpaidTransfer())
@@ -38,11 +41,10 @@ public final class SuspendedTransfers {
                 .mapToLong(Payables.Payable::amount)
                 .summaryStatistics();
         if (due.getCount() == 0) {
-            return ComponentHealth.up(NamedBalances.COMPONENT, CAUSE + "; none is due")
-                    .withRemedy(REMEDY);
+            return ComponentHealth.up(component, CAUSE + "; none is due").withRemedy(REMEDY);
         }
-        String detail = CAUSE + "; " + CoinUnit.of(coin.chain()).format(due.getSum()) + " "
-                + coin.chain().rules().ticker() + " is due to " + due.getCount() + " account(s)";
-        return ComponentHealth.degraded(NamedBalances.COMPONENT, detail).because(CODE, CAUSE, REMEDY);
+        String detail = CAUSE + "; " + CoinUnit.of(chain).format(due.getSum()) + " "
+                + chain.rules().ticker() + " is due to " + due.getCount() + " account(s)";
+        return ComponentHealth.degraded(component, detail).because(CODE, CAUSE, REMEDY);
     }
 }

@@ -1,4 +1,4 @@
-package io.otedama.coin;
+package io.otedama.coin.restore;
 
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.chain.CoinUnit;
@@ -20,12 +20,12 @@ final class EstimatedDeductions {
     private static final Duration REPORTED = Duration.ofDays(1);
     private static final Logger LOG = LoggerFactory.getLogger(EstimatedDeductions.class);
 
-    private final CoinContext context;
+    private final CoinAccess coin;
     private final Map<Hash256, Long> byBlock = new LinkedHashMap<>();
     private long untilMillis;
 
-    EstimatedDeductions(CoinContext context) {
-        this.context = context;
+    EstimatedDeductions(CoinAccess coin) {
+        this.coin = coin;
     }
 
     synchronized void add(Hash256 block, List<Payment> payees) {
@@ -39,14 +39,14 @@ final class EstimatedDeductions {
                         payee.address(),
                         block);
                 byBlock.merge(block, payee.carried(), Math::addExact);
-                untilMillis = context.clock().epochMillis() + REPORTED.toMillis();
+                untilMillis = coin.clock().epochMillis() + REPORTED.toMillis();
             }
         }
     }
 
     /** Returns null if there is nothing to report. */
     synchronized @Nullable ComponentHealth health(String component) {
-        if (byBlock.isEmpty() || context.clock().epochMillis() >= untilMillis) {
+        if (byBlock.isEmpty() || coin.clock().epochMillis() >= untilMillis) {
             return null;
         }
         long sum = byBlock.values().stream().reduce(0L, Math::addExact);
@@ -63,7 +63,7 @@ final class EstimatedDeductions {
     }
 
     private String format(long amount) {
-        return CoinUnit.of(context.coin().chain()).format(amount) + " "
-                + context.coin().chain().rules().ticker();
+        return CoinUnit.of(coin.chain()).format(amount) + " "
+                + coin.chain().rules().ticker();
     }
 }

@@ -1,5 +1,6 @@
-package io.otedama.payment;
+package io.otedama.payment.restore;
 
+import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Hash256;
 import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletSend;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * the pool would pay them again by itself. Every transaction that the wallet lists at startup is then suspect, unless
  * it is a {@linkplain BookedWithdrawals booked withdrawal}. Confined to the payment thread.
  */
-final class LostPayments {
-    private final PaymentContext context;
-    private final PaymentLedger ledger;
+public final class LostPayments {
+    private final PayoutAccess payouts;
+    private final long maxFee;
     private final Map<Hash256, Boolean> isLostByTxid = new HashMap<>();
 
     private long startMillis;
@@ -34,23 +36,24 @@ final class LostPayments {
     /** Those of them that the operator has booked as withdrawals; null until it is needed. */
     private @Nullable Set<Hash256> bookedWithdrawals;
 
-    LostPayments(PaymentContext context) {
-        this.context = context;
-        this.ledger = context.ledger();
-        this.startMillis = context.clock().epochMillis();
+    /** @param maxFee the highest fee that the payout policy allows, in base units */
+    public LostPayments(PayoutAccess payouts, long maxFee) {
+        this.payouts = payouts;
+        this.maxFee = maxFee;
+        this.startMillis = payouts.clock().epochMillis();
     }
 
     /** Takes over what another instance has known since its startup. */
-    void continueFrom(LostPayments other) {
+    public void continueFrom(LostPayments other) {
         startMillis = other.startMillis;
         fromBeforeStartup = other.fromBeforeStartup;
         isLostByTxid.putAll(other.isLostByTxid);
     }
 
     /** Receives each listing of the wallet's history. Only the first one counts. */
-    void onListed(List<WalletSend> sends) {
+    public void onListed(List<WalletSend> sends) {
         if (fromBeforeStartup == null) {
-            fromBeforeStartup = sends.isEmpty() || !ledger.hasHadPayoutAddresses()
+            fromBeforeStartup = sends.isEmpty() || !hasHadPayoutAddresses()
                     ? Map.of()
                     : sends.stream()
                             .filter(send -> !send.outputs().isEmpty())
@@ -59,41 +62,47 @@ final class LostPayments {
         }
     }
 
+    /** Whether a named account has, or has had, payout addresses for this coin. */
+    private boolean hasHadPayoutAddresses() {
+        String ticker = payouts.network().rules().ticker();
+        return payouts.query(accounting -> accounting.transfers().hasTransferred()
+                || accounting.customers().all().stream()
+                        .anyMatch(account ->
+                                !MinerScripts.payoutAddresses(account, ticker).isEmpty()));
+    }
+
     /** Whether this send is suspect because it is older than this process. */
-    boolean isFromBeforeStartup(WalletSend send) {
+    public boolean isFromBeforeStartup(WalletSend send) {
         return fromBeforeStartup != null && fromBeforeStartup.containsKey(send.txid());
     }
 
     /** Returns the sends that are not lost payments, and so may be withdrawals. */
-    List<WalletSend> excludeLost(List<WalletSend> sends) {
+    public List<WalletSend> excludeLost(List<WalletSend> sends) {
         if (sends.isEmpty()) {
             return sends;
         }
-        Set<Hash256> explainedIds = ledger.explainedIds();
-        long journalStartMillis = ledger.history().journalStartMillis();
+        Predicate<WalletSend> isKnownNotLost = payouts.isKnownNotLost();
         return sends.stream()
-                .filter(send -> send.epochMillis() < journalStartMillis
-                        || explainedIds.contains(Withdrawals.noteId(send.txid()))
-                        || !isLostByTxid.computeIfAbsent(send.txid(), txid -> isLost(send)))
+                .filter(send ->
+                        isKnownNotLost.test(send) || !isLostByTxid.computeIfAbsent(send.txid(), txid -> isLost(send)))
                 .toList();
     }
 
     private boolean isLost(WalletSend send) {
         return (isFromBeforeStartup(send) && !isBookedWithdrawal(send))
-                || (context.wallet().origin(send.txid()) == Origin.POOL
-                        && ledger.history().wasDown(send, startMillis));
+                || (payouts.wallet().origin(send.txid()) == Origin.POOL && payouts.wasDown(send, startMillis));
     }
 
     private boolean isBookedWithdrawal(WalletSend send) {
         if (bookedWithdrawals == null) {
             bookedWithdrawals = BookedWithdrawals.among(
-                    Objects.requireNonNull(fromBeforeStartup).values(), context);
+                    Objects.requireNonNull(fromBeforeStartup).values(), payouts, maxFee);
         }
         return bookedWithdrawals.contains(send.txid());
     }
 
     /** Evicts the cached results for all transactions but these. */
-    void retain(Set<Hash256> txids) {
+    public void retain(Set<Hash256> txids) {
         isLostByTxid.keySet().retainAll(txids);
     }
 }

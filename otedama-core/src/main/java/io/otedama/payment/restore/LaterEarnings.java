@@ -1,4 +1,4 @@
-package io.otedama.payment;
+package io.otedama.payment.restore;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Earnings;
@@ -6,7 +6,7 @@ import io.otedama.accounting.LedgerReplay;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
-import io.otedama.payment.PayoutPlan.Transfer;
+import io.otedama.payment.restore.Booking.JournaledCharge;
 import io.otedama.payout.PayoutBook;
 import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BlockRecord;
@@ -101,7 +101,7 @@ final class LaterEarnings implements AutoCloseable {
      * @param firstSeen the journal sequence and chain height when this process first saw it
      * @param chainHeight an upper bound on the chain's height when it was made
      */
-    void track(WalletSend send, UnbookedTransactions.Sighting firstSeen, int chainHeight) {
+    void track(WalletSend send, Sighting firstSeen, int chainHeight) {
         tallies.put(send.txid(), new Tally(send, firstSeen, chainHeight));
     }
 
@@ -132,7 +132,7 @@ final class LaterEarnings implements AutoCloseable {
     }
 
     /** Returns the charges that an interrupted booking of this transaction has journaled. */
-    List<Transfer> charges(WalletSend send) {
+    List<JournaledCharge> charges(WalletSend send) {
         return List.copyOf(tally(send).charges);
     }
 
@@ -210,7 +210,7 @@ final class LaterEarnings implements AutoCloseable {
     private void noteCharge(TransferRecord transfer) {
         Tally tally = tallies.get(transfer.txid());
         if (tally != null) {
-            tally.charges.add(new Transfer(transfer.account(), transfer.version(), transfer.amounts()));
+            tally.charges.add(new JournaledCharge(transfer.account(), transfer.amounts()));
         }
     }
 
@@ -305,7 +305,7 @@ final class LaterEarnings implements AutoCloseable {
     private final class Tally {
         private final WalletSend send;
         private final Map<Integer, Long> earned = new HashMap<>();
-        private final List<Transfer> charges = new ArrayList<>();
+        private final List<JournaledCharge> charges = new ArrayList<>();
         private final int chainHeight;
         private final int firstSeenHeight;
         private long boundary;
@@ -314,7 +314,7 @@ final class LaterEarnings implements AutoCloseable {
         private long firstLaterJobMillis = Long.MAX_VALUE;
         private boolean isInGap;
 
-        Tally(WalletSend send, UnbookedTransactions.Sighting firstSeen, int chainHeight) {
+        Tally(WalletSend send, Sighting firstSeen, int chainHeight) {
             this.send = send;
             this.chainHeight = chainHeight;
             this.firstSeenHeight = firstSeen.height();

@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.accounting.restore;
 
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Ledger;
@@ -15,30 +15,35 @@ import java.util.TreeMap;
  * A correction is offset at once if the account lists the address by then, so what happens here is {@linkplain LateOffsets
  * reported separately}. Not thread-safe.
  */
-final class RepeatedTransfers {
+public final class RepeatedTransfers {
+    /** Receives each part of a transfer that is offset against the excess of an earlier payment. */
+    public interface OffsetListener {
+        void onOffset(long paymentId, int address, int source, long amount);
+    }
+
     private final AccountTable accounts;
     private final Ledger ledger;
     private final Overpayments overpayments;
-    private final UnpaidTransfers unpaid;
+    private final OffsetListener listener;
 
     /** The part of each named account's balance that may be a repeat, in base units. */
     private final Map<Integer, Long> repeatable = new TreeMap<>();
 
-    RepeatedTransfers(AccountTable accounts, Ledger ledger, Overpayments overpayments, UnpaidTransfers unpaid) {
+    public RepeatedTransfers(AccountTable accounts, Ledger ledger, Overpayments overpayments, OffsetListener listener) {
         this.accounts = accounts;
         this.ledger = ledger;
         this.overpayments = overpayments;
-        this.unpaid = unpaid;
+        this.listener = listener;
     }
 
-    void onCredit(int account, long amount) {
+    public void onCredit(int account, long amount) {
         if (amount > 0 && !overpayments.isEmpty()) {
             repeatable.merge(account, amount, Math::addExact);
         }
     }
 
     /** Call after the transfer's own postings. */
-    void onTransfer(TransferRecord transfer) {
+    public void onTransfer(TransferRecord transfer) {
         int source = accounts.find(transfer.account());
         Long credits = repeatable.remove(source);
         if (credits == null || transfer.isCharge()) {
@@ -51,19 +56,19 @@ final class RepeatedTransfers {
             for (Map.Entry<Long, Long> offset : offsets.entrySet()) {
                 long paymentId = offset.getKey();
                 long amount = offset.getValue();
-                unpaid.onOffset(paymentId, address, source, amount);
+                listener.onOffset(paymentId, address, source, amount);
                 overpayments.lateOffsets().add(transfer.account(), paymentId, amount, transfer.epochMillis());
                 left -= amount;
             }
         }
     }
 
-    void write(StateWriter out) {
+    public void write(StateWriter out) {
         out.putAll(repeatable, (account, amount) -> out.putInt(account).putLong(amount));
         overpayments.lateOffsets().write(out);
     }
 
-    void read(StateReader in) {
+    public void read(StateReader in) {
         repeatable.putAll(in.getMap(in::getInt, in::getLong));
         overpayments.lateOffsets().read(in);
     }

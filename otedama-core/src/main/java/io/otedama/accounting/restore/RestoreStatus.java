@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.accounting.restore;
 
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -16,11 +16,11 @@ public final class RestoreStatus {
     private boolean isNotedAsRestored;
     private long uncheckedSince;
 
-    RestoreStatus(JournalSource journal) {
+    public RestoreStatus(JournalSource journal) {
         this.journal = journal;
     }
 
-    void onNote(PaymentNoteRecord note) {
+    public void onNote(PaymentNoteRecord note) {
         if (note.kind() == PaymentNoteRecord.Kind.COINBASES_CHECKED) {
             uncheckedSince = 0;
             return;
@@ -55,11 +55,11 @@ public final class RestoreStatus {
         return uncheckedSince != 0 || needsNote();
     }
 
-    void write(StateWriter out) {
+    public void write(StateWriter out) {
         out.putLong(lastNoteSequence).putBoolean(isNotedAsRestored).putLong(uncheckedSince);
     }
 
-    void read(StateReader in) {
+    public void read(StateReader in) {
         lastNoteSequence = in.getLong();
         isNotedAsRestored = in.getBoolean();
         uncheckedSince = in.getLong();

@@ -1,17 +1,14 @@
-package io.otedama.coin;
+package io.otedama.coin.restore;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.accounting.CoinbaseClaims.RecordedSplit;
 import io.otedama.accounting.LastJob;
-import io.otedama.accounting.LateWeighing;
-import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
-import io.otedama.coin.BackupBalances.CoinbaseBreakdown;
+import io.otedama.coin.restore.BackupBalances.CoinbaseBreakdown;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
-import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.CoinbaseSplitSource;
@@ -24,10 +21,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * coinbase. One that paid an older balance is journaled as a found block, and is then tracked like any other. It is
  * unknown who earned the part of its reward that went to the pool's output, so that goes to {@code pool:rounding}.
  */
-final class MissingCoinbases implements AutoCloseable {
+public final class MissingCoinbases implements AutoCloseable {
     private static final String NAME = "restore";
     private static final long RETRY_MS = 5_000;
     private static final long CLOSE_WAIT_MS = 3_000;
@@ -54,12 +49,10 @@ final class MissingCoinbases implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MissingCoinbases.class);
 
-    private final CoinContext context;
+    private final CoinAccess coin;
     private final BooksGate gate;
     private final byte[] poolScript;
-    private final LateBlocks lateBlocks;
     private final EstimatedDeductions estimates;
-    private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-restore");
     private volatile @Nullable Tip tip;
     private volatile @Nullable ComponentHealth health;
@@ -67,26 +60,19 @@ final class MissingCoinbases implements AutoCloseable {
 
     private record Tip(Hash256 hash, int height) {}
 
-    /** @param onFound records a block with the time at which it was found */
-    MissingCoinbases(
-            CoinContext context,
-            byte[] poolScript,
-            LateBlocks lateBlocks,
-            BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound) {
-        this.context = context;
-        this.gate = context.gate();
+    public MissingCoinbases(CoinAccess coin, byte[] poolScript) {
+        this.coin = coin;
+        this.gate = coin.gate();
         this.poolScript = poolScript;
-        this.lateBlocks = lateBlocks;
-        this.estimates = new EstimatedDeductions(context);
-        this.onFound = onFound;
+        this.estimates = new EstimatedDeductions(coin);
     }
 
-    void onTip(Hash256 hash, int height) {
+    public void onTip(Hash256 hash, int height) {
         tip = new Tip(hash, height);
     }
 
     /** Call this after the blocks of the data directory have been recovered, since their claims are exact. */
-    void start() {
+    public void start() {
         var unused = scheduler.scheduleWithFixedDelay(this::attempt, 0, RETRY_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -101,7 +87,7 @@ final class MissingCoinbases implements AutoCloseable {
                 LastJob.upTo(gate.journal(), since)
                         .filter(job -> !job.tip().equals(Hash256.ZERO))
                         .ifPresent(job -> recordAll(since, job, currentTip));
-                gate.write(PaymentNoteRecord.coinbasesChecked(context.clock().epochMillis()));
+                gate.write(PaymentNoteRecord.coinbasesChecked(coin.clock().epochMillis()));
             }
             health = null;
             scheduler.shutdown();
@@ -118,10 +104,10 @@ final class MissingCoinbases implements AutoCloseable {
         }
         Set<Long> boots = new HashSet<>();
         try (Accounting backup = replay(since, boots)) {
-            long latest = context.clock().epochMillis() + CLOCK_SLACK_MS;
+            long latest = coin.clock().epochMillis() + CLOCK_SLACK_MS;
             LongPredicate isBootNumber =
                     boot -> boots.contains(boot) || (boot > lastJob.epochMillis() && boot < latest);
-            BackupBalances balances = new BackupBalances(backup, context.coin(), poolScript);
+            BackupBalances balances = new BackupBalances(backup, coin, poolScript);
             Deque<ChainCoinbase> coinbases = search(currentTip, lastJob, isBootNumber, !balances.isEmpty());
             long thisBoot = gate.ask(Accounting::bootNumber);
             coinbases.removeIf(
@@ -141,7 +127,7 @@ final class MissingCoinbases implements AutoCloseable {
 
     /** Recomputes the ledger as it was restored, and collects the boot numbers of its latest starts. */
     private Accounting replay(long since, Set<Long> boots) {
-        Optional<Accounting> backup = context.history().at(since, 0, accounting -> {
+        Optional<Accounting> backup = coin.ledgerAt(since, accounting -> {
             if (accounting.bootNumber() != 0) {
                 boots.add(accounting.bootNumber());
             }
@@ -178,7 +164,7 @@ final class MissingCoinbases implements AutoCloseable {
         if (closed) {
             throw new PoolException("the pool has closed");
         }
-        return context.coin().view().block(hash);
+        return coin.view().block(hash);
     }
 
     /** Journals a coinbase unless its block is already in the ledger, and returns its payees. */
@@ -194,21 +180,17 @@ final class MissingCoinbases implements AutoCloseable {
                             .map(RecordedSplit::payments)
                             .orElse(breakdown.payees());
         }
-        if (lateBlocks.isRecovering(hash)) {
+        if (coin.isRecovering(hash)) {
             throw new PoolException("block " + hash + " is still being recorded");
         }
-        long now = context.clock().epochMillis();
+        long now = coin.clock().epochMillis();
         if (!breakdown.excess().isEmpty()) {
             gate.write(OverpaymentRecord.ofCoinbase(now, hash, breakdown.excess()));
         }
         long carried = breakdown.payees().stream().mapToLong(Payment::carried).sum();
         if (carried > 0) {
-            long splitId = LateBlocks.splitIdOf(hash);
-            gate.write(DirectSplits.record(now, splitId, 0, breakdown.value(), false, breakdown.payees()));
-            LateWeighing.unassigned(hash, AccountTable.POOL).records(now).forEach(gate::write);
-            TrackedBlock block = new TrackedBlock(
-                    hash, coinbase.height(), 0, BlockFinders.UNKNOWN_WORKER, breakdown.value(), splitId);
-            onFound.apply(block, coinbase.epochMillis()).join();
+            coin.recordBlock(
+                    hash, coinbase.height(), coinbase.epochMillis(), breakdown.value(), breakdown.payees(), now);
             LOG.info(
                     "Booked block {}, which the backup lacks: its coinbase paid {} base units of older balances",
                     hash,
@@ -229,20 +211,18 @@ final class MissingCoinbases implements AutoCloseable {
                                 + " automatically. Setting a wallet skips the check, so first book what those coinbases"
                                 + " paid with payout paid.");
         if (!problem.equals(health)) {
-            context.coin().warn(LOG, problem.detail() + ". " + problem.remedy());
+            coin.warn(LOG, problem.detail() + ". " + problem.remedy());
         }
         health = problem;
     }
 
     /** Returns the current problem, or null unless the check is failing. */
-    @Nullable
-    ComponentHealth health() {
+    public @Nullable ComponentHealth health() {
         return health;
     }
 
     /** Returns {@link EstimatedDeductions#health}, unless the check is failing. */
-    @Nullable
-    ComponentHealth estimateHealth() {
+    public @Nullable ComponentHealth estimateHealth() {
         return health == null ? estimates.health(NAME) : null;
     }
 

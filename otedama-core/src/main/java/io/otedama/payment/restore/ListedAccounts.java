@@ -1,8 +1,9 @@
-package io.otedama.payment;
+package io.otedama.payment.restore;
 
 import io.otedama.account.Payout;
+import io.otedama.accounting.MinerScripts;
 import io.otedama.internal.Apportionment;
-import io.otedama.payment.Charges.Excess;
+import io.otedama.payment.restore.Charges.Excess;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Comparator;

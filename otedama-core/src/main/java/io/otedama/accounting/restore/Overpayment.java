@@ -1,4 +1,4 @@
-package io.otedama.accounting;
+package io.otedama.accounting.restore;
 
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.StateReader;

@@ -1,0 +1,84 @@
+package io.otedama.coin;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.CoinbaseClaims.Payment;
+import io.otedama.accounting.LateWeighing;
+import io.otedama.block.BlockListener.TrackedBlock;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.coin.restore.CoinAccess;
+import io.otedama.ledger.AccountTable;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.ChainView;
+import io.otedama.spi.PoolClock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+
+/** Gives the {@code restore} subpackage its access to one coin. Thread-safe. */
+final class CoinRestoreAdapter implements CoinAccess {
+    private final CoinContext context;
+    private final LateBlocks lateBlocks;
+    private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound;
+
+    /** @param onFound records a block with the time at which it was found */
+    CoinRestoreAdapter(
+            CoinContext context, LateBlocks lateBlocks, BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound) {
+        this.context = context;
+        this.lateBlocks = lateBlocks;
+        this.onFound = onFound;
+    }
+
+    @Override
+    public Network chain() {
+        return context.coin().chain();
+    }
+
+    @Override
+    public ChainView view() {
+        return context.coin().view();
+    }
+
+    @Override
+    public int maturity() {
+        return context.coin().maturity();
+    }
+
+    @Override
+    public BooksGate gate() {
+        return context.gate();
+    }
+
+    @Override
+    public PoolClock clock() {
+        return context.clock();
+    }
+
+    @Override
+    public void warn(Logger log, String text) {
+        context.coin().warn(log, text);
+    }
+
+    @Override
+    public Optional<Accounting> ledgerAt(long sequence, Predicate<Accounting> shouldStop) {
+        return context.history().at(sequence, 0, shouldStop);
+    }
+
+    @Override
+    public boolean isRecovering(Hash256 block) {
+        return lateBlocks.isRecovering(block);
+    }
+
+    @Override
+    public void recordBlock(
+            Hash256 block, int height, long foundMillis, long value, List<Payment> payees, long nowMillis) {
+        long splitId = LateBlocks.splitIdOf(block);
+        gate().write(DirectSplits.record(nowMillis, splitId, 0, value, false, payees));
+        LateWeighing.unassigned(block, AccountTable.POOL).records(nowMillis).forEach(gate()::write);
+        onFound.apply(new TrackedBlock(block, height, 0, BlockFinders.UNKNOWN_WORKER, value, splitId), foundMillis)
+                .join();
+    }
+}

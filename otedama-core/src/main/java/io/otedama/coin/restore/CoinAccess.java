@@ -1,0 +1,49 @@
+package io.otedama.coin.restore;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.CoinbaseClaims.Payment;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.ChainView;
+import io.otedama.spi.PoolClock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+
+/** All that {@link MissingCoinbases} may use of a running coin. Implementations are thread-safe, and may block. */
+public interface CoinAccess {
+    Network chain();
+
+    ChainView view();
+
+    /** Returns the confirmations after which a block can be spent. */
+    int maturity();
+
+    BooksGate gate();
+
+    PoolClock clock();
+
+    /** Logs a warning with the coin's label. */
+    void warn(Logger log, String text);
+
+    /**
+     * Recomputes the ledger as of a record; the caller closes it.
+     *
+     * @param shouldStop tested after each record
+     * @return empty if those records were deleted
+     */
+    Optional<Accounting> ledgerAt(long sequence, Predicate<Accounting> shouldStop);
+
+    /** Returns whether the block is being recorded from its claim in the data directory. */
+    boolean isRecovering(Hash256 block);
+
+    /**
+     * Journals a block whose finder is unknown, and tracks it like any other.
+     *
+     * @param value what the pool and the payees received, in base units
+     * @param nowMillis the time of the records that precede the block's own
+     */
+    void recordBlock(Hash256 block, int height, long foundMillis, long value, List<Payment> payees, long nowMillis);
+}
