@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>The feed recomputes the ledger from durable journal records, so it never waits for the pool and does not hold back
+ * <p>The feed recomputes the ledger from journal records that are durable and, with a continuous backup, backed up. It
+ * never waits for the pool and does not hold back
  * journal pruning. It holds its own copy of the ledger, and opening it replays the journal from the last snapshot before
  * the position. Keep it open between polls.
  */

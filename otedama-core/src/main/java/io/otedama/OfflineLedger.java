@@ -41,6 +41,18 @@ public final class OfflineLedger {
         accounting.close();
     }
 
+    /** Returns the {@linkplain io.otedama.spi.JournalBackup#location location} of the journal's continuous backup. */
+    @Internal
+    public String backupLocation() {
+        return accounting.backupStatus().location();
+    }
+
+    /** Returns whether the journal's format has the records that tie a ledger to its wallet and its backup. */
+    @Internal
+    public boolean tracksFunds() {
+        return accounting.tracksFunds();
+    }
+
     /**
      * Replays the whole journal and verifies the ledger checkpoints in it.
      *

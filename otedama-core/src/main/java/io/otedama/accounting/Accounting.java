@@ -224,6 +224,12 @@ public final class Accounting implements AutoCloseable {
             case REWARDS_CHECKED -> state.recovered.onChecked(record.height());
             case EARLIER_LEDGER -> state.origin.onEarlierLedger(record.reason());
             case NEW_LEDGER_CONFIRMED -> state.origin.onConfirmed();
+            case BACKUP_TARGET -> state.backupStatus.onTarget(record.reason());
+            case RUN_CUT -> {
+                state.backupStatus.onResumed(new BackupStatus.CutRun(state.bootNumber, record.sequence()));
+                state.restoreStatus.onCoinbasesUnchecked(record.sequence());
+            }
+            case CUT_RUNS_CHECKED -> state.backupStatus.onChecked();
         }
         if (isAccepted) {
             state.schemes.publishTerms();
@@ -423,6 +429,10 @@ public final class Accounting implements AutoCloseable {
 
     public LedgerOrigin origin() {
         return state.origin;
+    }
+
+    public BackupStatus backupStatus() {
+        return state.backupStatus;
     }
 
     /** Returns the rewards in the wallet whose blocks this ledger lacks. */

@@ -27,6 +27,7 @@ final class LedgerState {
     final PayoutScripts scripts = new PayoutScripts();
     final DifficultyPins difficultyPins = new DifficultyPins();
     final LedgerOrigin origin = new LedgerOrigin();
+    final BackupStatus backupStatus = new BackupStatus();
     final RecoveredRewards recovered = new RecoveredRewards(this);
     final LedgerRules rules = new LedgerRules();
     final RegionBook regions = new RegionBook(rules::tracksFunds);
@@ -114,6 +115,7 @@ final class LedgerState {
         }
         if (format >= LedgerRules.FUNDS) {
             origin.write(out);
+            backupStatus.write(out);
             recovered.write(out);
             overpayments.doubledCredits().write(out);
             difficultyPins.write(out);
@@ -161,6 +163,7 @@ final class LedgerState {
         }
         if (format >= LedgerRules.FUNDS) {
             origin.read(in);
+            backupStatus.read(in);
             recovered.read(in);
             overpayments.doubledCredits().read(in);
             difficultyPins.read(in);

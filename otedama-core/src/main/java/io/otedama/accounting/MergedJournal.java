@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.spi.JournalBackup;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.MergedName;
@@ -82,6 +83,11 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
     @Override
     public long restoredSequence() {
         return pool.restoredSequence();
+    }
+
+    @Override
+    public JournalBackup backup() {
+        return pool.backup();
     }
 
     @Override

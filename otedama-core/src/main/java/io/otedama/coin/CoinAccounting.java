@@ -37,6 +37,8 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TargetRecord;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.traits.FamilyTraits;
+import io.otedama.traits.FamilyTraits.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +97,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private volatile Set<Hash256> resolvedLosses = Set.of();
     private volatile @Nullable DirectSplits splits;
     private volatile @Nullable MissingCoinbases missingCoinbases;
+    private volatile @Nullable CutRunBlocks cutRunBlocks;
     private volatile @Nullable NextBlock nextBlock;
     private volatile @Nullable ComponentHealth unpayable;
     private volatile @Nullable ComponentHealth endedScheme;
@@ -223,6 +226,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             }
             payouts.start();
         }
+        if (cutRunBlocks != null) {
+            cutRunBlocks.start();
+        }
         if (fundsAudit != null) {
             var unused = fundsAudit.request(); // The outcome checks repeat it, but only after a minute.
         }
@@ -280,6 +286,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     private CompletableFuture<?> onFound(TrackedBlock block, long foundMillis) {
         CompletableFuture<Long> recorded = publish(foundMillis, block, Status.FOUND, 0);
+        var unused = recorded.thenCompose(sequence -> gate.journal().backup().backUp());
         // Notify first, because the tracker reports status changes on its own thread.
         observer.onBlockEvent(foundMillis, block, Status.FOUND);
         watch(block, Status.FOUND);
@@ -412,6 +419,19 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         missingCoinbases = search;
     }
 
+    /** After a restore from the continuous backup, prepares the search for its lost blocks; {@link #startPayments} starts it. */
+    public void checkCutRuns(CoinNode node, byte[] poolScript) {
+        if (gate.ask(state -> !state.backupStatus().uncheckedRuns().isEmpty())) {
+            boolean hasBitcoinCoinbases = FamilyTraits.of(coin.chain()).supports(Feature.COINBASE_PAYOUTS);
+            CutRunBlocks search =
+                    new CutRunBlocks(context, hasBitcoinCoinbases ? poolScript : null, lateBlocks, payouts);
+            node.templates()
+                    .subscribe(update -> search.onTip(
+                            update.template().previousBlock(), update.template().height() - 1));
+            cutRunBlocks = search;
+        }
+    }
+
     /** Returns whether {@link #splits} has returned a source, so that coinbases pay miners directly. */
     public boolean coinbasePays() {
         return splits != null;
@@ -444,6 +464,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
         health.accept(() -> coin.labelled(tracker.health(this::isLossResolved)));
         health.accept(this::lateBlocksHealth);
+        health.accept(() -> cutRunBlocks == null ? null : cutRunBlocks.health());
         health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin())));
         health.accept(() -> coin.labelled(remoteCoinbases.health()));
         health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());
@@ -467,6 +488,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     public void close() {
         stopPaying();
         SafeClose.close(missingCoinbases);
+        SafeClose.close(cutRunBlocks);
         lateBlocks.close();
         tracker.close();
         unpaidBalances.close();

@@ -123,13 +123,15 @@ public final class DirectSplits implements CoinbaseSplitSource {
     }
 
     private CoinbaseClaims queryClaims(long value, long poolAmount) {
-        if (perOwner() && (poolAmount == 0 || !carriesDebts)) {
+        // A restore could not tell which balances the coinbases of a long outage have paid.
+        boolean paysDebts = carriesDebts && context.gate().journal().backup().isCurrent();
+        if (perOwner() && (poolAmount == 0 || !paysDebts)) {
             return CoinbaseClaims.NONE;
         }
         try {
             Function<Accounting, CoinbaseClaims> query = perOwner()
                     ? CoinbaseClaims::debts
-                    : accounting -> CoinbaseClaims.byWeight(accounting, terms.minersPart(value), carriesDebts);
+                    : accounting -> CoinbaseClaims.byWeight(accounting, terms.minersPart(value), paysDebts);
             return FutureResults.await(context.gate().query(query), WAIT_MS, TIMEOUT_MESSAGE);
         } catch (PoolException e) {
             LOG.warn(

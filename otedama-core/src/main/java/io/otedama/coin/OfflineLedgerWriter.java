@@ -43,20 +43,25 @@ public final class OfflineLedgerWriter implements AutoCloseable {
     private final BooksGate gate;
     private final Network chain;
     private final boolean paysInCoinbases;
+    private final BackupSession backup;
 
     /**
      * @param chain the chain of this ledger's coin
      * @param paysInCoinbases whether the pool's coinbases pay this ledger's accounts directly
      */
-    public OfflineLedgerWriter(SharePipeline pipeline, BooksGate gate, Network chain, boolean paysInCoinbases) {
+    private OfflineLedgerWriter(
+            SharePipeline pipeline, BooksGate gate, Network chain, boolean paysInCoinbases, BackupSession backup) {
+        this.backup = backup;
         this.pipeline = pipeline;
         this.gate = gate;
         this.chain = chain;
         this.paysInCoinbases = paysInCoinbases;
     }
 
-    public SharePipeline pipeline() {
-        return pipeline;
+    /** Starts the pipeline, once the writers of all coins that are needed exist. */
+    public void start() {
+        pipeline.start();
+        backup.recordTarget(pipeline, PoolClock.system());
     }
 
     public BooksGate gate() {
@@ -72,7 +77,7 @@ public final class OfflineLedgerWriter implements AutoCloseable {
     }
 
     /**
-     * Replays the pool's journal. The caller starts the pipeline.
+     * Replays the pool's journal. The caller {@linkplain #start starts} the writer.
      *
      * @throws JournalException if the journal cannot be read, has lost records, is empty, or belongs to a chain that is
      *     not built in
@@ -82,9 +87,11 @@ public final class OfflineLedgerWriter implements AutoCloseable {
         new BooksStart(journal, snapshots).checkEnd();
         Accounting accounting = new OfflineReplay(journal, snapshots, progress, LOG::warn).latest();
         Network primaryChain = chain(accounting);
+        BackupSession backup = SafeClose.onFailure(
+                accounting, () -> BackupSession.start(journal.backup(), accounting, accounting.tracksFunds(), errors));
         SharePipeline pipeline = pipeline(journal, accounting, primaryChain, errors);
         return new OfflineLedgerWriter(
-                pipeline, pipeline, primaryChain, accounting.schemes().direct() != DirectPayment.NONE);
+                pipeline, pipeline, primaryChain, accounting.schemes().direct() != DirectPayment.NONE, backup);
     }
 
     /**
@@ -118,7 +125,7 @@ public final class OfflineLedgerWriter implements AutoCloseable {
         MergedBooks merged = new MergedBooks(journal, coin.name(), coin.rules().ticker());
         Optional<LedgerSnapshot> snapshot = new StoredSnapshots(snapshots, journal, LOG::warn).newest();
         pipeline.merged().addAll(new CoinsStart(journal, List.of(merged)).run(snapshot, false));
-        return new OfflineLedgerWriter(pipeline, new MergedGate(pipeline, merged), coin, false);
+        return new OfflineLedgerWriter(pipeline, new MergedGate(pipeline, merged), coin, false, backup);
     }
 
     private static SharePipeline pipeline(

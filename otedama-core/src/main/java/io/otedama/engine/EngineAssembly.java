@@ -36,6 +36,7 @@ import io.otedama.session.SessionTerms;
 import io.otedama.session.WorkerTable;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.JournalBackup;
 import io.otedama.spi.UpstreamPool;
 import io.otedama.upstream.SourceContext;
 import io.otedama.upstream.SourceStatus;
@@ -220,6 +221,13 @@ final class EngineAssembly {
         shutdown.add(Phase.RECORD_LAST_BLOCKS, () -> drain(pipeline));
         shutdown.add(Phase.STOP_PIPELINE, accounting::stopSnapshots);
         shutdown.add(Phase.STOP_PIPELINE, pipeline);
+        JournalBackup backup = settings.journal.backup();
+        shutdown.add(Phase.BACK_UP_LAST_RECORDS, backup::stop);
+        health.add(backup::health);
+        meters.gauge(
+                "backup.lag.seconds",
+                "Longest time for which a journal record may have been waiting for the continuous backup",
+                () -> backup.lag().toMillis() / 1_000.0);
         shutdown.add(Phase.STOP_BACKGROUND_IO, accounting::stopProjections);
         health.add(accounting::health);
         return accounting;

@@ -6,6 +6,7 @@ import io.otedama.accounting.Customers;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Network;
+import io.otedama.coin.BackupSession;
 import io.otedama.coin.BlockFinders;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.CoinContext;
@@ -57,6 +58,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -249,8 +251,11 @@ final class PoolAccounting {
         forEachCoin(CoinAccounting::read);
         // at least the current time, so that boot numbers increase even if the journal was lost
         long boot = Math.max(accounting.bootNumber() + 1, now);
+        BackupSession backup = BackupSession.start(
+                settings.journal.backup(), accounting, bootRecord(boot, now).tracksFunds(), errors);
         pipeline.start(); // from here on, only the pipeline's threads may access the ledgers
         pipeline.write(bootRecord(boot, now));
+        backup.recordTarget(pipeline, settings.clock);
         writeAll(introductions);
         forEachCoin(CoinAccounting::open);
         pipeline.ask(PoolAccounting::owners).forEach((name, account) -> workers.belong(name, Owner.of(account)));
@@ -321,11 +326,15 @@ final class PoolAccounting {
         }
         QueryStore queryStore = settings.store;
         if (queryStore != null) {
-            coins.get(0).startProjection(queryStore, health);
+            // Such a store could not be rebuilt if it were ahead of a restored journal.
+            LongSupplier limit = settings.journal.dropsOldRecords() && queryStore.outlivesDataDirectory()
+                    ? settings.journal.backup()::backedUpSequence
+                    : () -> Long.MAX_VALUE;
+            coins.get(0).startProjection(queryStore, limit, health);
             for (RunningCoin coin : mergedCoins()) {
                 queryStore
                         .ofCoin(coin.accounting().coin().chain().name())
-                        .ifPresent(coinStore -> coin.startProjection(coinStore, health));
+                        .ifPresent(coinStore -> coin.startProjection(coinStore, limit, health));
             }
             projectionsStarted = true;
         }

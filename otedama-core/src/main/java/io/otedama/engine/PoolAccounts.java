@@ -48,12 +48,12 @@ public final class PoolAccounts implements AutoCloseable {
 
     /** Applies an action to the primary coin's ledger. If the action cannot be created, the future fails. */
     public <R> CompletableFuture<R> apply(Supplier<OperatorAction<R>> action) {
-        return submit(() -> coins.get(0).operatorLedger().apply(action.get()));
+        return submit(() -> coins.get(0).operatorLedger().applyWithoutWaiting(action.get()));
     }
 
     /** Applies an action to the ledger of the coin with this ticker. */
     public <R> CompletableFuture<R> apply(String ticker, Supplier<OperatorAction<R>> action) {
-        return submit(() -> ledgerOf(ticker).apply(action.get()));
+        return submit(() -> ledgerOf(ticker).applyWithoutWaiting(action.get()));
     }
 
     private OperatorLedger ledgerOf(String ticker) {
@@ -68,15 +68,28 @@ public final class PoolAccounts implements AutoCloseable {
         throw new ConfigurationException("coin", "is not a coin of this pool", "Use " + String.join(" or ", tickers));
     }
 
-    private <R> CompletableFuture<R> submit(Supplier<R> change) {
+    @SuppressWarnings("FutureReturnValueIgnored") // The nested future is flattened at once.
+    private <R> CompletableFuture<R> submit(Supplier<CompletableFuture<R>> change) {
         try {
-            return CompletableFuture.supplyAsync(() -> runUnlessClosed(change), executor);
+            return CompletableFuture.supplyAsync(() -> runUnlessClosed(change), executor)
+                    .thenCompose(this::awayFromBackupThread);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(
                     isClosed
                             ? stopped()
                             : new PoolException(MAX_WAITING + " account changes are waiting. Repeat this one later"));
         }
+    }
+
+    /** An application's callbacks must not delay the uploads. While the pool stops, they may. */
+    private <R> CompletableFuture<R> awayFromBackupThread(CompletableFuture<R> backedUp) {
+        return backedUp.isDone()
+                ? backedUp
+                : backedUp.whenCompleteAsync((report, failure) -> {}, callback -> {
+                    if (!Threads.offer(executor, callback)) {
+                        callback.run();
+                    }
+                });
     }
 
     private <R> R runUnlessClosed(Supplier<R> change) {

@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongBinaryOperator;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -172,9 +173,13 @@ public final class RunningCoin {
                 .doubleValue();
     }
 
-    /** Starts updating this coin's query store from the journal. */
-    void startProjection(QueryStore store, PoolHealthCheck health) {
-        StoreFollower follower = new StoreFollower(accounting.gate().journal(), store);
+    /**
+     * Starts updating this coin's query store from the journal.
+     *
+     * @param limit supplies the last record that the store may have
+     */
+    void startProjection(QueryStore store, LongSupplier limit, PoolHealthCheck health) {
+        StoreFollower follower = new StoreFollower(accounting.gate().journal(), store, limit);
         projection = new Projection(store, follower);
         health.add(() -> accounting.coin().labelled(follower.health()));
         follower.start(new BackgroundPause());

@@ -34,6 +34,7 @@ final class ShutdownSequence {
         EXPORT_LAST_RECORDS,
         WRITE_FINAL_SNAPSHOT,
         STOP_PIPELINE,
+        BACK_UP_LAST_RECORDS,
         /** These are independent and each waits for its own disk or socket, so they are closed concurrently. */
         STOP_BACKGROUND_IO,
         CLOSE_ADAPTERS

@@ -2,6 +2,7 @@ package io.otedama.engine;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Difficulty;
+import io.otedama.pipeline.BackupWait;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.session.WorkerTable;
 import io.otedama.spi.DifficultyPinRecord;
@@ -38,6 +39,8 @@ final class WorkerPins {
         if (isJournaled) {
             gate.write(DifficultyPinRecord.of(clock.epochMillis(), name.get(), difficulty));
         }
-        return workers.fixDifficulty(name.get(), difficulty);
+        boolean isFixed = workers.fixDifficulty(name.get(), difficulty);
+        BackupWait.await(gate.journal(), BackupWait.RECORDED);
+        return isFixed;
     }
 }

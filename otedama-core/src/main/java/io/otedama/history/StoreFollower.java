@@ -15,6 +15,7 @@ import io.otedama.spi.StorePosition;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,7 @@ public final class StoreFollower implements AutoCloseable {
 
     private final JournalSource journal;
     private final QueryStore store;
+    private final LongSupplier limit;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread thread;
     private volatile ComponentHealth health = ComponentHealth.up(NAME, "not started");
@@ -73,6 +75,12 @@ public final class StoreFollower implements AutoCloseable {
     private long loggedNanos;
 
     public StoreFollower(JournalSource journal, QueryStore store) {
+        this(journal, store, () -> Long.MAX_VALUE);
+    }
+
+    /** @param limit supplies the last record that the store may have */
+    public StoreFollower(JournalSource journal, QueryStore store, LongSupplier limit) {
+        this.limit = limit;
         this.journal = journal;
         this.store = store;
         store.belongTo(journal);
@@ -303,7 +311,8 @@ public final class StoreFollower implements AutoCloseable {
         if (rows == null || records == null) {
             return null; // Stopped while resuming.
         }
-        while (!isFull(rows) && records.next()) {
+        long last = limit.getAsLong();
+        while (!isFull(rows) && rows.accounting().lastSequence() < last && records.next()) {
             rows.apply(records.record());
             backgroundPause.afterRecord();
         }

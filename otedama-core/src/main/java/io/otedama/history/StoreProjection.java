@@ -194,7 +194,7 @@ public final class StoreProjection {
 
     /** Returns whether a store is positioned after exactly this record, and not after one of another journal. */
     public static boolean isAfter(RecordView record, StorePosition stored) {
-        return stored.equals(LastRecord.position(record, true)) || stored.equals(LastRecord.position(record, false));
+        return stored.equals(StorePosition.of(record, true)) || stored.equals(StorePosition.of(record, false));
     }
 
     /** Serialises the projection as of {@link #position}, for {@link #restore}. Call right after a batch was taken. */

@@ -89,7 +89,7 @@ public final class FeedReader implements AutoCloseable {
     }
 
     /**
-     * Returns the next entry; null if there is none in the durable records up to the given one.
+     * Returns the next entry; null if there is none in the backed-up records up to the given one.
      *
      * @throws FeedPositionException if the position is unusable, or unread records were pruned
      */
@@ -108,8 +108,10 @@ public final class FeedReader implements AutoCloseable {
         }
         isAtEnd = false;
         try {
+            long backedUp = pending.isEmpty() ? journal.backup().backedUpSequence() : 0;
             while (pending.isEmpty() && accounting.lastSequence() < lastSequence && !isAtEnd) {
-                isAtEnd = !cursor.next();
+                // Applications pay from the entries, so a restore must not be able to take one back.
+                isAtEnd = (target == null && accounting.lastSequence() >= backedUp) || !cursor.next();
                 if (!isAtEnd) {
                     apply(cursor.record());
                 }

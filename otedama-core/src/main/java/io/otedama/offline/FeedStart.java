@@ -27,22 +27,32 @@ final class FeedStart {
         if (mark != null) {
             return snapshotBefore(mark, journal, stored, isComplete);
         }
-        Optional<LedgerSnapshot> found =
-                after.equals(LedgerPosition.LATEST) ? stored.newest() : isComplete ? Optional.empty() : stored.oldest();
+        long backedUp = journal.backup().backedUpSequence();
+        Optional<LedgerSnapshot> found = after.equals(LedgerPosition.LATEST)
+                ? newestUpTo(backedUp, stored)
+                : isComplete ? Optional.empty() : stored.oldest().filter(oldest -> oldest.sequence() <= backedUp);
         if (found.isEmpty() && !isComplete) {
-            throw noSnapshot(journal);
+            throw stored.newest().isEmpty()
+                    ? noSnapshot(journal)
+                    : new JournalException(
+                            "the ledger feed cannot start until the backup has caught up; try again later");
         }
         return found.orElse(null);
+    }
+
+    private static Optional<LedgerSnapshot> newestUpTo(long latest, StoredSnapshots stored) {
+        return stored.sequences().stream()
+                .filter(sequence -> sequence <= latest)
+                .map(stored::load)
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     private static @Nullable LedgerSnapshot snapshotBefore(
             LedgerPosition.Mark mark, JournalSource journal, StoredSnapshots stored, boolean isComplete) {
         // The remaining entries of a record are known only by applying it.
         long latest = mark.isOpening() || mark.remaining() == 0 ? mark.sequence() : mark.sequence() - 1;
-        Optional<LedgerSnapshot> found = stored.sequences().stream()
-                .filter(sequence -> sequence <= latest)
-                .flatMap(sequence -> stored.load(sequence).stream())
-                .findFirst();
+        Optional<LedgerSnapshot> found = newestUpTo(latest, stored);
         boolean hasRecord = mark.sequence() >= journal.firstSequence();
         if (found.isPresent() ? hasRecord || mark.isOpening() : hasRecord && isComplete) {
             return found.orElse(null);

@@ -43,7 +43,7 @@ public record StoppedPoolPayouts(
         StoredLedger ledger = new StoredLedger(chain, snapshots, progress, note -> {});
         OfflineLedgerWriter writer = ledger.openWriter(journal);
         Wallet wallet = SafeClose.onFailure(writer, () -> walletOpener.apply(writer.chain()));
-        writer.pipeline().start();
+        writer.start();
         SafeClose.onFailure(writer, () -> writer.upgradeIfRestored(journal.bootFormat()));
         PastLedger history =
                 new PastLedger(writer.gate().journal(), ledger.records(journal).snapshots(), journal::durableSequence);

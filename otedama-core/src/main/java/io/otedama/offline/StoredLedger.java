@@ -91,7 +91,7 @@ public final class StoredLedger {
                     records(journal),
                     setup,
                     other -> writer.merged(other, journal, snapshots).gate());
-            writer.pipeline().start();
+            writer.start();
             return ledger.apply(action);
         }
     }

@@ -16,6 +16,11 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
     private static final Logger LOG = LoggerFactory.getLogger(CorrectionAction.class);
 
     @Override
+    public boolean countsEachTime() {
+        return correction.reference() == null;
+    }
+
+    @Override
     public CorrectionReport preview(CoinLedger ledger) {
         return FutureResults.await(
                 ledger.gate().query(accounting -> new CorrectionRules(accounting, ledger.chain()).check(correction)),

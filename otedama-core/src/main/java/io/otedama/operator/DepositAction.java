@@ -15,6 +15,11 @@ public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.R
     private static final long MAX_FUNDING = Long.MAX_VALUE / 2;
 
     @Override
+    public boolean countsEachTime() {
+        return deposit.reference() == null;
+    }
+
+    @Override
     public Deposit.Report preview(CoinLedger ledger) {
         return ledger.gate().ask(accounting -> check(accounting, new CoinText(ledger.chain())));
     }

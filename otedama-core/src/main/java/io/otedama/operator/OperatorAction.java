@@ -16,4 +16,9 @@ public interface OperatorAction<R> {
 
     /** Checks the entry and writes it. Its records are durable on return. */
     R apply(CoinLedger ledger);
+
+    /** Returns whether applying this again would take effect again, so that a caller cannot retry it after a failure. */
+    default boolean countsEachTime() {
+        return false;
+    }
 }

@@ -4,6 +4,7 @@ import io.otedama.EarningsReport;
 import io.otedama.Finances;
 import io.otedama.internal.Timeouts;
 import io.otedama.payment.PayoutRun;
+import io.otedama.pipeline.BackupWait;
 import java.util.concurrent.CompletableFuture;
 
 /** Runs the operator's actions and reports on one coin's ledger. Thread-safe. */
@@ -22,15 +23,35 @@ public final class OperatorLedger {
         return action.preview(ledger);
     }
 
-    /** Applies an action. Its records are durable on return. */
+    /**
+     * Applies an action. Its records are durable and backed up on return, even if an earlier attempt wrote them.
+     *
+     * @throws io.otedama.error.BackupPendingException if the continuous backup does not confirm that in time
+     */
     public <R> R apply(OperatorAction<R> action) {
-        // The payment thread orders its own actions, and a booking that takes minutes must not hold up the others.
-        return action instanceof PayoutAction ? action.apply(ledger) : applyExclusively(action);
+        R report = write(action);
+        awaitBackup();
+        return report;
     }
 
-    /** Applies one action at a time, so that two never spend the same balance. */
-    private synchronized <R> R applyExclusively(OperatorAction<R> action) {
-        return action.apply(ledger);
+    /** Like {@link #apply}, but does not block on the backup, so that the next action need not wait behind this one. */
+    public <R> CompletableFuture<R> applyWithoutWaiting(OperatorAction<R> action) {
+        R report = write(action);
+        return BackupWait.request(ledger.gate().journal(), BackupWait.RECORDED).thenApply(done -> report);
+    }
+
+    /** Blocks until the journal and the key files are backed up, as {@link #apply} does. */
+    public void awaitBackup() {
+        BackupWait.await(ledger.gate().journal(), BackupWait.RECORDED);
+    }
+
+    private <R> R write(OperatorAction<R> action) {
+        if (action.countsEachTime()) {
+            BackupWait.await(ledger.gate().journal(), "nothing was recorded, because the backup is behind");
+        }
+        synchronized (this) { // One at a time, so that two actions never spend the same balance.
+            return action.apply(ledger);
+        }
     }
 
     /** Reads the ledger and the wallet's funds without blocking. A wallet that does not respond in time is left out. */

@@ -1,5 +1,6 @@
 package io.otedama.operator;
 
+import io.otedama.error.BackupPendingException;
 import io.otedama.error.PoolException;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
@@ -32,6 +33,9 @@ public interface PayoutAction extends OperatorAction<PayoutStatus> {
         try {
             return submit(payouts).join();
         } catch (CompletionException e) {
+            if (e.getCause() instanceof BackupPendingException pending) {
+                throw pending;
+            }
             // Every rejection is a failed operation, including those whose type would stand for invalid arguments.
             throw e.getCause() instanceof PoolException rejection
                     ? new PoolException(String.valueOf(rejection.getMessage()), rejection)

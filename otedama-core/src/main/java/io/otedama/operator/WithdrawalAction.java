@@ -11,6 +11,11 @@ import io.otedama.spi.WithdrawalRecord;
 /** Records the operator's withdrawal from the pool's wallet. */
 public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<Withdrawal.Report> {
     @Override
+    public boolean countsEachTime() {
+        return withdrawal.reference() == null;
+    }
+
+    @Override
     public Withdrawal.Report preview(CoinLedger ledger) {
         return ledger.gate().ask(accounting -> check(accounting, new CoinText(ledger.chain())));
     }

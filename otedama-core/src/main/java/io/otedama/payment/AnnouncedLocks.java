@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Journals which UTXOs the wallet is about to lock. The daemon keeps those locks if the pool is killed before it has
- * journaled their payment, and a cluster's next leader could not otherwise tell them from the operator's.
+ * journaled their payment, and a cluster's next leader or a restored pool could not otherwise tell them from the operator's.
  *
  * <p>The notes count until a payment or an empty note follows them. Confined to the payment thread.
  */
@@ -85,6 +85,7 @@ final class AnnouncedLocks {
                         .map(AnnouncedLocks::shortId)
                         .collect(Collectors.joining(" ")));
             }
+            WriteAhead.awaitJournal(context.ledger().journal());
         }
     }
 

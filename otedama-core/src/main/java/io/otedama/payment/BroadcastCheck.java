@@ -20,7 +20,8 @@ import java.util.List;
  * <ul>
  *   <li>the wallet is synced and on the same branch as the pool;
  *   <li>no block or upstream payment that miners were credited for has been lost (but see {@link #openForPending});
- *   <li>the wallet has every confirmed payment of the journal, and the journal every payment of the wallet.
+ *   <li>the wallet has every confirmed payment of the journal, and the journal every payment of the wallet;
+ *   <li>the continuous backup, if there is one, has the transaction's intent.
  * </ul>
  *
  * <p>Callers lock the UTXOs, call {@link #acquirePermit}, journal the payment and then call {@link Permit#send}. Confined to the
@@ -37,6 +38,7 @@ final class BroadcastCheck {
     private final LostReceipts lostReceipts;
     private final ReservedUtxos reservedUtxos;
     private final CancelledPayments cancelledPayments;
+    private final WriteAhead writeAhead;
 
     BroadcastCheck(PaymentContext context) {
         this.context = context;
@@ -46,6 +48,7 @@ final class BroadcastCheck {
         this.lostBlocks = new LostBlocks(context);
         this.lostReceipts = new LostReceipts(context);
         this.reservedUtxos = new ReservedUtxos(context);
+        this.writeAhead = new WriteAhead(context.ledger().journal());
     }
 
     UnbookedTransactions sends() {
@@ -78,8 +81,17 @@ final class BroadcastCheck {
 
         private Permit() {}
 
-        /** @throws PaymentsWaitException if the permission has expired */
+        /** @throws PaymentsWaitException if the permission has expired, or the backup lacks the transaction */
         BroadcastResult send(byte[] raw, Hash256 txid) {
+            return afterBackup(txid).broadcast(raw, txid);
+        }
+
+        /** Waits for the backup, and returns a new permit if that has outlasted this one. */
+        private Permit afterBackup(Hash256 txid) {
+            return writeAhead.awaitIntent(txid) && hasExpired() ? openForPending() : this;
+        }
+
+        private BroadcastResult broadcast(byte[] raw, Hash256 txid) {
             if (hasExpired()) {
                 throw new PaymentsWaitException(
                         Obstacle.WALLET_BUSY,
@@ -97,9 +109,10 @@ final class BroadcastCheck {
          * long as that payment is in the mempool.
          */
         BroadcastResult sendReplacement(Payment payment, byte[] raw, Hash256 txid) {
-            return hasExpired() && context.isInMempool(payment)
+            Permit permit = afterBackup(txid);
+            return permit.hasExpired() && context.isInMempool(payment)
                     ? context.wallet().broadcast(raw.clone(), txid)
-                    : send(raw, txid);
+                    : permit.broadcast(raw, txid);
         }
 
         private boolean hasExpired() {

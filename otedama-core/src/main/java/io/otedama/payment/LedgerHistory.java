@@ -10,6 +10,7 @@ import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import io.otedama.spi.TxOutPoint;

@@ -130,6 +130,11 @@ enum Obstacle {
             "no node is available to verify the wallet's chain",
             "Restore the connection to a node of that chain."),
     JOURNAL("PAYMENT_JOURNAL_FAILING", "payments cannot be written to the journal", "See the journal's health check."),
+    BACKUP(
+            "PAYMENTS_AWAIT_BACKUP",
+            "payments are waiting for the continuous backup",
+            "See the backup's health check; payouts resume by themselves. To pay meanwhile, set another backup.to, or"
+                    + " backup: none, and restart."),
     DISK(
             "PAYMENT_FILE_UNWRITABLE",
             "a file that payments need cannot be written",

@@ -16,6 +16,7 @@ import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Input;
 import io.otedama.spi.PaymentIntentRecord.Output;
@@ -101,6 +102,10 @@ final class PaymentLedger {
 
     boolean isCopy() {
         return pipeline instanceof LedgerCopy;
+    }
+
+    JournalSource journal() {
+        return pipeline.journal();
     }
 
     LedgerHistory history() {

@@ -135,6 +135,7 @@ final class PaymentMaker {
      * time.
      */
     private boolean tryPay(BatchSearch search, Batch batch, List<Payment> open) {
+        WriteAhead.awaitJournal(ledger.journal()); // Nothing is locked or signed while the target is down.
         otherPayers.awaitIdle();
         PreparedTransaction transaction = prepare(search, batch, open);
         if (transaction == null) {

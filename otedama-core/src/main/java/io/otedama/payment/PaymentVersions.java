@@ -157,6 +157,7 @@ final class PaymentVersions {
         Transaction last = payment.newest();
         TransactionPlan plan = plan(payment);
         checkOutputs(last.txid(), plan.outputs());
+        WriteAhead.awaitJournal(ledger.journal());
         PreparedTransaction replacement =
                 context.wallet().raise(plan, last.raw().clone(), last.fee());
         Set<TxOutPoint> added = new HashSet<>(replacement.inputs());

@@ -7,6 +7,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
+import io.otedama.pipeline.BackupWait;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.spi.ChainView;
@@ -317,6 +318,7 @@ public final class PayoutRun implements PoolComponent {
      */
     public void hold(String reason) {
         rounds.operatorHold().place(reason);
+        awaitBackup();
     }
 
     /**
@@ -326,6 +328,11 @@ public final class PayoutRun implements PoolComponent {
      */
     public void release() {
         rounds.operatorHold().release();
+        awaitBackup();
+    }
+
+    private void awaitBackup() {
+        BackupWait.await(context.ledger().journal(), BackupWait.RECORDED);
     }
 
     /** Returns whether a pause started with {@link #hold} is in force. Blocks on the ledger. */
@@ -364,6 +371,7 @@ public final class PayoutRun implements PoolComponent {
         return submitWithRound(() -> {
             settlement.rejectCancelOfLivePayment(paymentId);
             decisions.cancel(paymentId);
+            awaitBackup();
         });
     }
 
@@ -445,6 +453,7 @@ public final class PayoutRun implements PoolComponent {
     private CompletableFuture<PayoutStatus> submitDecision(IntSupplier decision) {
         return request(() -> {
             int count = decision.getAsInt();
+            awaitBackup();
             round();
             return status().withResolvedCount(count);
         });

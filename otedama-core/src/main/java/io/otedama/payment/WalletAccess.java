@@ -31,6 +31,11 @@ public final class WalletAccess {
         context.requireWalletSynced();
     }
 
+    /** Returns whether the wallet has made payments that the journal lacks. Reads the wallet's history. */
+    public boolean hasUnbookedPayments() {
+        return !sends.find().isEmpty();
+    }
+
     /** Returns whether the wallet has made payments to known payees that the journal lacks. Reads the wallet's history. */
     public boolean hasBookablePayments() {
         return sends.find().stream().anyMatch(send -> !send.payeesUnknown());

@@ -51,7 +51,13 @@ public final class FundsRecord extends RecordView {
         /** The wallet was used by a pool before this ledger began. The reason names the evidence. */
         EARLIER_LEDGER(6),
         /** The operator has confirmed that this ledger is meant to be new. */
-        NEW_LEDGER_CONFIRMED(7);
+        NEW_LEDGER_CONFIRMED(7),
+        /** The reason is the {@linkplain JournalBackup#location location} of the continuous backup from here on. */
+        BACKUP_TARGET(12),
+        /** The journal was restored from its continuous backup, and may lack the last records of its latest run. */
+        RUN_CUT(13),
+        /** The chain has been searched for the blocks that such runs have lost. */
+        CUT_RUNS_CHECKED(14);
 
         private final int code;
 
@@ -112,6 +118,18 @@ public final class FundsRecord extends RecordView {
 
     public static FundsRecord newLedgerConfirmed(long epochMillis) {
         return of(epochMillis, Kind.NEW_LEDGER_CONFIRMED, Hash256.ZERO, 0, Map.of(), "", "");
+    }
+
+    public static FundsRecord backupTarget(long epochMillis, String location) {
+        return of(epochMillis, Kind.BACKUP_TARGET, Hash256.ZERO, 0, Map.of(), location, "");
+    }
+
+    public static FundsRecord runCut(long epochMillis) {
+        return of(epochMillis, Kind.RUN_CUT, Hash256.ZERO, 0, Map.of(), "", "");
+    }
+
+    public static FundsRecord cutRunsChecked(long epochMillis) {
+        return of(epochMillis, Kind.CUT_RUNS_CHECKED, Hash256.ZERO, 0, Map.of(), "", "");
     }
 
     private static FundsRecord of(

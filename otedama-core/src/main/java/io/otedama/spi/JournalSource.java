@@ -1,5 +1,7 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
+
 /** Read access to a journal. Thread-safe. */
 public interface JournalSource {
     /**
@@ -27,6 +29,12 @@ public interface JournalSource {
      */
     default long restoredSequence() {
         return 0;
+    }
+
+    /** Returns the journal's continuous backup. */
+    @Internal
+    default JournalBackup backup() {
+        return JournalBackup.UNSET;
     }
 
     /**

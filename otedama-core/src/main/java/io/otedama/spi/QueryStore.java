@@ -49,6 +49,11 @@ public interface QueryStore extends AutoCloseable {
         return false;
     }
 
+    /** Returns whether the store's rows survive the loss of the pool's data directory, as those on a server do. */
+    default boolean outlivesDataDirectory() {
+        return true;
+    }
+
     /** Deletes all rows, the position and the checkpoint in one transaction. */
     void clear();
 

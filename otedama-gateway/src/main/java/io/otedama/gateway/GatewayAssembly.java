@@ -171,7 +171,7 @@ final class GatewayAssembly implements AutoCloseable {
                         ledgerFeed.routes(),
                         new RegionRoutes(pool).routes(),
                         new AccountRoutes(pool, parts.clock()).routes(),
-                        new KeyRoutes(authenticator, parts.clock()).routes(),
+                        new KeyRoutes(pool, authenticator, parts.clock()).routes(),
                         new MetaRoutes(events, new HealthProbe(pool, parts.clock()), metrics, config.access()).routes())
                 .flatMap(List::stream)
                 .map(route -> RegionRoutes.restrict(route, views.coin().role()));

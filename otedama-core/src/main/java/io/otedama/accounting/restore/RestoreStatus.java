@@ -27,11 +27,18 @@ public final class RestoreStatus {
         }
         // A command can reconcile the wallet before any start has recorded the restore.
         boolean isNewRestore = note.kind() == PaymentNoteRecord.Kind.RESTORED || !isNotedAsRestored;
-        if (isNewRestore && uncheckedSince == 0) {
-            uncheckedSince = note.sequence();
+        if (isNewRestore) {
+            onCoinbasesUnchecked(note.sequence());
         }
         lastNoteSequence = note.sequence();
         isNotedAsRestored = note.kind() == PaymentNoteRecord.Kind.RESTORED;
+    }
+
+    /** Notes that the journal may lack blocks from just before this record. */
+    public void onCoinbasesUnchecked(long sequence) {
+        if (uncheckedSince == 0) {
+            uncheckedSince = sequence;
+        }
     }
 
     /** Returns whether the storage reports a restore that no journal record mentions yet. */

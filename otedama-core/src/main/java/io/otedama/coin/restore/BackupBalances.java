@@ -2,6 +2,7 @@ package io.otedama.coin.restore;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims.Payment;
+import io.otedama.block.ChainCoinbase;
 import io.otedama.chain.Address;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;

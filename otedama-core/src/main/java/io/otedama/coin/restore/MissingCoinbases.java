@@ -4,7 +4,8 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.accounting.CoinbaseClaims.RecordedSplit;
 import io.otedama.accounting.LastJob;
-import io.otedama.chain.BlockHeader;
+import io.otedama.block.ChainCoinbase;
+import io.otedama.block.ChainCoinbase.Tip;
 import io.otedama.chain.Hash256;
 import io.otedama.coin.restore.BackupBalances.CoinbaseBreakdown;
 import io.otedama.error.PoolException;
@@ -15,7 +16,6 @@ import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.PaymentNoteRecord;
-import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -41,9 +41,6 @@ public final class MissingCoinbases implements AutoCloseable {
     private static final long RETRY_MS = 5_000;
     private static final long CLOSE_WAIT_MS = 3_000;
 
-    /** How far below the backup's tip the search goes if a reorganisation has removed that tip. */
-    private static final int REORG_DEPTH = 100;
-
     /** The tolerance for boot numbers, which are start times taken on a host whose clock may have been ahead. */
     private static final long CLOCK_SLACK_MS = TimeUnit.DAYS.toMillis(1);
 
@@ -57,8 +54,6 @@ public final class MissingCoinbases implements AutoCloseable {
     private volatile @Nullable Tip tip;
     private volatile @Nullable ComponentHealth health;
     private volatile boolean closed;
-
-    private record Tip(Hash256 hash, int height) {}
 
     public MissingCoinbases(CoinAccess coin, byte[] poolScript) {
         this.coin = coin;
@@ -99,9 +94,6 @@ public final class MissingCoinbases implements AutoCloseable {
     }
 
     private void recordAll(long since, LastJob lastJob, Tip currentTip) {
-        if (currentTip.height < lastJob.tipHeight()) {
-            throw new PoolException("the node is at height " + currentTip.height + ", which is behind the backup");
-        }
         Set<Long> boots = new HashSet<>();
         try (Accounting backup = replay(since, boots)) {
             long latest = coin.clock().epochMillis() + CLOCK_SLACK_MS;
@@ -143,21 +135,17 @@ public final class MissingCoinbases implements AutoCloseable {
      */
     private Deque<ChainCoinbase> search(
             Tip currentTip, LastJob lastJob, LongPredicate isBootNumber, boolean needsEveryBlock) {
-        Deque<ChainCoinbase> coinbases = new ArrayDeque<>();
-        int lowest = Math.max(1, lastJob.tipHeight() - REORG_DEPTH);
-        Hash256 hash = currentTip.hash;
-        for (int height = currentTip.height; height >= lowest && !hash.equals(lastJob.tip()); height--) {
-            byte[] raw = fetchBlock(hash).orElse(null);
-            if (raw == null) {
-                if (needsEveryBlock) {
-                    throw new PoolException("no node has block " + hash);
-                }
-                break;
-            }
-            ChainCoinbase.of(hash, height, raw, isBootNumber).ifPresent(coinbases::addFirst);
-            hash = BlockHeader.parse(raw, 0).previousBlock();
-        }
-        return coinbases;
+        return ChainCoinbase.since(
+                new Tip(lastJob.tip(), lastJob.tipHeight()),
+                currentTip,
+                hash -> {
+                    Optional<byte[]> block = fetchBlock(hash);
+                    if (block.isEmpty() && needsEveryBlock) {
+                        throw new PoolException("no node has block " + hash);
+                    }
+                    return block;
+                },
+                isBootNumber);
     }
 
     private Optional<byte[]> fetchBlock(Hash256 hash) {

@@ -1,6 +1,7 @@
 package io.otedama.gateway.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.error.BackupPendingException;
 import io.otedama.error.PoolException;
 import io.otedama.error.StoreException;
 import io.otedama.gateway.auth.Caller;
@@ -221,7 +222,7 @@ final class ApiDispatcher {
     }
 
     private ProblemException asProblem(Throwable e, ApiRoute route) {
-        if (e instanceof BusyException) {
+        if (e instanceof BusyException || e instanceof BackupPendingException) {
             return new ProblemException(ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()), RETRY_AFTER_SECONDS);
         }
         if (e instanceof NotStartedException) {

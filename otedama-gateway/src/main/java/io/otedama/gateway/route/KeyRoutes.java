@@ -13,6 +13,7 @@ import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews.AddressView;
+import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.List;
@@ -26,10 +27,12 @@ public final class KeyRoutes {
     private static final String KEYS = "/api/v1/admin/keys";
     private static final String TOKENS = "/api/v1/admin/tokens";
 
+    private final PoolSource pool;
     private final Authenticator authenticator;
     private final PoolClock clock;
 
-    public KeyRoutes(Authenticator authenticator, PoolClock clock) {
+    public KeyRoutes(PoolSource pool, Authenticator authenticator, PoolClock clock) {
+        this.pool = pool;
         this.authenticator = authenticator;
         this.clock = clock;
     }
@@ -129,6 +132,7 @@ public final class KeyRoutes {
     private Reply deleteKey(ApiRequest request) {
         String id = request.param("id");
         Set<String> deleted = authenticator.keys().delete(id, request.caller().id());
+        awaitBackup();
         if (deleted.isEmpty()) {
             throw ApiRequest.notFound("There is no such key");
         }
@@ -160,7 +164,15 @@ public final class KeyRoutes {
         if (authenticator.keys().list().stream().anyMatch(key -> key.id().equals(id))) {
             throw ApiRequest.badRequest("that is the id of a key: use DELETE " + KEYS + "/" + id);
         }
-        return Reply.noContent()
-                .auditNote(describeCascade(id, authenticator.tokens().revoke(id)));
+        Set<String> revoked = authenticator.tokens().revoke(id);
+        awaitBackup();
+        return Reply.noContent().auditNote(describeCascade(id, revoked));
+    }
+
+    /** A restore must not bring back a credential whose revocation was confirmed. */
+    private void awaitBackup() {
+        pool.coins().stream()
+                .findFirst()
+                .ifPresent(coin -> coin.treasury().operatorLedger().awaitBackup());
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.gateway.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
+import io.otedama.error.BackupPendingException;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -247,6 +248,9 @@ public final class PayoutRoutes {
             return Optional.empty();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
+            if (cause instanceof BackupPendingException pending) {
+                throw pending;
+            }
             throw new ProblemException(ProblemType.CONFLICT, String.valueOf(cause.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -65,6 +65,9 @@ public final class PoolCheck {
                         .forEach(line -> output.printResult("check: upstream " + line));
             }
 
+            BackupCheck backupCheck = new BackupCheck(settings, problems, hints);
+            backupCheck.checkSettings();
+            backupCheck.checkTarget(this::print);
             contactPeers(settings.federation(), network);
             journalCheck.check(network).ifPresent(change -> output.printResult("check: payout: " + change));
             if (network != null && problems.isEmpty()) {

@@ -70,6 +70,7 @@ public final class StartCheck {
         }
         Network network = check.checkChain(check.coin.checkAnyNode());
         regionCheck.compare(network);
+        new BackupCheck(settings, problems, hints).checkSettings();
         var unused = new JournalCheck(settings, problems, hints).check(network);
         problems.throwIfAny();
     }

@@ -10,7 +10,7 @@ import io.otedama.pool.request.RequestSender;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
-import io.otedama.storage.journal.FileJournal;
+import io.otedama.spi.ShareJournal;
 import io.otedama.storage.journal.JournalReader;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -90,7 +90,7 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
     }
 
     @Override
-    protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
+    protected int write(ShareJournal journal, LedgerStore snapshots, LongConsumer progress) {
         Network chain = coin.chain(journal, snapshots);
         StoredLedger ledger = new StoredLedger(ledgerChain(journal, snapshots), snapshots, progress, output()::note);
         print(ledger.apply(journal, action(chain), accountSetup(journal, snapshots)), chain);

@@ -2,12 +2,12 @@ package io.otedama.pool.data;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Directories;
+import io.otedama.pool.backup.DataCopy;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.storage.backup.EncryptedDisk;
 import io.otedama.storage.journal.NioDisk;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ final class BackupFolder {
 
     /** Opens a backup as it is stored: one that was made before there was a key is not encrypted. */
     private static NioDisk open(NioDisk backup) throws IOException {
-        NioDisk journal = journal(backup);
+        NioDisk journal = DataCopy.journalOf(backup);
         Optional<String> anyFile = journal.list().stream().findAny();
         if (anyFile.isEmpty() || isReadable(journal, anyFile.get())) {
             return backup;
@@ -82,10 +82,6 @@ final class BackupFolder {
                         "Use the key that the backup was encrypted with");
     }
 
-    static NioDisk journal(NioDisk data) {
-        return data.below(DataDirectory.JOURNAL.in(Path.of("")).toString());
-    }
-
     private static boolean isReadable(NioDisk disk, String file) throws IOException {
         return disk instanceof EncryptedDisk encrypted
                 ? encrypted.hasKeyOf(file)
@@ -98,7 +94,7 @@ final class BackupFolder {
         int next = complete.isEmpty() ? 1 : number(complete.get(complete.size() - 1)) + 1;
         NioDisk unfinished = disk.below("backup-" + next + UNFINISHED_SUFFIX);
         unfinished.makeDirectory();
-        NioDisk journal = journal(unfinished);
+        NioDisk journal = DataCopy.journalOf(unfinished);
         for (String name : unfinished.list()) {
             if (!unfinished.path().resolve(name).equals(journal.path())) {
                 Directories.delete(unfinished.path().resolve(name));

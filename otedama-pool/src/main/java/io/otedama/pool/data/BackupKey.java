@@ -7,6 +7,7 @@ import io.otedama.internal.ByteArrays;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.Section;
+import io.otedama.pool.settings.BackupSettings;
 import io.otedama.security.SecretFile;
 import io.otedama.storage.backup.EncryptedDisk;
 import io.otedama.storage.backup.KeySource;
@@ -20,7 +21,6 @@ import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,7 +29,6 @@ final class BackupKey {
     static final String OPTION = "--key";
     private static final String FILE_DESCRIPTION = "backup key file";
     private static final int MAX_FILE_BYTES = 256;
-    private static final Pattern KEY_PATTERN = Pattern.compile("[0-9a-fA-F]{" + 2 * KeySource.KEY_BYTES + "}");
 
     @Option(
             names = OPTION,
@@ -45,11 +44,17 @@ final class BackupKey {
         return text == null ? new NioDisk(directory) : new EncryptedDisk(directory, () -> Hex.decode(text));
     }
 
+    /** Returns the key in the option's file; null without the option. */
+    @Nullable
+    String fromOption() throws IOException {
+        return file == null ? null : read(file);
+    }
+
     private static String read(Path file) throws IOException {
         try {
             String text = SavedText.decode(SecretFile.read(file, FILE_DESCRIPTION, MAX_FILE_BYTES))
                     .strip();
-            if (!KEY_PATTERN.matcher(text).matches()) {
+            if (!BackupSettings.KEY.matcher(text).matches()) {
                 throw invalidKey(OPTION, file + " holds no key");
             }
             return text;
@@ -72,7 +77,7 @@ final class BackupKey {
         Section backup = EnvironmentSettings.section("backup.", Map.of(), environment, Set.of(), key -> key);
         String text = backup.text("key");
         backup.problems().throwIfAny();
-        if (text != null && !KEY_PATTERN.matcher(text).matches()) {
+        if (text != null && !BackupSettings.KEY.matcher(text).matches()) {
             throw invalidKey(backup.problems().displayKey("backup.key"), "is not a valid key");
         }
         return text;

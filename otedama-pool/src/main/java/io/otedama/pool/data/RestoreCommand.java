@@ -2,13 +2,20 @@ package io.otedama.pool.data;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
+import io.otedama.internal.Directories;
+import io.otedama.pool.backup.BackupRestore;
+import io.otedama.pool.backup.BackupStore;
+import io.otedama.pool.backup.DataCopy;
+import io.otedama.pool.backup.FileTree;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.ReplayProgress;
+import io.otedama.pool.settings.BackupSettings;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolLocation;
+import io.otedama.storage.backup.DirectoryTarget;
 import io.otedama.storage.journal.JournalCopy;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.journal.NioDisk;
@@ -19,29 +26,39 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code restore} command: creates a data directory from a backup. */
 @Command(
         name = "restore",
-        description = "Restores the newest backup into a new or empty data directory, and verifies it. The backup"
-                + " is not changed.",
+        description = "Restores a continuous backup, or the newest copy that the backup command has made, into a new or"
+                + " empty data directory, and verifies it. The backup is not changed.",
         footer = {
             "",
-            "Prints 'restore: records=N files=F bytes=B'. Exit code 0 on success, 1 if the restore was"
-                    + " interrupted, 2 if the backup cannot be read or the directory is in use."
+            "Prints 'restore: records=N files=F bytes=B', and for a continuous backup also 'time=T complete=true'."
+                    + " Exit code 0 on success, 1 if the restore was interrupted, 2 if the backup cannot be read or"
+                    + " the directory is in use."
         })
-public final class RestoreCommand extends PoolCommand implements ReadingCommand {
-    /**
-     * The name of the journal directory until the restore is complete. A pool started without a journal would create a
-     * new, empty ledger.
-     */
-    private static final String UNFINISHED_JOURNAL = "journal.new";
+public final class RestoreCommand extends PoolCommand implements ReadingCommand, PoolLocation.OptionalData {
 
-    @Parameters(index = "0", paramLabel = "BACKUP", description = "The target directory of the backup command.")
-    private Path backup = Path.of("");
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "BACKUP",
+            description = "A backup's directory, or s3://BUCKET/PREFIX. Default: backup.to in the settings.")
+    private @Nullable String backup;
+
+    @Option(
+            names = "--partial",
+            description = "If a continuous backup is damaged, restore what precedes the damage, as an old copy.")
+    private boolean allowsPartial;
+
+    @Option(names = "--verify", description = "Restore into a temporary directory, and remove it again.")
+    private boolean onlyVerifies;
 
     @Mixin
     private final PoolLocation location = new PoolLocation();
@@ -52,22 +69,80 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
     @Override
     public Integer call() {
         try {
-            Path data = location.data();
-            NioDisk from = BackupFolder.resolve(key.disk(backup));
-            requireEmpty(data);
-            restore(from, data);
+            if (onlyVerifies) {
+                verify();
+            } else {
+                restore(location.data());
+            }
             return ExitCode.OK;
         } catch (JournalException e) {
             return fail(ExitCode.UNREADABLE, e.getMessage());
         } catch (IOException e) {
             return fail(
-                    ExitCode.FAILURE, "the restore failed: " + e + ". Fix that and run the command again to resume");
+                    ExitCode.FAILURE,
+                    "the restore failed: " + BackupStore.explain(e) + ". Fix that and run the command again to resume");
+        }
+    }
+
+    private void verify() throws IOException {
+        if (allowsPartial) {
+            throw new ConfigurationException("--partial", "cannot be combined with --verify", "Remove one of them");
+        }
+        location.loadChains();
+        Path temporary = Files.createTempDirectory("otedama-restore");
+        try {
+            var unused = restoreAnyKind(temporary);
+            output().printMessage("the backup can be restored");
+        } finally {
+            Directories.delete(temporary);
+        }
+    }
+
+    private void restore(Path data) throws IOException {
+        if (restoreAnyKind(data)) {
+            output().printMessage("start the pool on " + data
+                    + ". It takes the backup over, which stops the original pool if that is still running");
+        } else {
+            printOldCopySteps(data);
+        }
+    }
+
+    /** Returns false if the result is an old copy. */
+    private boolean restoreAnyKind(Path data) throws IOException {
+        Path directory = backup == null || BackupSettings.isS3(backup) ? null : Path.of(backup);
+        if (directory != null && !hasContinuousBackup(directory)) {
+            NioDisk from = BackupFolder.resolve(key.disk(directory));
+            requireEmpty(data);
+            copy(from, data);
+            return false;
+        }
+
+        BackupSettings settings = location.backupToRestore(backup, key.fromOption());
+        if (!settings.hasTarget()) {
+            throw new ConfigurationException(
+                    "BACKUP", "is missing", "Name the backup, or settings that have backup.to with --config");
+        }
+        try (BackupStore store = new BackupStore(settings.openTarget(), settings.keyBytes())) {
+            if (!store.hasBackup()) {
+                throw new ConfigurationException(
+                        "BACKUP",
+                        "there is no backup in " + store.location(),
+                        "Check the name, and that its disk is mounted");
+            }
+            requireEmpty(data);
+            return new ContinuousRestore(store, allowsPartial, output()).into(data);
+        }
+    }
+
+    private static boolean hasContinuousBackup(Path directory) throws IOException {
+        try (BackupStore store = new BackupStore(new DirectoryTarget(directory), null)) {
+            return Files.isDirectory(directory) && store.hasBackup();
         }
     }
 
     private static void requireEmpty(Path data) throws IOException {
         new NioDisk(data).makeDirectory();
-        if (Files.exists(data.resolve(UNFINISHED_JOURNAL))) {
+        if (Files.exists(data.resolve(BackupRestore.UNFINISHED_JOURNAL))) {
             return;
         }
         try (Stream<Path> files = Files.list(data)) {
@@ -82,16 +157,23 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
         }
     }
 
-    private void restore(NioDisk from, Path data) throws IOException {
+    private void copy(NioDisk from, Path data) throws IOException {
         NioDisk target = new NioDisk(data);
-        JournalCopy records = new JournalCopy(BackupFolder.journal(from), target.below(UNFINISHED_JOURNAL), null);
+        JournalCopy records =
+                new JournalCopy(DataCopy.journalOf(from), target.below(BackupRestore.UNFINISHED_JOURNAL), null);
         FileTree files = new FileTree(from, target, null);
-        try (JournalReader journal = JournalReader.open(BackupFolder.journal(from))) {
+        try (JournalReader journal = JournalReader.open(DataCopy.journalOf(from))) {
             records.copyAll(new ReplayProgress(output(), journal.lastSequence()));
         }
         files.copy(name -> !name.startsWith(DataDirectory.JOURNAL.in(Path.of(""))));
-        Files.move(data.resolve(UNFINISHED_JOURNAL), DataDirectory.JOURNAL.in(data), StandardCopyOption.ATOMIC_MOVE);
-        output().printResult("restore: " + Json.pairs(BackupCommand.Copied.of(records, files)));
+        Files.move(
+                data.resolve(BackupRestore.UNFINISHED_JOURNAL),
+                DataDirectory.JOURNAL.in(data),
+                StandardCopyOption.ATOMIC_MOVE);
+        output().printResult("restore: " + Json.pairs(DataCopy.of(records, files)));
+    }
+
+    private void printOldCopySteps(Path data) {
         if (DataDirectory.mayBeRegional(data)) {
             output().printMessage(
                             "if this is a regional server, stop the original and start it on " + data

@@ -1,8 +1,12 @@
 package io.otedama.pool.data;
 
+import io.otedama.pool.backup.BackedUpJournal;
+import io.otedama.pool.backup.ContinuousBackup.Writer;
 import io.otedama.pool.console.ReplayProgress;
+import io.otedama.pool.settings.BackupSettings;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.LedgerStore;
+import io.otedama.spi.ShareJournal;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import java.nio.file.Path;
@@ -25,7 +29,9 @@ public abstract class StoppedPoolCommand extends DirectoryCommand {
         Path journalDirectory = DataDirectory.existingJournal(data());
         requireStopped(runningPoolRemedy());
         DataDirectory.requireStandalone(data());
-        try (FileJournal journal = FileJournal.open(journalDirectory, JournalConfig.defaults());
+        BackupSettings backup = location().backup();
+        try (FileJournal file = FileJournal.open(journalDirectory, JournalConfig.defaults());
+                ShareJournal journal = BackedUpJournal.of(file, backup, data(), Writer.COMMAND);
                 LedgerStore snapshots = snapshots()) {
             return write(journal, snapshots, new ReplayProgress(output(), journal.durableSequence()));
         }
@@ -37,5 +43,5 @@ public abstract class StoppedPoolCommand extends DirectoryCommand {
     }
 
     /** Runs the command on the writable journal and returns the exit code. */
-    protected abstract int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress);
+    protected abstract int write(ShareJournal journal, LedgerStore snapshots, LongConsumer progress);
 }

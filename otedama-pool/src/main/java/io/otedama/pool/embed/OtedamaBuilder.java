@@ -406,6 +406,16 @@ public final class OtedamaBuilder implements PoolLauncher {
         return merge("journal", new JournalOptions(), options);
     }
 
+    /** Copies the journal continuously, as in {@code backup(b -> b.to(Path.of("/mnt/backup")))}. Payments wait for it. */
+    public OtedamaBuilder backup(Consumer<BackupOptions> options) {
+        return merge("backup", new BackupOptions(), options);
+    }
+
+    /** Runs without a continuous backup, even if the journal has had one. Key: {@code backup: none}. */
+    public OtedamaBuilder noBackup() {
+        return set("backup", "none");
+    }
+
     /** Dimensions the pool's buffers and threads: {@code standard}, the default, or {@code small} for a home pool. */
     public OtedamaBuilder size(String size) {
         return set("size", size);

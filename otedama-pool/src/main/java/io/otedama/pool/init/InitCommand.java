@@ -119,6 +119,9 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     @Mixin
     private final UpstreamQuestions upstreams = new UpstreamQuestions();
 
+    @Mixin
+    private final BackupQuestion backupQuestion = new BackupQuestion();
+
     @Option(
             names = "--listen",
             paramLabel = "HOST:PORT",
@@ -181,9 +184,13 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         } catch (NodeException e) {
             return fail(ExitCode.FAILURE, e.problem() + ". " + e.remedy());
         }
-        write(plan.yaml());
+        List<String> backup = backupQuestion.ask(dialogue, plan.mode());
+        write(plan.yaml() + (backup.isEmpty() ? "" : "\n" + String.join("\n", backup) + "\n"));
         plan.payments().advice().forEach(this::printLines);
         output().note("Wrote " + file);
+        if (BackupQuestion.hasKey(backup)) {
+            output().note("Keep a copy of it on another host: it has the key that a restore of the backup needs");
+        }
         try {
             new PoolCheck(PoolOptions.ofFile(file), output()).run();
         } catch (ConfigurationException e) {

@@ -2,6 +2,7 @@ package io.otedama.pool.run;
 
 import io.otedama.PoolHealth;
 import io.otedama.error.PoolException;
+import io.otedama.pool.backup.BackedUpJournal;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.ThreadBreak;
@@ -54,6 +55,7 @@ public final class ClusterNode implements AutoCloseable {
         this.journal = PoolAssembly.openJournal(settings, data, Durability.OPERATING_SYSTEM);
         Replica started = null;
         try {
+            BackedUpJournal.forgetProgress(data);
             Path founderMarker = DataDirectory.FOUNDS_GROUP.in(data);
             started = Replica.isMember(config)
                     ? Replica.start(config, journal)

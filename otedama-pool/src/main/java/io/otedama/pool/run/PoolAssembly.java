@@ -12,6 +12,8 @@ import io.otedama.gateway.notify.Notifier;
 import io.otedama.internal.Threads;
 import io.otedama.internal.VertxLibraries;
 import io.otedama.node.ChainSearch;
+import io.otedama.pool.backup.BackedUpJournal;
+import io.otedama.pool.backup.ContinuousBackup.Writer;
 import io.otedama.pool.settings.CustomParts;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.FederationSettings;
@@ -26,6 +28,7 @@ import io.otedama.security.AddressRange;
 import io.otedama.security.RepeatLog;
 import io.otedama.session.PoissonVardiff;
 import io.otedama.spi.CoinNode;
+import io.otedama.spi.JournalBackup;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
 import io.otedama.storage.guard.FileGuardStore;
@@ -38,6 +41,7 @@ import io.otedama.stratum.StratumServer;
 import io.otedama.upstream.NoNode;
 import io.otedama.upstream.WorkSources;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -55,6 +59,7 @@ import org.slf4j.LoggerFactory;
  * @param feedErrors receives errors from fetching block templates
  * @param plugins closed together with the pool
  * @param journal null if the journal is in memory
+ * @param backup the continuous backup of that journal
  * @param mainPool null unless this is a regional server
  */
 public record PoolAssembly(
@@ -66,7 +71,9 @@ public record PoolAssembly(
         WorkFetchErrors feedErrors,
         OpenPlugins plugins,
         @Nullable ShareJournal journal,
+        JournalBackup backup,
         @Nullable MainPoolLink mainPool) {
+
     private static final Logger LOG = LoggerFactory.getLogger(PoolAssembly.class);
 
     /**
@@ -132,12 +139,14 @@ public record PoolAssembly(
                 journal = opened.add(openJournal(settings, settings.data(), settings.durability()));
             }
         }
+        ShareJournal backedUp = journal == null ? null : opened.add(withBackup(journal, settings));
+
         GatewayRun http = opened.add(new GatewayRun(settings));
         PoolBuilder builder =
                 Pool.builder().config(settings.engine()).node(node).listener(new EventLog(unitOf(node)));
         plugins.addTo(builder, http.metrics());
         StratumServer server = opened.add(server(settings));
-        configure(builder.frontEnd(server), settings, journal, opened);
+        configure(builder.frontEnd(server), settings, backedUp, opened);
         FederationStatusFile federation = federation(settings, server);
         if (federation != null) {
             builder.relay(opened.add(federation.federation()));
@@ -145,7 +154,13 @@ public record PoolAssembly(
         Optional.ofNullable(mainPool).ifPresent(builder::region);
         Pool pool = builder.build();
         plugins.attachTo(pool);
-        return new PoolAssembly(pool, server, settings, http, federation, errors, plugins, journal, mainPool);
+        JournalBackup backup = backedUp == null ? JournalBackup.UNSET : backedUp.backup();
+        return new PoolAssembly(pool, server, settings, http, federation, errors, plugins, journal, backup, mainPool);
+    }
+
+    private static ShareJournal withBackup(ShareJournal journal, PoolSettings settings) {
+        Writer writer = journal instanceof ReplicatedJournal ? Writer.LEADER : Writer.POOL;
+        return BackedUpJournal.of(journal, settings.backup(), Objects.requireNonNull(settings.data()), writer);
     }
 
     /**

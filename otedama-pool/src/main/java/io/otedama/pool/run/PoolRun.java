@@ -12,6 +12,7 @@ import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeouts;
 import io.otedama.p2p.Federation;
+import io.otedama.pool.backup.ContinuousBackup;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
@@ -21,6 +22,7 @@ import io.otedama.pool.request.RequestInbox;
 import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.Sv2Port;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.stratum.StratumServer;
@@ -131,6 +133,9 @@ public final class PoolRun implements AutoCloseable {
 
     private void startAuxiliaryServices() {
         pool().addHealth(assembly.http()::health);
+        ComponentHealth missingBackup =
+                MissingBackup.health(settings(), pool().coins().get(0).chain());
+        pool().addHealth(() -> missingBackup);
         SizeCheck size = new SizeCheck(settings().size());
         size.mismatch().ifPresent(LOG::warn);
         pool().addHealth(() -> size.health(server().connections()));
@@ -243,6 +248,9 @@ public final class PoolRun implements AutoCloseable {
 
     /** Returns the process exit code. Call after closing. */
     public int exitCode() {
+        if (assembly.backup() instanceof ContinuousBackup backup && backup.isOutOfDate()) {
+            return ExitCode.CONFIGURATION;
+        }
         boolean failed = pool().state() == PoolState.FAILED
                 || assembly.feedErrors().memoryExhausted().isDone();
         return failed && !startAborted ? ExitCode.FAILURE : ExitCode.OK;

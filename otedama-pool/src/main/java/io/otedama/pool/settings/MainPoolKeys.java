@@ -22,6 +22,9 @@ final class MainPoolKeys {
                 PROBLEM + "is not a cluster node",
                 "Remove it. For failover, run several regional servers, each with its own name",
                 "replica");
+        if (!root.isOff("backup") && root.section("backup").has("to")) {
+            root.addProblem("backup", NO_LEDGER, REMEDY);
+        }
         if (RegionKeys.isSet(root, MainPoolSettings.KEY)) {
             root.forbid(
                     "cannot be combined with region",

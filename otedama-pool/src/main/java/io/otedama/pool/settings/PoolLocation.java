@@ -16,6 +16,7 @@ import io.otedama.pool.input.YamlFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,14 @@ public final class PoolLocation {
         return Objects.requireNonNull(directory);
     }
 
+    /** Loads the chain definitions that the settings name, for a command that needs no data directory. */
+    public void loadChains() {
+        var unused = read(Map.of(), root -> {
+            loadChains(root);
+            return true;
+        });
+    }
+
     private void loadChains(Section root) {
         root.problems().attempt(key -> key, CoinFamilies::load);
         Path file = file();
@@ -124,6 +133,42 @@ public final class PoolLocation {
      */
     public @Nullable StoreServer store(@Nullable String option) {
         return read(option == null ? Map.of() : Map.of("store", option), StoreServer::read);
+    }
+
+    /** Returns the continuous backup of the running pool. */
+    public BackupSettings backup() {
+        Path dataDirectory = data();
+        return read(Map.of(), root -> BackupSettings.read(root, dataDirectory));
+    }
+
+    /**
+     * Returns the continuous backup to restore.
+     *
+     * @param to takes the place of {@code backup.to}; null to keep that
+     * @param key takes the place of {@code backup.key}; null to keep that
+     */
+    public BackupSettings backupToRestore(@Nullable String to, @Nullable String key) {
+        Map<Object, Object> values = new LinkedHashMap<>();
+        if (YamlFile.document(file()).get("backup") instanceof Map<?, ?> written) {
+            values.putAll(written);
+        }
+        Set<String> overridden = new HashSet<>();
+        if (to != null) {
+            values.put("to", to);
+            overridden.add("backup.to");
+            if (!BackupSettings.isS3(to)) { // The settings may be those of a bucket.
+                BackupSettings.S3_KEYS.forEach(values::remove);
+                BackupSettings.S3_KEYS.forEach(name -> overridden.add("backup." + name));
+            }
+        }
+        if (key != null) {
+            values.put("key", key);
+            overridden.add("backup.key");
+        }
+        Section section = EnvironmentSettings.section("backup.", values, variables, overridden, name -> name);
+        BackupSettings settings = BackupSettings.readTarget(section);
+        section.problems().throwIfAny();
+        return settings;
     }
 
     /** Returns the policy by which the running pool pays a coin. */
@@ -296,6 +341,9 @@ public final class PoolLocation {
         return section(Map.of(), variables).has(DATA);
     }
 
+    /** A command that has a use without a data directory, and asks for one when it needs it. */
+    public interface OptionalData {}
+
     /** Makes {@code --data} optional when there are settings to take it from. */
     static final class DataFromSettings implements IDefaultValueProvider {
         @Override
@@ -303,7 +351,10 @@ public final class PoolLocation {
             boolean isData = argument instanceof OptionSpec option
                     && option.longestName().equals("--data");
             Object owner = isData ? argument.scope().get() : null;
-            return owner instanceof PoolLocation pool && (pool.file() != null || pool.hasDataVariable())
+            return owner instanceof PoolLocation pool
+                            && (pool.file() != null
+                                    || pool.hasDataVariable()
+                                    || argument.command().userObject() instanceof OptionalData)
                     ? FROM_SETTINGS
                     : null;
         }

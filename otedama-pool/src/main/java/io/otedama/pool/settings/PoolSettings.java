@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param data directory for the journal and raw blocks; null: the journal is in memory, and no blocks are kept
  * @param durability of the journal in {@code data}
  * @param journal the journal's retention
+ * @param backup the continuous backup of the journal
  * @param sessionStore where per-worker state is kept across restarts
  * @param store the PostgreSQL query store; null for a SQLite file in {@code data}
  * @param merged the merge-mined chains
@@ -61,6 +62,7 @@ public record PoolSettings(
         @Nullable Path data,
         Durability durability,
         JournalSettings journal,
+        BackupSettings backup,
         SessionStoreType sessionStore,
         @Nullable StoreServer store,
 
@@ -96,6 +98,7 @@ public record PoolSettings(
                 /* data= */ null,
                 Durability.EVERY_BATCH,
                 JournalSettings.DEFAULT,
+                BackupSettings.UNSET,
                 SessionStoreType.FILE,
                 /* store= */ null,
                 /* merged= */ List.of(),
@@ -206,6 +209,12 @@ public record PoolSettings(
     /** Returns the payout scheme and its parameters; null if all rewards go to {@link #address}. */
     public @Nullable PayoutTerms payout() {
         return engine.payout();
+    }
+
+    /** Returns whether the pool keeps balances for miners, and its operator has not decided how to back them up. */
+    public boolean lacksBackup() {
+        PayoutTerms terms = payout();
+        return !backup.isSet() && data != null && region == null && terms != null && !terms.paysFinderInCoinbase();
     }
 
     /** Returns every Stratum V1 port, with the {@code listen} port first. */

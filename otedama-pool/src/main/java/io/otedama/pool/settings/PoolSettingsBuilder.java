@@ -65,6 +65,10 @@ public final class PoolSettingsBuilder {
         return set("journal", journal);
     }
 
+    public PoolSettingsBuilder backup(BackupSettings backup) {
+        return set("backup", backup);
+    }
+
     public PoolSettingsBuilder size(PoolSize size) {
         return set("size", size);
     }

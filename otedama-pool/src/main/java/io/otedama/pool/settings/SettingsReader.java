@@ -162,6 +162,7 @@ public final class SettingsReader {
         HttpPort http = HttpPort.read(root, ports.tls());
         FederationSettings federation = FederationSettings.read(root, data);
         builder.data(data)
+                .backup(BackupSettings.read(root, data))
                 .store(StoreServer.read(root, data))
                 .difficulty(difficulty)
                 .listen(listen == null ? ANY_FREE_PORT : listen)

@@ -1,5 +1,6 @@
 package io.otedama.pool.data;
 
+import io.otedama.pool.backup.FileTree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Address;

@@ -36,6 +36,11 @@ public final class SqliteStore extends JdbcStore {
         super(file);
     }
 
+    @Override
+    public boolean outlivesDataDirectory() {
+        return false;
+    }
+
     /**
      * Loads the native SQLite library now, rather than when the first store is opened.
      *

@@ -75,6 +75,7 @@ final class ArchiveColumns {
     private final int[] lastTargets = new int[WORKER_SLOTS];
 
     private final Map<ByteBuffer, Integer> targets = new HashMap<>();
+    private final ByteBuffer target = ByteBuffer.allocate(TARGET_BYTES);
     private final RecordView other = new RecordView();
     private long shareRunLength;
     private long lastMillis;
@@ -148,7 +149,7 @@ final class ArchiveColumns {
     }
 
     private int encodeTarget(ByteBuffer bytes, int offset, int slot) {
-        ByteBuffer target = bytes.slice(offset, TARGET_BYTES);
+        target.put(0, bytes, offset, TARGET_BYTES);
         Integer targetIndex = targets.get(target);
         if (targetIndex == null) {
             targetIndex = targets.size() + 1;

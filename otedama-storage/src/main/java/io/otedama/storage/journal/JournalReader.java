@@ -1,6 +1,7 @@
 package io.otedama.storage.journal;
 
 import io.otedama.error.JournalException;
+import io.otedama.spi.JournalBackup;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import java.io.IOException;
@@ -119,6 +120,11 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         } catch (IOException e) {
             throw unreadable(disk, e);
         }
+    }
+
+    @Override
+    public JournalBackup backup() {
+        return BackedUpMark.follow(disk);
     }
 
     /**

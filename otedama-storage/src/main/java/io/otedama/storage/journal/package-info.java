@@ -8,6 +8,7 @@
  *   DIRECTORY/  LOCK                        held by the one process that writes
  *               DURABLE                     the writer's progress, for readers (never fsynced, never trusted alone)
  *               RESTORED                    only in a copy: the sequence of the last record that was copied, as text
+ *               BACKED_UP                   only with a continuous backup: how far that is; see {@link BackedUpMark}
  *               00000000000000000001.archive    a compressed segment that startup no longer needs; named by its first sequence
  *               00000000000000524288.seg        a segment; the last one grows, every earlier one is complete
  *               ….new                           incomplete; valid once it is renamed

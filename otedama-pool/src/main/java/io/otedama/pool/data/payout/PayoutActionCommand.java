@@ -4,7 +4,7 @@ import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.data.ActionCommand;
 import io.otedama.spi.LedgerStore;
-import io.otedama.storage.journal.FileJournal;
+import io.otedama.spi.ShareJournal;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +28,7 @@ abstract class PayoutActionCommand extends ActionCommand<PayoutStatus> {
     }
 
     @Override
-    protected final int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
+    protected final int write(ShareJournal journal, LedgerStore snapshots, LongConsumer progress) {
         return wallet.withPayouts(location(), coin, journal, snapshots, progress, (payouts, chain) -> {
             print(payouts.operatorLedger().apply(action(chain)), chain);
             return ExitCode.OK;

@@ -22,7 +22,7 @@ import io.otedama.pool.data.StoppedPoolCommand;
 import io.otedama.pool.data.amounts.PaidAmounts;
 import io.otedama.pool.data.amounts.WrittenAmounts;
 import io.otedama.spi.LedgerStore;
-import io.otedama.storage.journal.FileJournal;
+import io.otedama.spi.ShareJournal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class PayoutCommands extends CommandGroup {
         }
 
         @Override
-        protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
+        protected int write(ShareJournal journal, LedgerStore snapshots, LongConsumer progress) {
             return wallet.withPayouts(
                     location(), coin, journal, snapshots, progress, (payouts, chain) -> pay(payouts.run(), chain));
         }

@@ -2,9 +2,12 @@ package io.otedama.pool.data.payout;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.otedama.OfflineCoin;
 import io.otedama.OfflineLedger;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
+import io.otedama.error.PoolException;
+import io.otedama.operator.BackUpAction;
 import io.otedama.payment.PaymentPlanner;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutPlan;
@@ -12,6 +15,8 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.data.LedgerDataCommand;
 import io.otedama.pool.data.amounts.PlanStates;
+import io.otedama.pool.request.RequestSender;
+import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.JournalReader;
 import java.util.ArrayList;
@@ -37,6 +42,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         if (ledger.awaitsCoinbaseCheck()) {
             return fail(ExitCode.FAILURE, UNCHECKED_COINBASES);
         }
+        awaitBackup(journal, ledger.sequence());
         Network chain = coin().network(ledger).orElse(null);
         PaymentPolicy policy = chain == null ? options.policy() : options.policy(location(), coin(), chain);
         long now = PoolClock.system().epochMillis();
@@ -74,6 +80,24 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
             output().note("not listed: " + coinUnit.format(pending) + " in pending payments, see payout status");
         }
         return ExitCode.OK;
+    }
+
+    /** Operators pay from the plan, so a restore must not be able to take back what it shows. */
+    private void awaitBackup(JournalReader journal, long sequence) {
+        if (journal.backup().backedUpSequence() >= sequence) {
+            return;
+        }
+        Network primary;
+        try (LedgerStore snapshots = snapshots()) {
+            primary = OfflineCoin.OWN.requireNetwork(journal, snapshots);
+        }
+        if (!isInUse()
+                || new RequestSender(data())
+                        .send(primary, new BackUpAction(), Long.class)
+                        .isEmpty()) {
+            throw new PoolException("the balances are not backed up yet, and no pool is running that could upload them."
+                    + " Start the pool, then try again");
+        }
     }
 
     private record Report(

@@ -15,8 +15,8 @@ import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolLocation;
 import io.otedama.pool.settings.WalletSettings;
 import io.otedama.spi.LedgerStore;
+import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
-import io.otedama.storage.journal.FileJournal;
 import io.otedama.traits.FamilyTraits;
 import io.otedama.traits.FamilyTraits.Feature;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ final class WalletOptions {
     int withPayouts(
             PoolLocation pool,
             CoinOption coin,
-            FileJournal journal,
+            ShareJournal journal,
             LedgerStore snapshots,
             LongConsumer progress,
             Task task) {

@@ -1,4 +1,4 @@
-package io.otedama.pool.data;
+package io.otedama.pool.backup;
 
 import io.otedama.error.StoreException;
 import io.otedama.storage.backup.EncryptedDisk;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Copies a directory tree as {@link NioDisk#copyFrom} copies a file, hard-linking files that an earlier copy on the same
  * disk already has. A file that disappears during the copy is skipped. Not thread-safe.
  */
-final class FileTree extends SimpleFileVisitor<Path> {
+public final class FileTree extends SimpleFileVisitor<Path> {
     private final NioDisk from;
     private final NioDisk to;
     private final @Nullable NioDisk previous;
@@ -38,7 +38,7 @@ final class FileTree extends SimpleFileVisitor<Path> {
      * @param to the target directory, which must exist
      * @param previous a previous copy to hard-link from; null if there is none
      */
-    FileTree(NioDisk from, NioDisk to, @Nullable NioDisk previous) {
+    public FileTree(NioDisk from, NioDisk to, @Nullable NioDisk previous) {
         this.from = from;
         this.to = to;
         this.previous = previous;
@@ -49,13 +49,13 @@ final class FileTree extends SimpleFileVisitor<Path> {
      *
      * @param filter selects files and directories by their path relative to the source directory
      */
-    void copy(Predicate<Path> filter) throws IOException {
+    public void copy(Predicate<Path> filter) throws IOException {
         this.filter = filter.and(name -> !belongsToVolume(name));
         Files.walkFileTree(from.path(), EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, this);
     }
 
     /** Returns whether this is the directory that mkfs creates at the root of a volume, and that only root can read. */
-    static boolean belongsToVolume(Path entry) {
+    public static boolean belongsToVolume(Path entry) {
         return entry.endsWith("lost+found");
     }
 

@@ -1,0 +1,54 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Where the journal is backed up continuously, and which runs have lost their last records. Not thread-safe. */
+public final class BackupStatus {
+    /**
+     * A run whose journal was restored from its continuous backup.
+     *
+     * @param sequence the record that notes the restore, and follows the run's last surviving one
+     */
+    public record CutRun(long boot, long sequence) {}
+
+    private final List<CutRun> unchecked = new ArrayList<>();
+    private String location = "";
+
+    BackupStatus() {}
+
+    void onTarget(String newLocation) {
+        location = newLocation;
+    }
+
+    void onResumed(CutRun run) {
+        unchecked.add(run);
+    }
+
+    void onChecked() {
+        unchecked.clear();
+    }
+
+    /** Returns the latest {@link io.otedama.spi.JournalBackup#location}; empty if none was ever set. */
+    public String location() {
+        return location;
+    }
+
+    /** Returns the runs whose lost blocks have not been searched for yet, oldest first. */
+    public List<CutRun> uncheckedRuns() {
+        return List.copyOf(unchecked);
+    }
+
+    void write(StateWriter out) {
+        out.putBytes(location.getBytes(StandardCharsets.UTF_8));
+        out.putAll(unchecked, run -> out.putLong(run.boot).putLong(run.sequence));
+    }
+
+    void read(StateReader in) {
+        location = new String(in.getBytes(), StandardCharsets.UTF_8);
+        unchecked.addAll(in.getList(() -> new CutRun(in.getLong(), in.getLong())));
+    }
+}

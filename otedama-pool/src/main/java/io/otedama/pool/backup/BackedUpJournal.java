@@ -1,0 +1,148 @@
+package io.otedama.pool.backup;
+
+import io.otedama.error.JournalException;
+import io.otedama.internal.SafeClose;
+import io.otedama.pool.backup.ContinuousBackup.Writer;
+import io.otedama.pool.settings.BackupSettings;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.JournalBackup;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareJournal;
+import io.otedama.storage.journal.BackedUpMark;
+import io.otedama.storage.journal.NioDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** A journal together with its continuous backup. Closing it closes both. */
+public final class BackedUpJournal implements ShareJournal {
+    private static final JournalBackup DECLINED = new JournalBackup() {
+        @Override
+        public String location() {
+            return NONE;
+        }
+    };
+
+    private final ShareJournal journal;
+    private final JournalBackup backup;
+    private final AutoCloseable afterStop;
+
+    private BackedUpJournal(ShareJournal journal, JournalBackup backup, AutoCloseable afterStop) {
+        this.journal = journal;
+        this.backup = backup;
+        this.afterStop = afterStop;
+    }
+
+    /** Returns the journal with the backup that the settings ask for. It does not contact the target yet. */
+    public static ShareJournal of(ShareJournal journal, BackupSettings settings, Path data, Writer writer) {
+        if (settings.hasTarget()) {
+            return of(
+                    journal,
+                    new BackupStore(settings.openTarget(), settings.keyBytes()),
+                    settings.interval(),
+                    data,
+                    writer);
+        }
+        if (settings.isSet()) {
+            forgetProgress(data);
+            return new BackedUpJournal(journal, DECLINED, () -> {});
+        }
+        return journal;
+    }
+
+    static ShareJournal of(ShareJournal journal, BackupStore store, Duration interval, Path data, Writer writer) {
+        return new BackedUpJournal(
+                journal,
+                SafeClose.onFailure(store, () -> new ContinuousBackup(store, journal, data, interval, writer)),
+                writer == Writer.LEADER ? () -> forgetProgress(data) : () -> {});
+    }
+
+    /** Lets other processes read the whole journal again. Nobody updates the mark without a target, or on a follower. */
+    public static void forgetProgress(Path data) {
+        try {
+            BackedUpMark.delete(new NioDisk(DataDirectory.JOURNAL.in(data)));
+        } catch (IOException e) {
+            throw new JournalException("cannot write to journal " + DataDirectory.JOURNAL.in(data) + ": " + e, e);
+        }
+    }
+
+    @Override
+    public JournalBackup backup() {
+        return backup;
+    }
+
+    /** Also keeps the backup's last record, by which the next start recognises the backup, and all later ones. */
+    @Override
+    public void retain(long sequence) {
+        journal.retain(Math.max(1, Math.min(sequence, backup.backedUpSequence())));
+    }
+
+    @Override
+    public long append(RecordView record) {
+        return journal.append(record);
+    }
+
+    @Override
+    public void flush() {
+        journal.flush();
+    }
+
+    @Override
+    public long durableSequence() {
+        return journal.durableSequence();
+    }
+
+    @Override
+    public boolean dropsOldRecords() {
+        return journal.dropsOldRecords();
+    }
+
+    @Override
+    public void archiveBefore(long sequence) {
+        journal.archiveBefore(sequence);
+    }
+
+    @Override
+    public void force() {
+        journal.force();
+    }
+
+    @Override
+    public int bootFormat() {
+        return journal.bootFormat();
+    }
+
+    @Override
+    public ComponentHealth health() {
+        return journal.health();
+    }
+
+    @Override
+    public JournalCursor readFrom(long sequence) {
+        return journal.readFrom(sequence);
+    }
+
+    @Override
+    public JournalCursor readWithoutShares(long sequence) {
+        return journal.readWithoutShares(sequence);
+    }
+
+    @Override
+    public long firstSequence() {
+        return journal.firstSequence();
+    }
+
+    @Override
+    public long restoredSequence() {
+        return journal.restoredSequence();
+    }
+
+    @Override
+    public void close() {
+        SafeClose.close(backup::stop);
+        SafeClose.close(afterStop);
+        journal.close();
+    }
+}

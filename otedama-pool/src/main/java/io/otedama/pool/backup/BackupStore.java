@@ -1,0 +1,167 @@
+package io.otedama.pool.backup;
+
+import io.otedama.error.PoolException;
+import io.otedama.ledger.StateReader;
+import io.otedama.spi.BackupTarget;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects of a continuous backup in a target. Listings leave out whatever else is there, such as a file manager's index.
+ * Thread-safe; methods block.
+ */
+public final class BackupStore implements AutoCloseable {
+    private static final Pattern CLAIM = Pattern.compile(Claim.FOLDER + Claim.PATTERN);
+    private static final Pattern LOG = Pattern.compile(LogName.PATTERN);
+    private static final Pattern BASE = Pattern.compile(Base.PATTERN);
+    private static final Pattern CHUNK = Pattern.compile(Base.CHUNK_PATTERN);
+
+    private final BackupTarget target;
+    private final ObjectSeal seal;
+
+    /**
+     * @param target closed with this store
+     * @param key null for a backup that is not encrypted
+     */
+    public BackupStore(BackupTarget target, byte @Nullable [] key) {
+        this.target = target;
+        this.seal = new ObjectSeal(key);
+    }
+
+    public String location() {
+        return target.location();
+    }
+
+    BackupTarget target() {
+        return target;
+    }
+
+    /** Returns a failure's message. That of a file system's exception is only a path without its type. */
+    public static String explain(Throwable failure) {
+        boolean explainsItself = failure instanceof PoolException
+                || (failure instanceof IOException && !(failure instanceof FileSystemException));
+        return explainsItself ? String.valueOf(failure.getMessage()) : failure.toString();
+    }
+
+    /** Returns whether the target has any part of a continuous backup. */
+    public boolean hasBackup() throws IOException {
+        return highestClaim().isPresent()
+                || logEnd().isPresent()
+                || !baseNames().isEmpty();
+    }
+
+    Optional<Claim> highestClaim() throws IOException {
+        return first(Claim.FOLDER, CLAIM).map(Claim::of);
+    }
+
+    List<Claim> claims() throws IOException {
+        return all(Claim.FOLDER, CLAIM).stream().map(Claim::of).toList();
+    }
+
+    void putClaim(Claim claim, String writer) throws IOException {
+        put(claim.objectName(), writer.getBytes(StandardCharsets.UTF_8));
+    }
+
+    String writerOf(Claim claim) throws IOException {
+        return new String(get(claim.objectName()), StandardCharsets.UTF_8);
+    }
+
+    /** Returns the last object of the highest claim that has any. */
+    Optional<LogName> logEnd() throws IOException {
+        return first(LogName.FOLDER, LOG).map(LogName::of);
+    }
+
+    List<LogName> logNames() throws IOException {
+        return all(LogName.FOLDER, LOG).stream().map(LogName::of).toList();
+    }
+
+    LogObject log(LogName name) throws IOException {
+        return decode(name.objectName(), in -> LogObject.read(name, in));
+    }
+
+    /** Returns the object names of the bases, newest first. */
+    List<String> baseNames() throws IOException {
+        return all(Base.FOLDER, BASE);
+    }
+
+    Base base(String name) throws IOException {
+        return decode(name, Base::read);
+    }
+
+    List<String> chunkNames() throws IOException {
+        return all(Base.CHUNK_FOLDER, CHUNK);
+    }
+
+    String fingerprint(byte[] chunk) {
+        return seal.fingerprint(chunk);
+    }
+
+    /** An object as it is stored. A retry sends the same bytes. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Sealed(String name, byte[] bytes) {}
+
+    Sealed seal(String name, byte[] content) throws IOException {
+        byte[] sealed = seal.seal(name, content);
+        if (sealed.length > BackupTarget.MAX_OBJECT_BYTES) {
+            throw new IOException("object " + name + " would have " + sealed.length + " bytes, more than "
+                    + BackupTarget.MAX_OBJECT_BYTES + "; set journal.days to keep fewer files");
+        }
+        return new Sealed(name, sealed);
+    }
+
+    void put(Sealed object) throws IOException {
+        target.put(object.name, object.bytes);
+    }
+
+    void put(String name, byte[] content) throws IOException {
+        put(seal(name, content));
+    }
+
+    /** @throws DamagedObjectException if the object is missing, or is not what was stored */
+    byte[] get(String name) throws IOException {
+        try {
+            return seal.open(name, target.get(name));
+        } catch (NoSuchFileException e) {
+            throw new DamagedObjectException(name, "is missing");
+        }
+    }
+
+    void delete(String name) throws IOException {
+        target.delete(name);
+    }
+
+    private <T> T decode(String name, Function<StateReader, T> reader) throws IOException {
+        StateReader in = new StateReader(get(name));
+        try {
+            T value = reader.apply(in);
+            in.end();
+            return value;
+        } catch (RuntimeException e) { // Malformed input can cause any unchecked exception.
+            throw new DamagedObjectException(name, "is malformed: " + e.getMessage());
+        }
+    }
+
+    private Optional<String> first(String folder, Pattern names) throws IOException {
+        List<String> first = target.list(folder, 1);
+        return (first.stream().allMatch(names.asMatchPredicate()) ? first : all(folder, names))
+                .stream().findFirst();
+    }
+
+    private List<String> all(String folder, Pattern names) throws IOException {
+        return target.list(folder, Integer.MAX_VALUE).stream()
+                .filter(names.asMatchPredicate())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        target.close();
+    }
+}

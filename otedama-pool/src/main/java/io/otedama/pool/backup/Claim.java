@@ -1,0 +1,49 @@
+package io.otedama.pool.backup;
+
+import java.util.Comparator;
+import java.util.HexFormat;
+
+/**
+ * One writer's right to a target, which lasts until there is a higher claim.
+ *
+ * @param epoch exceeds that of every claim that the writer saw
+ * @param id random, and breaks the tie between writers that started together
+ */
+record Claim(long epoch, long id) implements Comparable<Claim> {
+    static final String FOLDER = "claims/";
+
+    /** Matches {@link #text}. */
+    static final String PATTERN = "[89a-f][0-9a-f]{15}-[89a-f][0-9a-f]{15}";
+
+    private static final int DIGITS = 16;
+
+    /** Writes a number that is not negative so that higher ones sort first. */
+    static String inverted(long number) {
+        return HexFormat.of().toHexDigits(~number);
+    }
+
+    static long parseInverted(String text, int start) {
+        return ~HexFormat.fromHexDigitsToLong(text, start, start + DIGITS);
+    }
+
+    /** Parses the {@link #text} that follows the first slash of an object's name. */
+    static Claim of(String objectName) {
+        int start = objectName.indexOf('/') + 1;
+        return new Claim(parseInverted(objectName, start), parseInverted(objectName, start + DIGITS + 1));
+    }
+
+    String text() {
+        return inverted(epoch) + "-" + inverted(id);
+    }
+
+    String objectName() {
+        return FOLDER + text();
+    }
+
+    @Override
+    public int compareTo(Claim other) {
+        return Comparator.comparingLong(Claim::epoch)
+                .thenComparingLong(Claim::id)
+                .compare(this, other);
+    }
+}

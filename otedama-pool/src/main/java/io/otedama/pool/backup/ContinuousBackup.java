@@ -1,0 +1,379 @@
+package io.otedama.pool.backup;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.ErrorHandler;
+import io.otedama.error.PoolException;
+import io.otedama.internal.Threads;
+import io.otedama.internal.Timeline;
+import io.otedama.pool.backup.LogWriter.SupersededException;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.security.RepeatLog;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.JournalBackup;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.ShareJournal;
+import io.otedama.spi.StorePosition;
+import io.otedama.storage.journal.BackedUpMark;
+import io.otedama.storage.journal.NioDisk;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies a journal to a target for as long as its writer runs. One thread uploads the log, at an interval and whenever somebody
+ * waits; another writes the bases. A target that fails or hangs delays only those who wait. Thread-safe.
+ */
+public final class ContinuousBackup implements JournalBackup {
+    private static final Logger LOG = LoggerFactory.getLogger(ContinuousBackup.class);
+    private static final String NAME = "backup";
+    private static final Duration MAINTENANCE_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration LAST_UPLOAD_WAIT = Duration.ofSeconds(3);
+    private static final long CLOSE_WAIT_MS = 1_000;
+
+    /** Who writes the journal, which decides how long the start waits for the claim. */
+    public enum Writer {
+        /** Miners are waiting, but an out-of-date directory should rather not open its ports. */
+        POOL(Duration.ofSeconds(3)),
+        /** The cluster has already established that its journal is current. */
+        LEADER(Duration.ZERO),
+        /** It writes nothing without a backup. The first base of a large journal takes long. */
+        COMMAND(Duration.ofDays(1));
+
+        private final Duration startWait;
+
+        Writer(Duration startWait) {
+            this.startWait = startWait;
+        }
+    }
+
+    private final BackupStore store;
+    private final ShareJournal journal;
+    private final NioDisk journalDirectory;
+    private final Duration interval;
+    private final Writer writer;
+    private final LogWriter log;
+    private final BaseWriter bases;
+    private final BackupProgress progress;
+    private final RepeatLog failures = new RepeatLog(LOG);
+    private final Thread thread = Threads.named("otedama-backup").newThread(this::runLoop);
+    private final ScheduledExecutorService maintenance = Threads.scheduler("otedama-backup-base");
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final CompletableFuture<Void> claimed = new CompletableFuture<>();
+
+    /** Completes with the log's end when the next iteration has uploaded everything. */
+    private final AtomicReference<CompletableFuture<@Nullable LogLink>> nextUpload =
+            new AtomicReference<>(new CompletableFuture<>());
+
+    private final AtomicBoolean isMaintenanceQueued = new AtomicBoolean();
+    private final AtomicBoolean isStopping = new AtomicBoolean();
+    private volatile boolean isKnown;
+    private volatile @Nullable ErrorHandler errors;
+
+    /** Why nothing is uploaded any more; null until then. */
+    private volatile @Nullable PoolException ending;
+
+    private StorePosition marked = StorePosition.NONE;
+
+    /** @param store closed by {@link #stop} */
+    ContinuousBackup(BackupStore store, ShareJournal journal, Path data, Duration interval, Writer writer) {
+        this.store = store;
+        this.journal = journal;
+        this.journalDirectory = new NioDisk(DataDirectory.JOURNAL.in(data));
+        this.interval = interval;
+        this.writer = writer;
+        this.log = new LogWriter(store, journal, data);
+        this.bases = new BaseWriter(store, journal, data, new LogOfBases());
+        BackedUpMark mark = BackedUpMark.read(journalDirectory);
+        boolean isValid =
+                mark.location().equals(store.location()) && JournalPositions.contains(journal, mark.position());
+        this.progress = new BackupProgress(store.location(), interval, isValid ? mark.position() : StorePosition.NONE);
+    }
+
+    @Override
+    public String location() {
+        return store.location();
+    }
+
+    @Override
+    public CompletableFuture<?> start(boolean isTargetKnown, ErrorHandler errorHandler) {
+        isKnown = isTargetKnown;
+        writeMark();
+        CompletableFuture<?> first = nextUpload.get();
+        thread.start();
+        CompletableFuture<?> awaited = writer == Writer.COMMAND
+                ? first.thenCompose(done -> backUp())
+                : CompletableFuture.anyOf(claimed, first);
+        Throwable failure = awaitQuietly(awaited, writer.startWait);
+        synchronized (this) {
+            if (ending != null) {
+                throw ending;
+            }
+            errors = errorHandler;
+        }
+        if (writer != Writer.COMMAND) {
+            long intervalMs = MAINTENANCE_INTERVAL.toMillis();
+            var unused =
+                    maintenance.scheduleWithFixedDelay(this::maintain, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+        } else if (failure != null) {
+            throw new PoolException("nothing was recorded: " + failure.getMessage(), failure);
+        }
+        return claimed;
+    }
+
+    /** Returns null if the future has succeeded in time. */
+    private static @Nullable Throwable awaitQuietly(CompletableFuture<?> future, Duration timeout) {
+        try {
+            future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return null;
+        } catch (ExecutionException e) {
+            return e.getCause();
+        } catch (TimeoutException e) {
+            return e;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return e;
+        }
+    }
+
+    private void runLoop() {
+        try (log) {
+            while (ending == null) {
+                wakeUps.drainPermits();
+                uploadOnce(nextUpload.getAndSet(new CompletableFuture<>()));
+                pause();
+            }
+        }
+    }
+
+    private void pause() {
+        try {
+            if (ending == null) {
+                Timeline.current()
+                        .pause(interval.toNanos(), timeoutNs -> wakeUps.tryAcquire(timeoutNs, TimeUnit.NANOSECONDS));
+            }
+        } catch (InterruptedException e) {
+            // Only the ending stops the loop.
+        }
+    }
+
+    private void uploadOnce(CompletableFuture<@Nullable LogLink> waiting) {
+        long startNs = PoolClock.system().nanoTime();
+        try {
+            if (!claimed.isDone()) {
+                claim();
+            }
+            LogLink end = log.upload(confirmed -> progress.onLogged(confirmed.last()));
+            progress.onCaughtUp(startNs);
+            updateMark();
+            waiting.complete(end);
+            if (end != null && !progress.hasBase()) {
+                queueMaintenance();
+            }
+        } catch (ConfigurationException | SupersededException e) {
+            end(e);
+            waiting.completeExceptionally(e);
+        } catch (IOException | RuntimeException | Error e) { // Any of them would end the thread.
+            PoolException failure = describe(e);
+            progress.onLogFailure(String.valueOf(failure.getMessage()));
+            warn(failure);
+            waiting.completeExceptionally(failure);
+        }
+    }
+
+    private void claim() throws IOException {
+        boolean hasBase = !store.baseNames().isEmpty();
+        LogLink end = log.claim(isKnown);
+        if (end != null) {
+            progress.onLogged(end.last());
+            if (hasBase) { // The first maintenance verifies that it is complete.
+                progress.onComplete();
+            }
+        }
+        claimed.complete(null);
+    }
+
+    private PoolException describe(Throwable failure) {
+        return failure instanceof UploadFailure known
+                ? known.failure
+                : new PoolException(location() + ": " + BackupStore.explain(failure), failure);
+    }
+
+    private void warn(PoolException failure) {
+        if (ending == null && writer != Writer.COMMAND) {
+            failures.warn(
+                    NAME, "The backup failed and will be retried; mining is not affected. " + failure.getMessage());
+        }
+    }
+
+    private void queueMaintenance() {
+        if (isMaintenanceQueued.compareAndSet(false, true)) {
+            Threads.offer(maintenance, this::maintain);
+        }
+    }
+
+    private void maintain() {
+        try {
+            if (claimed.isDone() && ending == null) {
+                bases.maintain();
+                progress.onMaintained();
+                updateMark();
+            }
+        } catch (SupersededException e) {
+            end(e);
+        } catch (IOException | RuntimeException | Error e) { // Any of them would cancel the schedule.
+            PoolException failure = describe(e);
+            warn(failure);
+            progress.onBaseFailure(failure);
+        } finally {
+            isMaintenanceQueued.set(false);
+        }
+    }
+
+    private void updateMark() {
+        synchronized (journalDirectory) {
+            if (ending == null && !marked.equals(progress.backedUp())) {
+                writeMark();
+            }
+        }
+    }
+
+    private void writeMark() {
+        try {
+            StorePosition position = progress.backedUp();
+            new BackedUpMark(position, location()).write(journalDirectory);
+            marked = position;
+        } catch (IOException e) {
+            failures.warn("mark", "Other processes cannot see how far the backup is: " + e);
+        }
+    }
+
+    /** Stops uploading for good, and fails everybody who waits. */
+    private void end(PoolException reason) {
+        ErrorHandler handler;
+        synchronized (this) {
+            if (ending != null) {
+                return;
+            }
+            ending = reason;
+            handler = isStopping.get() ? null : errors;
+        }
+        wakeUps.release();
+        nextUpload.get().completeExceptionally(reason);
+        progress.onBaseFailure(reason);
+        if (handler != null) {
+            handler.onError(NAME, reason, true);
+        }
+    }
+
+    /** Returns whether this has ended because the data directory is out of date. */
+    public boolean isOutOfDate() {
+        return ending instanceof ConfigurationException;
+    }
+
+    @Override
+    public long backedUpSequence() {
+        return progress.backedUp().sequence();
+    }
+
+    @Override
+    public CompletableFuture<?> backUp() {
+        return requestUpload().thenCompose(end -> progress.base()).thenRun(this::updateMark);
+    }
+
+    private CompletableFuture<@Nullable LogLink> requestUpload() {
+        CompletableFuture<@Nullable LogLink> upload = nextUpload.get();
+        PoolException reason = ending;
+        if (reason != null) {
+            upload.completeExceptionally(reason);
+        }
+        wakeUps.release();
+        return upload;
+    }
+
+    @Override
+    public Duration lag() {
+        return progress.lag(journal.durableSequence());
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return progress.isCurrent(journal.durableSequence());
+    }
+
+    @Override
+    public ComponentHealth health() {
+        return progress.health(journal.durableSequence());
+    }
+
+    @Override
+    public void stop() {
+        if (!isStopping.compareAndSet(false, true)) {
+            return;
+        }
+        if (thread.isAlive() && ending == null && awaitQuietly(backUp(), LAST_UPLOAD_WAIT) != null) {
+            LOG.warn("The backup in {} lacks the last records until the next start", location());
+        }
+        end(new PoolException("the pool has stopped"));
+        store.close();
+        thread.interrupt();
+        maintenance.shutdownNow();
+        Threads.join(thread, CLOSE_WAIT_MS);
+        Threads.shutdownAndWait(maintenance, CLOSE_WAIT_MS);
+    }
+
+    /** The failure of an upload that the base's thread has waited for. */
+    private static final class UploadFailure extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final PoolException failure;
+
+        UploadFailure(PoolException failure) {
+            super(failure);
+            this.failure = failure;
+        }
+    }
+
+    private final class LogOfBases implements BaseWriter.Log {
+        @Override
+        public LogLink sync() throws IOException {
+            try {
+                LogLink end = requestUpload().get();
+                if (end == null) {
+                    throw new IOException("the journal is still empty");
+                }
+                return end;
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof PoolException failure ? new UploadFailure(failure) : new IOException(e);
+            } catch (InterruptedException e) {
+                throw new InterruptedIOException("the pool has stopped");
+            }
+        }
+
+        @Override
+        public Claim requireHighestClaim() throws IOException {
+            return log.requireHighestClaim();
+        }
+
+        @Override
+        public void onIncomplete(String problem) {
+            progress.onIncomplete(problem);
+        }
+
+        @Override
+        public void onComplete() {
+            progress.onComplete();
+        }
+    }
+}

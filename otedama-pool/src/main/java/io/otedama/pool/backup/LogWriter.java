@@ -1,0 +1,221 @@
+package io.otedama.pool.backup;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.JournalException;
+import io.otedama.error.PoolException;
+import io.otedama.internal.SafeClose;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.ShareJournal;
+import io.otedama.spi.StorePosition;
+import io.otedama.storage.journal.RecordPack;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Claims a target and appends the journal's records to its log. The journal is the only queue, so after any failure the next
+ * call continues where this one stopped. Confined to the backup's thread, except for {@link #requireHighestClaim}.
+ */
+final class LogWriter implements AutoCloseable {
+    /** Another writer has claimed the target, so this one must stop. */
+    static final class SupersededException extends PoolException {
+        private static final long serialVersionUID = 1L;
+
+        SupersededException(String message) {
+            super(message);
+        }
+    }
+
+    private record Upload(BackupStore.Sealed object, LogLink link, KeyFiles keyFiles) {}
+
+    private final BackupStore store;
+    private final ShareJournal journal;
+    private final Path data;
+    private final RecordPack pack = new RecordPack();
+    private volatile @Nullable Claim claim;
+
+    /** The last object that counts; null while the log is empty. */
+    private @Nullable LogLink head;
+
+    private @Nullable KeyFiles uploadedKeyFiles;
+    private @Nullable Upload pending;
+    private @Nullable JournalCursor cursor;
+
+    LogWriter(BackupStore store, ShareJournal journal, Path data) {
+        this.store = store;
+        this.journal = journal;
+        this.data = data;
+    }
+
+    /**
+     * Takes the target over.
+     *
+     * @param isKnown whether the journal names the target
+     * @return the end of the log; null if it is empty
+     * @throws ConfigurationException if the journal lacks the backup's last record
+     */
+    @Nullable
+    LogLink claim(boolean isKnown) throws IOException {
+        Optional<Claim> highest = store.highestClaim();
+        LogLink end = checkedEnd(); // A copy that is out of date must not disturb the writer.
+        if (isKnown && highest.isEmpty() && end == null) {
+            throw new IOException("it is empty, although this ledger is backed up there. Check that the right disk or"
+                    + " bucket is attached. To begin a new backup in the same place, start once with backup: none");
+        }
+        long epoch = Math.max(
+                highest.map(Claim::epoch).orElse(0L),
+                end == null ? 0 : end.name().claim().epoch());
+        Claim own = new Claim(epoch + 1, new SecureRandom().nextLong(Long.MAX_VALUE));
+        store.putClaim(
+                own,
+                hostName() + " at " + Instant.ofEpochMilli(PoolClock.system().epochMillis()));
+        head = checkedEnd(); // Any upload that the previous writer has confirmed is visible now.
+        claim = own;
+        return head;
+    }
+
+    private @Nullable LogLink checkedEnd() throws IOException {
+        Optional<LogName> name = store.logEnd();
+        if (name.isEmpty()) {
+            return null;
+        }
+        LogLink end = store.log(name.get()).link();
+        long sequence = end.last().sequence();
+        if (sequence < journal.firstSequence()) {
+            throw new ConfigurationException(
+                    "backup.to",
+                    store.location() + " ends with record " + sequence + ", which this journal no longer has",
+                    "Name an empty target");
+        }
+        if (!JournalPositions.contains(journal, end.last())) {
+            throw new ConfigurationException(
+                    "data",
+                    data + " is out of date, or is another pool's: it lacks record " + sequence + " of the backup in "
+                            + store.location(),
+                    "Run restore into an empty directory, and start the pool there. If this is another pool, give it"
+                            + " a backup.to of its own");
+        }
+        return end;
+    }
+
+    private static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return "a host without a name";
+        }
+    }
+
+    /**
+     * Uploads the durable records and any change of the key files.
+     *
+     * @param onConfirmed receives each object once it counts
+     * @return the end of the log; null while the journal is empty
+     * @throws SupersededException if another writer has claimed the target
+     */
+    @Nullable
+    LogLink upload(Consumer<LogLink> onConfirmed) throws IOException {
+        long end = journal.durableSequence();
+        KeyFiles keyFiles = KeyFiles.in(data);
+        if (pending != null) {
+            requireHighestClaim(); // Otherwise a retry would write to the mount point of a missing disk.
+            onConfirmed.accept(send(pending));
+        }
+        while (end > 0 && (head == null || head.last().sequence() < end || !keyFiles.equals(uploadedKeyFiles))) {
+            journal.force(); // A power loss must not leave the backup ahead of the disk.
+            Upload next = prepare(end, keyFiles);
+            pending = next;
+            onConfirmed.accept(send(next));
+        }
+        return head;
+    }
+
+    private LogLink send(Upload upload) throws IOException {
+        store.put(upload.object);
+        requireHighestClaim();
+        head = upload.link;
+        uploadedKeyFiles = upload.keyFiles;
+        pending = null;
+        return upload.link;
+    }
+
+    private Upload prepare(long end, KeyFiles keyFiles) throws IOException {
+        Claim own = Objects.requireNonNull(claim);
+        LogLink previous = head;
+        long number = previous != null && previous.name().claim().equals(own)
+                ? previous.name().number() + 1
+                : 1;
+        try {
+            StorePosition last = previous == null ? JournalPositions.of(journal, end) : packAfter(previous.last(), end);
+            LogObject object = new LogObject(
+                    new LogName(own, number),
+                    previous,
+                    last,
+                    pack.drain(),
+                    keyFiles.equals(uploadedKeyFiles) ? null : keyFiles);
+            return new Upload(store.seal(object.name().objectName(), object.encode()), object.link(), keyFiles);
+        } catch (IOException | RuntimeException | Error e) {
+            close(); // The next attempt reads the same records again.
+            var unused = pack.drain();
+            throw e;
+        }
+    }
+
+    /** Packs the records after a position, as far as one object holds them, and returns the last one. */
+    private StorePosition packAfter(StorePosition previous, long end) {
+        if (previous.sequence() >= end) {
+            return previous;
+        }
+        JournalCursor records = cursor == null ? journal.readFrom(previous.sequence() + 1) : cursor;
+        cursor = records; // Opening one reads its segment from the start.
+        do {
+            if (!records.next()) {
+                throw new JournalException("the journal ends before its durable record " + end);
+            }
+            pack.add(records.record());
+        } while (records.record().sequence() < end && !pack.isFull());
+        return StorePosition.of(records.record());
+    }
+
+    /**
+     * Checks that this writer's claim is there, and is the highest. Thread-safe.
+     *
+     * @return that claim
+     * @throws SupersededException if there is a higher one
+     */
+    Claim requireHighestClaim() throws IOException {
+        Claim own = Objects.requireNonNull(claim);
+        Claim highest = store.highestClaim().orElse(null);
+        if (highest == null || highest.compareTo(own) < 0) {
+            throw new IOException("it no longer has this pool's claim. Check that the right disk or bucket is attached."
+                    + " If it was emptied, start once with backup: none to begin a new backup there");
+        }
+        if (!highest.equals(own)) {
+            throw new SupersededException("another copy of this pool has taken over the backup in " + store.location()
+                    + describeWriter(highest) + ". Keep only that one running; to return here, run restore");
+        }
+        return own;
+    }
+
+    private String describeWriter(Claim other) {
+        try {
+            return ", on " + store.writerOf(other);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    @Override
+    public void close() {
+        SafeClose.close(cursor);
+        cursor = null;
+    }
+}

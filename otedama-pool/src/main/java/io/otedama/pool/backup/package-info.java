@@ -1,0 +1,28 @@
+/**
+ * Copies of a data directory: the continuous backup with its restore, and the files that any backup takes.
+ *
+ * <pre>
+ *   ContinuousBackup -> LogWriter   claims the target, uploads new records, confirms each upload
+ *                    -> BaseWriter  uploads the data directory daily, and deletes what no restore needs
+ *   BackupRestore    -> the newest base, then the log that follows it
+ *                       all of them through BackupStore (names, ObjectSeal) -> BackupTarget
+ * </pre>
+ *
+ * <p>The target holds these immutable objects. Numbers are 16 hex digits with all bits inverted, so a listing begins with the
+ * newest.
+ *
+ * <pre>
+ *   claims/EPOCH-ID   a writer's host and time; the highest claim is the only one whose uploads count
+ *   log/EPOCH-ID/N    {@link io.otedama.pool.backup.LogObject}: records, linked to the previous object by name and hash
+ *   base/SEQUENCE     {@link io.otedama.pool.backup.Base}: the data directory's files as lists of chunks
+ *   chunks/HASH       up to 4 MiB of a file, named by a keyed hash of its content
+ * </pre>
+ *
+ * <p>Two writers need no conditional write to exclude each other. A new one stores its claim and then reads the log's end, and
+ * the old one stores its object and then reads the claims. So either the new one continues after that object, or the old one
+ * sees the claim and never acts on the upload.
+ */
+@NullMarked
+package io.otedama.pool.backup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,119 @@
+package io.otedama.pool.check;
+
+import io.otedama.OfflineLedger;
+import io.otedama.error.JournalException;
+import io.otedama.pool.backup.BackupStore;
+import io.otedama.pool.backup.DamagedObjectException;
+import io.otedama.pool.backup.TargetProbe;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.BackupSettings;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.spi.JournalBackup;
+import io.otedama.spi.LedgerStore;
+import io.otedama.spi.StorePosition;
+import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.snapshot.FileLedgerStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Checks the settings of the continuous backup against the journal and the target. */
+record BackupCheck(PoolSettings settings, Problems problems, Problems hints) {
+    private static final String TO = "backup.to";
+
+    /** Finds what would keep the pool from starting, without contacting the target. */
+    void checkSettings() {
+        Path data = settings.data();
+        if (data == null || settings.backup().isSet()) {
+            return;
+        }
+        String recorded = recordedLocation(data);
+        if (JournalBackup.isTarget(recorded)) {
+            problems.add(
+                    "backup",
+                    "is missing, but this ledger is backed up to " + recorded,
+                    "Set backup.to again. To continue without a backup, set backup: none");
+        } else if (settings.lacksBackup()) {
+            hints.add(
+                    "backup",
+                    "is missing, so a failed disk would lose the miners' balances",
+                    "Set backup.to to a directory on another disk or an S3 bucket, or accept that with backup: none");
+        }
+    }
+
+    private static String recordedLocation(Path data) {
+        try {
+            if (!JournalReader.hasRecords(DataDirectory.JOURNAL.in(data))) {
+                return "";
+            }
+            try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
+                    LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data))) {
+                return OfflineLedger.latest(journal, snapshots, sequence -> {}, note -> {})
+                        .backupLocation();
+            }
+        } catch (RuntimeException e) {
+            return ""; // JournalCheck reports a ledger that cannot be replayed.
+        }
+    }
+
+    /** @param lines receives the result for scripts */
+    void checkTarget(Consumer<String> lines) {
+        BackupSettings backup = settings.backup();
+        Path data = settings.data();
+        if (data == null || !backup.hasTarget()) {
+            return;
+        }
+        try (BackupStore store = new BackupStore(backup.openTarget(), backup.keyBytes())) {
+            checkTarget(store, data, lines);
+        }
+        Path directory = backup.directory();
+        if (directory != null && isSameFileSystem(directory, data)) {
+            hints.add(TO, "is on the same file system as the data directory", "Choose another disk, or S3");
+        }
+    }
+
+    private void checkTarget(BackupStore store, Path data, Consumer<String> lines) {
+        try {
+            TargetProbe.requireUsable(store);
+            Optional<StorePosition> last = TargetProbe.lastRecord(store);
+            lines.accept("backup " + store.location() + " records="
+                    + last.map(StorePosition::sequence).orElse(0L));
+            if (last.isPresent() && settings.replica() == null && !contains(data, last.get())) {
+                problems.add(
+                        "data",
+                        "is out of date, or is another pool's: it lacks the last record of the backup",
+                        "Run restore into an empty directory. If this is another pool, give it a backup.to of its own");
+            }
+        } catch (DamagedObjectException e) {
+            problems.add(
+                    TO,
+                    String.valueOf(e.getMessage()),
+                    "Set the backup.key that it was made with, or name an empty target");
+        } catch (IOException e) {
+            problems.add(TO, "cannot be used: " + BackupStore.explain(e), "Payouts wait until it can");
+        }
+    }
+
+    private static boolean contains(Path data, StorePosition record) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
+            return TargetProbe.isIn(journal, record);
+        } catch (JournalException e) {
+            return false;
+        }
+    }
+
+    private static boolean isSameFileSystem(Path directory, Path data) {
+        Path existing = data.toAbsolutePath();
+        while (existing != null && !Files.exists(existing)) {
+            existing = existing.getParent();
+        }
+        try {
+            return existing != null && Files.getFileStore(directory).equals(Files.getFileStore(existing));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}
