@@ -11,6 +11,7 @@ import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.error.JournalException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
+import io.otedama.ledger.HistoryGap;
 import io.otedama.ledger.PaymentBook;
 import io.otedama.offline.BlockStatements;
 import io.otedama.payment.Payables;
@@ -278,6 +279,12 @@ public final class OfflineLedger {
 
     private Transfers.Totals transferTotals(String account) {
         return accounting.transfers().totals(accounting.accounts().find(account));
+    }
+
+    /** Returns the periods that the ledger lacks because of restores. */
+    @Internal
+    public List<HistoryGap> historyGaps() {
+        return accounting.restores().gaps();
     }
 
     /** Returns the pending payments. */

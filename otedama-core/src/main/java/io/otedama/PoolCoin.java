@@ -1,15 +1,18 @@
 package io.otedama;
 
+import io.otedama.annotation.Internal;
 import io.otedama.block.BlockClaim;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.engine.RunningCoin;
 import io.otedama.ledger.Bucket;
+import io.otedama.ledger.HistoryGap;
 import io.otedama.ledger.LedgerPosition;
 import io.otedama.operator.CorrectionAction;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.PoolQuery;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -107,6 +110,12 @@ public final class PoolCoin {
      */
     public BlockForecast forecast() {
         return coin.forecast();
+    }
+
+    /** Returns the periods that this coin's ledger lacks because of restores. Does not block. */
+    @Internal
+    public List<HistoryGap> historyGaps() {
+        return coin.historyGaps();
     }
 
     CoinAccounting accounting() {

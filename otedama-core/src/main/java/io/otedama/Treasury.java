@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
+import io.otedama.operator.CloseRestoreAction;
 import io.otedama.operator.ConfirmNewLedgerAction;
 import io.otedama.operator.DepositAction;
 import io.otedama.operator.HandPaymentAction;
@@ -15,6 +16,7 @@ import io.otedama.operator.WithdrawalAction;
 import io.otedama.operator.WriteOffAction;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -87,6 +89,21 @@ public final class Treasury {
      */
     public boolean confirmNewLedger() {
         return ledger.apply(new ConfirmNewLedgerAction()).needed();
+    }
+
+    /** Returns the state of the restore from an old copy that has not been closed yet, if any, without blocking. */
+    public CompletableFuture<Optional<OpenRestore>> openRestore() {
+        return ledger.openRestore();
+    }
+
+    /**
+     * Declares the restore from an old copy finished, which ends its health issue. It is rejected while the wallet has
+     * transactions that the ledger lacks. The record is durable on return.
+     *
+     * @return false if no restore was open
+     */
+    public boolean closeRestore() {
+        return ledger.apply(new CloseRestoreAction()).record() != null;
     }
 
     /** Returns what {@link #reverse} would do, and writes nothing. Replays the journal from before the block matured. */

@@ -15,6 +15,7 @@ import io.otedama.spi.AccountIssue;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.JournalCursor;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
@@ -39,7 +40,7 @@ final class OutcomeRig implements AutoCloseable {
     static final int NETWORK_BITS = 0x1e010000;
 
     final VirtualClock clock = new VirtualClock(1_700_000_100);
-    final FaultyJournal journal = new FaultyJournal();
+    FaultyJournal journal = new FaultyJournal();
     FakeNode node;
     FakeFrontEnd frontEnd;
     Pool pool;
@@ -55,6 +56,19 @@ final class OutcomeRig implements AutoCloseable {
                 PlainPool.builder(node, frontEnd).journal(journal).clock(clock).fixedDifficulty(SHARE);
         pool = settings.apply(builder).build();
         pool.start();
+    }
+
+    /** Stops the pool, and replaces its journal with an unmarked copy that ends at this record. */
+    void truncateJournal(long lastSequence) {
+        close();
+        FaultyJournal copy = new FaultyJournal();
+        try (JournalCursor cursor = journal.readFrom(1)) {
+            while (cursor.next() && cursor.record().sequence() <= lastSequence) {
+                copy.append(cursor.record());
+            }
+        }
+        copy.flush();
+        journal = copy;
     }
 
     /** Credits a payable balance. Call it while the pool runs. */

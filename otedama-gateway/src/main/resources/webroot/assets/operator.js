@@ -11,6 +11,7 @@ import { healthPanels } from "./health.js";
 import { coinPath } from "./lists.js";
 import { load, loading, section } from "./parts.js";
 import { payoutsPanel } from "./payout-run.js";
+import { restorePanel } from "./restore.js";
 import { upstreamEarningsPanel } from "./upstream-earnings.js";
 
 const REFRESH_MS = 15_000;
@@ -41,7 +42,7 @@ function moneyPanels(context) {
     load(context, coinPanels, "admin/balances", async ({ items }, isLatest) => {
       const states = await Promise.all(items.map((balances) => fetchCoinState(context, balances)));
       if (isLatest()) {
-        redraw(coinPanels, states, () => states.map((state) => [financesPanel(state, refresh), payoutsPanel(state, refresh)]));
+        redraw(coinPanels, states, () => states.map((state) => [restorePanel(state, refresh), financesPanel(state, refresh), payoutsPanel(state, refresh)]));
       }
     });
   };

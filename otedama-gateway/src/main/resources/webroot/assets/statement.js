@@ -73,6 +73,8 @@ function statementPanels(context, statement, coin, csv) {
   entries.load();
   return [
     statement.complete ? null : h("p", { class: "trouble" }, "The pool no longer has every entry of this period. Earlier ones are included in the opening balance."),
+    ...(statement.gaps ?? []).map((gap) => h("p", { class: "trouble" }, "This statement is incomplete. The pool was restored from a backup, and may lack shares and entries from "
+      + formatUtc(gap.from, 16) + " to " + formatUtc(gap.to, 16) + " UTC.")),
     section("Summary", totals.node, h("p", { class: "quiet" }, "The balance is what the pool owes you. Immature rewards are added when their block matures.",
       statement.items.some((entry) => entry.kind === "TRANSFER" || entry.kind === "SETTLEMENT") && " Transfers to your payout addresses and settlements count as payments.")),
     sectionWithControls("Entries (" + integer(statement.items.length) + ")", csv, entries.node)];

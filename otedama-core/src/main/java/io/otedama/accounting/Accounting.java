@@ -230,6 +230,9 @@ public final class Accounting implements AutoCloseable {
                 state.restoreStatus.onCoinbasesUnchecked(record.sequence());
             }
             case CUT_RUNS_CHECKED -> state.backupStatus.onChecked();
+            case RESTORE_OPENED -> state.restores.onOpened(record);
+            case LOST_PAYMENT -> state.restores.onLostPayment(record);
+            case RESTORE_CLOSED -> state.restores.onClosed();
         }
         if (isAccepted) {
             state.schemes.publishTerms();
@@ -433,6 +436,10 @@ public final class Accounting implements AutoCloseable {
 
     public BackupStatus backupStatus() {
         return state.backupStatus;
+    }
+
+    public RestoreHistory restores() {
+        return state.restores;
     }
 
     /** Returns the rewards in the wallet whose blocks this ledger lacks. */

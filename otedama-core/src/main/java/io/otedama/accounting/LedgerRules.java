@@ -30,8 +30,8 @@ import io.otedama.spi.BootRecord;
  *   <li>Version 9 starts with BOOT format 7. The state keeps customer accounts, their transfers and settlements, and
  *       the transaction fees of recent jobs. An account's own fee replaces the pool's.
  *   <li>Version 10 starts with BOOT format 8. The state keeps how far the journals of regional servers are booked.
- *   <li>Version 11 starts with BOOT format 9. Deposits can be recorded. The state keeps when the ledger began, and the
- *       rewards in the wallet whose blocks the ledger lacks.
+ *   <li>Version 11 starts with BOOT format 9. Deposits can be recorded. The state keeps when the ledger began, the
+ *       rewards in the wallet whose blocks the ledger lacks, and the periods that restores have lost.
  * </ul>
  */
 final class LedgerRules {

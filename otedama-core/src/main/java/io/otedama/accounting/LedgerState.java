@@ -28,6 +28,7 @@ final class LedgerState {
     final DifficultyPins difficultyPins = new DifficultyPins();
     final LedgerOrigin origin = new LedgerOrigin();
     final BackupStatus backupStatus = new BackupStatus();
+    final RestoreHistory restores = new RestoreHistory();
     final RecoveredRewards recovered = new RecoveredRewards(this);
     final LedgerRules rules = new LedgerRules();
     final RegionBook regions = new RegionBook(rules::tracksFunds);
@@ -116,6 +117,7 @@ final class LedgerState {
         if (format >= LedgerRules.FUNDS) {
             origin.write(out);
             backupStatus.write(out);
+            restores.write(out);
             recovered.write(out);
             overpayments.doubledCredits().write(out);
             difficultyPins.write(out);
@@ -164,6 +166,7 @@ final class LedgerState {
         if (format >= LedgerRules.FUNDS) {
             origin.read(in);
             backupStatus.read(in);
+            restores.read(in);
             recovered.read(in);
             overpayments.doubledCredits().read(in);
             difficultyPins.read(in);

@@ -79,7 +79,7 @@ final class CutRunBlocks implements AutoCloseable {
             return;
         }
         try {
-            if (walletHasUnbookedPayments()) {
+            if (walletHasLostPayments()) {
                 // Only a backup whose end was removed lacks a payment. Its blocks may have been paid out already.
                 gate.write(PaymentNoteRecord.restored(context.clock().epochMillis()));
             } else if (poolScript != null) {
@@ -93,15 +93,15 @@ final class CutRunBlocks implements AutoCloseable {
         }
     }
 
-    private boolean walletHasUnbookedPayments() {
+    private boolean walletHasLostPayments() {
         return payouts != null
                 && FutureResults.await(
-                        payouts.inspect(CutRunBlocks::hasUnbookedPayments), "the wallet did not respond");
+                        payouts.inspect(CutRunBlocks::hasLostPayments), "the wallet did not respond");
     }
 
-    private static boolean hasUnbookedPayments(WalletAccess wallet) {
+    private static boolean hasLostPayments(WalletAccess wallet) {
         wallet.requireSynced();
-        return wallet.hasUnbookedPayments();
+        return wallet.hasLostPayments();
     }
 
     private void recordAll(List<CutRun> runs, Tip currentTip) {

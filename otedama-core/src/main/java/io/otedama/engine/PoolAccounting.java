@@ -149,7 +149,10 @@ final class PoolAccounting {
         BooksGate observed = new PaymentEvents(gate, coin.chain().name(), settings.clock, events::publish);
         CoinContext context = new CoinContext(coin, observed, history, finders, settings.clock);
         return new RunningCoin(
-                new CoinAccounting(context, ledger, listener, errors), settings.clock, this::accountScope);
+                new CoinAccounting(context, ledger, listener, errors),
+                ledger.restores(),
+                settings.clock,
+                this::accountScope);
     }
 
     private AccountScope accountScope() {
@@ -258,6 +261,9 @@ final class PoolAccounting {
         backup.recordTarget(pipeline, settings.clock);
         writeAll(introductions);
         forEachCoin(CoinAccounting::open);
+        if (settings.mainPool == null) { // A regional server has no balances that a restore could lose.
+            coins.forEach(coin -> coin.restoreWatch().start(settings.journal, now));
+        }
         pipeline.ask(PoolAccounting::owners).forEach((name, account) -> workers.belong(name, Owner.of(account)));
         if (snapshots != null) {
             snapshots.start(startedFrom);
@@ -323,6 +329,7 @@ final class PoolAccounting {
     void start(PoolHealthCheck health) {
         if (settings.mainPool == null) { // The main pool reports on a regional server's blocks and balances.
             forEachCoin(coin -> coin.reportTo(health::add));
+            coins.forEach(coin -> health.add(coin.restoreWatch()::health));
         }
         QueryStore queryStore = settings.store;
         if (queryStore != null) {

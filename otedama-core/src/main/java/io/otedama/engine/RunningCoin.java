@@ -9,6 +9,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Customers;
 import io.otedama.accounting.PendingWeights;
 import io.otedama.accounting.RecentFees;
+import io.otedama.accounting.RestoreHistory;
 import io.otedama.accounting.UnsettledWork;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.CoinAccounting.NextBlock;
@@ -17,6 +18,7 @@ import io.otedama.coin.OfflineReplay;
 import io.otedama.history.StoreFollower;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.SafeClose;
+import io.otedama.ledger.HistoryGap;
 import io.otedama.operator.AccountScope;
 import io.otedama.operator.CoinLedger;
 import io.otedama.operator.OperatorLedger;
@@ -30,6 +32,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongBinaryOperator;
@@ -42,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunningCoin {
     private final CoinAccounting accounting;
     private final OperatorLedger operatorLedger;
+    private final RestoreWatch restoreWatch;
     private final boolean bearsRisk;
     private final LongBinaryOperator paidFees;
 
@@ -53,7 +57,7 @@ public final class RunningCoin {
 
     private record Projection(QueryStore store, StoreFollower follower) {}
 
-    RunningCoin(CoinAccounting accounting, PoolClock clock, Supplier<AccountScope> accounts) {
+    RunningCoin(CoinAccounting accounting, RestoreHistory restores, PoolClock clock, Supplier<AccountScope> accounts) {
         this.accounting = accounting;
         PayoutTerms terms = accounting.coin().terms();
         this.bearsRisk = terms != null && terms.bearsRisk();
@@ -61,7 +65,15 @@ public final class RunningCoin {
         OfflineReplay replay = new OfflineReplay(
                 accounting.history().journal(), accounting.history().snapshots());
         this.operatorLedger = new OperatorLedger(new CoinLedger(
-                accounting.coin().chain(), accounting.gate(), replay, clock, accounting.payouts(), accounts));
+                accounting.coin().chain(),
+                accounting.gate(),
+                replay,
+                clock,
+                accounting.payouts(),
+                accounts,
+                true,
+                accounting.fundsAudit()));
+        this.restoreWatch = new RestoreWatch(accounting, restores, operatorLedger);
     }
 
     public CoinAccounting accounting() {
@@ -70,6 +82,14 @@ public final class RunningCoin {
 
     public OperatorLedger operatorLedger() {
         return operatorLedger;
+    }
+
+    RestoreWatch restoreWatch() {
+        return restoreWatch;
+    }
+
+    public List<HistoryGap> historyGaps() {
+        return restoreWatch.gaps();
     }
 
     public Optional<PayoutRun> payouts() {

@@ -17,6 +17,7 @@ public final class FundsAudit {
     private final PayoutRun payouts;
     private final NewLedgerCheck newLedger;
     private final RewardScan rewards;
+    private volatile Map<Hash256, Long> unbookedRewards = Map.of();
 
     public FundsAudit(AuditedCoin coin, PayoutRun payouts) {
         this.coin = coin;
@@ -28,6 +29,11 @@ public final class FundsAudit {
     /** Queues an audit for the payment thread. The future fails if the wallet is unreachable or still syncing. */
     public CompletableFuture<FundsReading> request() {
         return payouts.inspect(this::audit);
+    }
+
+    /** Returns {@link FundsReading#unbooked} of the latest audit, without blocking. */
+    public Map<Hash256, Long> unbookedRewards() {
+        return unbookedRewards;
     }
 
     private FundsReading audit(WalletAccess access) {
@@ -42,6 +48,7 @@ public final class FundsAudit {
         long funds = access.funds();
         String scanFailure = scanHistory(access, funds - liabilities.total());
         Map<Hash256, Long> unbooked = rewards.unbooked();
+        unbookedRewards = unbooked;
         return coin.ledger()
                 .ask(accounting -> new FundsReading(
                         funds,

@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
+import io.otedama.funds.FundsAudit;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.payment.PayoutRun;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param replay recomputes earlier states of the ledger
  * @param payouts the service that is paying from this ledger; null unless the pool or command has opened a wallet
  * @param accounts supplies what changes to customer accounts are checked against; only such actions call it
+ * @param isRunning false for the ledger of a stopped pool
+ * @param fundsAudit compares this ledger with its wallet; null unless a running pool has one
  */
 public record CoinLedger(
         Network chain,
@@ -32,7 +35,20 @@ public record CoinLedger(
         OfflineReplay replay,
         PoolClock clock,
         @Nullable PayoutRun payouts,
-        Supplier<AccountScope> accounts) {
+        Supplier<AccountScope> accounts,
+        boolean isRunning,
+        @Nullable FundsAudit fundsAudit) {
+
+    /** Creates the ledger of a stopped pool. */
+    public CoinLedger(
+            Network chain,
+            BooksGate gate,
+            OfflineReplay replay,
+            PoolClock clock,
+            @Nullable PayoutRun payouts,
+            Supplier<AccountScope> accounts) {
+        this(chain, gate, replay, clock, payouts, accounts, false, null);
+    }
 
     AccountScope accountScope() {
         return accounts.get();

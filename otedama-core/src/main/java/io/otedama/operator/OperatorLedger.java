@@ -2,9 +2,11 @@ package io.otedama.operator;
 
 import io.otedama.EarningsReport;
 import io.otedama.Finances;
+import io.otedama.OpenRestore;
 import io.otedama.internal.Timeouts;
 import io.otedama.payment.PayoutRun;
 import io.otedama.pipeline.BackupWait;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Runs the operator's actions and reports on one coin's ledger. Thread-safe. */
@@ -68,5 +70,10 @@ public final class OperatorLedger {
     /** Returns what upstream pools have paid and what they have yet to pay for, without blocking. */
     public CompletableFuture<EarningsReport> earnings() {
         return ledger.gate().query(LedgerReports::earnings);
+    }
+
+    /** Returns the restore that the operator has yet to close, without blocking. */
+    public CompletableFuture<Optional<OpenRestore>> openRestore() {
+        return ledger.gate().query(accounting -> RestoreReports.read(ledger, accounting));
     }
 }

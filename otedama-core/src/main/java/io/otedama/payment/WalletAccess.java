@@ -31,9 +31,14 @@ public final class WalletAccess {
         context.requireWalletSynced();
     }
 
-    /** Returns whether the wallet has made payments that the journal lacks. Reads the wallet's history. */
-    public boolean hasUnbookedPayments() {
+    /** Returns whether the wallet has sent transactions that wait to be booked or ignored. Reads the wallet's history. */
+    public boolean hasUnbookedTransactions() {
         return !sends.find().isEmpty();
+    }
+
+    /** Returns whether a pool may have built one of those transactions. Reads the wallet's history. */
+    public boolean hasLostPayments() {
+        return sends.find().stream().anyMatch(send -> wallet().origin(send.txid()) != Wallet.Origin.OTHER);
     }
 
     /** Returns whether the wallet has made payments to known payees that the journal lacks. Reads the wallet's history. */

@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -21,9 +22,10 @@ import java.util.stream.Stream;
  * 24      1       kind
  * 25      3       reserved
  * 28      4       block height
- * 32      32      block hash
+ * 32      32      block hash, or the txid of a lost payment
  * 64      4       number of amounts
- * 68      8 each  amounts
+ * 68      8       start of the period that a restored copy lacks
+ * 76      8 each  amounts
  * next    text    reason
  * next    text    reference
  * next    text    one account name for each amount
@@ -34,7 +36,13 @@ public final class FundsRecord extends RecordView {
     /** The maximum number of accounts in one record, which fits even if all of them have the longest name. */
     public static final int MAX_ACCOUNTS = 2_000;
 
-    private static final int AMOUNTS_OFFSET = 68;
+    /** The name under which a {@link Kind#LOST_PAYMENT} lists what its payees received. */
+    public static final String PAID = "chain";
+
+    /** The name under which it lists what exceeded their balances, after the account that bears that. */
+    public static final String EXCESS = "pool:fee";
+
+    private static final int AMOUNTS_OFFSET = 76;
 
     /** The kinds of record. The numeric codes are stored and never change. */
     public enum Kind {
@@ -52,12 +60,18 @@ public final class FundsRecord extends RecordView {
         EARLIER_LEDGER(6),
         /** The operator has confirmed that this ledger is meant to be new. */
         NEW_LEDGER_CONFIRMED(7),
+        /** The pool has started on a copy that is marked as restored, and lacks the period that ends with this record. */
+        RESTORE_OPENED(8),
+        /** A payment that this copy lacked is about to be booked. This opens a restore, unless one is open. */
+        LOST_PAYMENT(9),
+        /** The operator has finished the restore. */
+        RESTORE_CLOSED(10),
         /** The reason is the {@linkplain JournalBackup#location location} of the continuous backup from here on. */
-        BACKUP_TARGET(12),
+        BACKUP_TARGET(11),
         /** The journal was restored from its continuous backup, and may lack the last records of its latest run. */
-        RUN_CUT(13),
+        RUN_CUT(12),
         /** The chain has been searched for the blocks that such runs have lost. */
-        CUT_RUNS_CHECKED(14);
+        CUT_RUNS_CHECKED(13);
 
         private final int code;
 
@@ -132,6 +146,31 @@ public final class FundsRecord extends RecordView {
         return of(epochMillis, Kind.CUT_RUNS_CHECKED, Hash256.ZERO, 0, Map.of(), "", "");
     }
 
+    /** @param sinceMillis the time of the backup's last record */
+    public static FundsRecord restoreOpened(long epochMillis, long sinceMillis) {
+        return of(epochMillis, Kind.RESTORE_OPENED, Hash256.ZERO, 0, Map.of(), "", "")
+                .since(sinceMillis);
+    }
+
+    /**
+     * @param sinceMillis the time of the last activity that the journal shows before the payment
+     * @param paid what its payees received, in base units
+     * @param excess the part of it that their balances did not cover
+     */
+    public static FundsRecord lostPayment(long epochMillis, Hash256 txid, long sinceMillis, long paid, long excess) {
+        Map<String, Long> amounts = new TreeMap<>(Map.of(PAID, paid, EXCESS, excess));
+        return of(epochMillis, Kind.LOST_PAYMENT, txid, 0, amounts, "", "").since(sinceMillis);
+    }
+
+    public static FundsRecord restoreClosed(long epochMillis) {
+        return of(epochMillis, Kind.RESTORE_CLOSED, Hash256.ZERO, 0, Map.of(), "", "");
+    }
+
+    private FundsRecord since(long sinceMillis) {
+        buffer.putLong(offset + 68, sinceMillis);
+        return this;
+    }
+
     private static FundsRecord of(
             long epochMillis,
             Kind kind,
@@ -167,6 +206,11 @@ public final class FundsRecord extends RecordView {
 
     public Hash256 block() {
         return hash(32);
+    }
+
+    /** Returns the start of the period that a restored copy lacks, in epoch milliseconds. */
+    public long sinceMillis() {
+        return buffer.getLong(offset + 68);
     }
 
     /** Returns the base units by account name, in the order in which they were written. */

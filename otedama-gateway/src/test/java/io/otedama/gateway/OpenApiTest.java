@@ -218,6 +218,7 @@ class OpenApiTest {
         addCase("POST", share, share, "{\"method\":\"scheme\",\"reason\":\"none is lost\"}", 409);
         addCase("POST", share, share, "{\"method\":\"scheme\",\"amounts\":{\"a\":1},\"reason\":\"both\"}", 400);
         addCase("POST", admin + "ledger/confirm-new", admin + "ledger/confirm-new", "{}", 200);
+        addCase("POST", admin + "ledger/close-restore", admin + "ledger/close-restore", "{}", 200);
         String assign = admin + "ledger/assign";
         addCase("POST", assign, assign, EarningsJournal.assignment(EarningsJournal.DAY, false), 409);
         String writeOff = admin + "ledger/write-off";
@@ -388,12 +389,16 @@ class OpenApiTest {
         InMemoryJournal journal = new InMemoryJournal();
         journal.retain(1);
         journal.append(FundsRecord.rewardRecovered(1, Hash256.ofDisplay("2e".repeat(32)), 7, 50));
+        journal.append(FundsRecord.restoreOpened(2, 1));
         journal.flush();
         RigPool rigPool = new RigPool(false, builder -> builder.journal(journal));
         try (GatewayRig gatewayRig = GatewayRig.over(rigPool)) {
             String rewards = "/api/v1/admin/ledger/rewards";
             String share = "/api/v1/admin/ledger/share";
+            String close = "/api/v1/admin/ledger/close-restore";
             check(gatewayRig, "GET " + rewards, rewards, null, 200);
+            check(gatewayRig, "GET /api/v1/admin/balances", "/api/v1/admin/balances", null, 200);
+            check(gatewayRig, "POST " + close, close, "{}", 200);
             check(gatewayRig, "POST " + share, share, "{\"method\":\"write-off\",\"reason\":\"no records\"}", 200);
             seen.put("POST " + share, Set.of("200"));
         } finally {

@@ -10,10 +10,13 @@ import io.otedama.account.Payout;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.gateway.view.MinerNotice;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.FundsRecord;
+import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PoolQuery;
 import io.otedama.testkit.InMemoryQueryStore;
@@ -110,6 +113,29 @@ class OperatorConsoleIT extends BrowserSession {
         payment.finish();
         // In floating point, 0.29 coins are one base unit less.
         assertThat(finances().payable()).isEqualTo(ALICES_REWARD - 29_000_000);
+    }
+
+    @Test
+    void openRestoreIsShownToMinersAndClosedWithAButton() {
+        InMemoryJournal journal = new InMemoryJournal();
+        journal.retain(1);
+        journal.append(FundsRecord.lostPayment(
+                1_700_086_400_000L, Hash256.ofDisplay("2e".repeat(32)), 1_700_000_000_000L, 300_000_000, 25_000_000));
+        journal.flush();
+        pool = new RigPool(false, builder -> builder.journal(journal).store(new InMemoryQueryStore()));
+        signIn(new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool))));
+        assertThat(MinerNotice.of(pool.pool.health()))
+                .anyMatch(notice ->
+                        notice.text().contains("from 2023-11-14T22:13:20Z to 2023-11-15T22:13:20Z are incomplete"));
+
+        DashboardDialog dialog = DashboardDialog.open(page, "close-restore");
+        await().untilAsserted(() ->
+                assertThat(dialog.summary()).contains("3 BTC in 1 payment", "0.25 BTC", "Repeat the ledger entries"));
+        assertThat(page.accessibilityViolations()).isEmpty();
+        page.screenshot("console-close-restore");
+        dialog.finish();
+
+        assertThat(pool.pool.coins().get(0).treasury().openRestore().join()).isEmpty();
     }
 
     /** Serves a pool with a wallet that owes Alice the reward of its only block. */

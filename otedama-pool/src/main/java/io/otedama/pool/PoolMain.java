@@ -20,6 +20,7 @@ import io.otedama.pool.data.GuardCommands;
 import io.otedama.pool.data.JournalInspectCommand;
 import io.otedama.pool.data.JournalTailCommand;
 import io.otedama.pool.data.LedgerAssignCommand;
+import io.otedama.pool.data.LedgerCloseRestoreCommand;
 import io.otedama.pool.data.LedgerConfirmNewCommand;
 import io.otedama.pool.data.LedgerCorrectCommand;
 import io.otedama.pool.data.LedgerDepositCommand;
@@ -341,6 +342,7 @@ public final class PoolMain extends CommandGroup {
                 LedgerRewardsCommand.class,
                 LedgerShareCommand.class,
                 LedgerConfirmNewCommand.class,
+                LedgerCloseRestoreCommand.class,
                 LedgerEarningsCommand.class,
                 LedgerAssignCommand.class,
                 LedgerWriteOffCommand.class,

@@ -46,6 +46,9 @@ class WholePoolIT {
 
         assertThat(result.notes()).anyMatch(note -> note.contains("the pool is killed at"));
         assertThat(result.notes()).anyMatch(note -> note.contains("shares a recovered reward: LIST"));
+        assertThat(result.notes())
+                .filteredOn(note -> note.contains("closes the restore"))
+                .hasSize(2);
         assertThat(result.notes()).anyMatch(note -> note.contains("payout book"));
     }
 
@@ -109,6 +112,7 @@ class WholePoolIT {
                 4, "scheme=pplns,direct=false,payer=operator,miners=2,backups=true,backupHours=12", "80:restore");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("repeats the booking"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("closes the restore"));
     }
 
     @Test

@@ -76,6 +76,7 @@ public final class Bookings implements AutoCloseable {
         requireOlderEarningsCredited(send, booking.overpaid());
         payouts.charge(send, booking.returns(), booking.transfers());
         if (mayBeLost) {
+            overpayments.noteLostPayment(send, laterEarnings, outputs, booking.excess());
             overpayments.record(send, laterEarnings.timing(send), booking.excess(), miners);
         }
         return outputs;

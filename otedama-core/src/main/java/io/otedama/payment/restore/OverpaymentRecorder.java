@@ -5,11 +5,15 @@ import io.otedama.accounting.EarningsAccount;
 import io.otedama.accounting.MinerScripts;
 import io.otedama.chain.Address;
 import io.otedama.error.PoolException;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.OverpaymentRecord.Timing;
+import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletSend;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -70,6 +74,27 @@ final class OverpaymentRecorder {
         Map<String, Long> byName = new LinkedHashMap<>();
         excess.forEach((account, amount) -> byName.put(miners.name(account), amount));
         write(send, timing, byName);
+    }
+
+    /**
+     * Journals that the transaction shows this ledger to be an old copy, if it does. One that the operator made, or
+     * that the wallet sent while this journal's pool was running, has other explanations.
+     */
+    void noteLostPayment(
+            WalletSend send, LaterEarnings laterEarnings, List<Output> outputs, Map<Integer, Long> excess) {
+        boolean isLost = payouts.query(accounting -> accounting.restoreStatus().isUnreconciled())
+                || (laterEarnings.wasSentWhileDown(send) && payouts.wallet().origin(send.txid()) != Origin.OTHER);
+        if (isLost && !outputs.isEmpty() && payouts.query(Accounting::tracksFunds)) {
+            long lastActivityMillis = laterEarnings.timing(send).completeUntilMillis();
+            payouts.writeDurably(
+                    FundsRecord.lostPayment(
+                            payouts.clock().epochMillis(),
+                            send.txid(),
+                            lastActivityMillis == 0 ? send.epochMillis() : lastActivityMillis,
+                            outputs.stream().mapToLong(Output::sent).sum(),
+                            excess.values().stream().reduce(0L, Math::addExact)),
+                    "the loss of transaction " + send.txid());
+        }
     }
 
     private void write(WalletSend send, Timing timing, Map<String, Long> amounts) {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.otedama.OpenRestore;
 import io.otedama.Trouble;
 import io.otedama.gateway.auth.ApiKey;
 import io.otedama.internal.Calls;
@@ -37,6 +38,7 @@ public final class Json {
             .addMixIn(PoolControl.Alarm.class, Moments.class)
             .addMixIn(BackupPool.class, Moments.class)
             .addMixIn(Trouble.class, Moments.class)
+            .addMixIn(OpenRestore.class, Moments.class)
             .addMixIn(ApiKey.class, OptionalNameMixIn.class);
 
     /**

@@ -13,6 +13,7 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.operator.CloseRestoreAction;
 import io.otedama.operator.ConfirmNewLedgerAction;
 import io.otedama.operator.DepositAction;
 import io.otedama.operator.RecoveredRewardsQuery;
@@ -50,6 +51,11 @@ public final class FundsRoutes {
                                 "/api/v1/admin/ledger/confirm-new",
                                 List.of("dryRun"),
                                 request -> Reply.ok(perform(pool, request, new ConfirmNewLedgerAction())))
+                        .withCoins(),
+                ApiRoute.post(
+                                "/api/v1/admin/ledger/close-restore",
+                                List.of("dryRun"),
+                                request -> Reply.ok(perform(pool, request, new CloseRestoreAction())))
                         .withCoins());
     }
 

@@ -7,6 +7,7 @@ import io.otedama.Correction;
 import io.otedama.CorrectionReport;
 import io.otedama.Finances;
 import io.otedama.LedgerCorrections;
+import io.otedama.OpenRestore;
 import io.otedama.PoolCoin;
 import io.otedama.Reversal;
 import io.otedama.Treasury;
@@ -26,6 +27,7 @@ import io.otedama.gateway.view.StatementCsv;
 import io.otedama.gateway.view.StatementView;
 import io.otedama.internal.Calls;
 import io.otedama.internal.FutureResults;
+import io.otedama.ledger.HistoryGap;
 import io.otedama.operator.AssignmentAction;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.OperatorAction;
@@ -109,8 +111,10 @@ public final class LedgerRoutes {
         }
         Statement statement =
                 ApiRequest.validated(() -> store.statement(account, from, to)).orElseThrow(MinerRoutes::unknownAccount);
+        List<HistoryGap> gaps =
+                findCoin(pool, request).map(PoolCoin::historyGaps).orElse(List.of());
         StatementView view =
-                StatementView.of(statement, request.coin().name().ticker(), request.mayReadHealthDetails());
+                StatementView.of(statement, gaps, request.coin().name().ticker(), request.mayReadHealthDetails());
         return isCsv ? Reply.text(StatementCsv.of(view), "text/csv; charset=utf-8") : Reply.ok(view);
     }
 
@@ -264,23 +268,34 @@ public final class LedgerRoutes {
         }
     }
 
-    /** The finances of one coin, and when it pays next. */
-    record Balances(@JsonUnwrapped FinancesView finances, Prospects.Payout nextPayout) {
-        static Balances of(CoinOutlook coin, Finances finances) {
+    /** The finances of one coin, when it pays next, and its open restore if it has one. */
+    record Balances(
+            @JsonUnwrapped FinancesView finances,
+            Prospects.Payout nextPayout,
+            @Nullable OpenRestore restore) {
+        static Balances of(CoinOutlook coin, Finances finances, Optional<OpenRestore> restore) {
             return new Balances(
-                    FinancesView.of(coin.ticker(), finances), Prospects.Payout.ofPool(coin, finances.payable()));
+                    FinancesView.of(coin.ticker(), finances),
+                    Prospects.Payout.ofPool(coin, finances.payable()),
+                    restore.orElse(null));
         }
     }
 
     private List<Balances> balances() {
         List<CoinOutlook> outlooks = pool.outlooks();
-        List<CompletableFuture<Finances>> finances =
-                pool.coins().stream().map(coin -> coin.treasury().finances()).toList();
-        return IntStream.range(0, outlooks.size())
-                .mapToObj(i -> Balances.of(
-                        outlooks.get(i),
-                        FutureResults.await(
-                                finances.get(i), "the ledger did not respond; the pool is overloaded or has stopped")))
+        List<Treasury> treasuries =
+                pool.coins().stream().map(PoolCoin::treasury).toList();
+        List<CompletableFuture<Balances>> balances = IntStream.range(0, outlooks.size())
+                .mapToObj(i -> treasuries
+                        .get(i)
+                        .finances()
+                        .thenCombine(
+                                treasuries.get(i).openRestore(),
+                                (finances, restore) -> Balances.of(outlooks.get(i), finances, restore)))
+                .toList();
+        return balances.stream()
+                .map(coin ->
+                        FutureResults.await(coin, "the ledger did not respond; the pool is overloaded or has stopped"))
                 .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.gateway.view;
 
 import io.otedama.PoolHealth;
 import io.otedama.Trouble;
+import io.otedama.ledger.HistoryGap;
 import io.otedama.spi.ComponentHealth;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ public record MinerNotice(
         ComponentHealth.Status status,
         String text,
         @Nullable Long sinceAt) {
+    private static final String RESTORE_OPEN = "RESTORE_OPEN";
     private static final String NO_WORK =
             "The pool has no work for miners at the moment. Miners with a backup pool switch to it automatically.";
 
@@ -25,12 +27,24 @@ public record MinerNotice(
     public static List<MinerNotice> of(PoolHealth health) {
         Map<String, MinerNotice> byText = new LinkedHashMap<>();
         for (Trouble issue : health.troubles()) {
-            String effect = effect(issue, health.hasWork());
+            String effect = issue.code().equals(RESTORE_OPEN) ? restoreNotice(health) : effect(issue, health.hasWork());
             if (effect != null) {
                 byText.putIfAbsent(effect, new MinerNotice(issue.status(), effect, issue.sinceMillis()));
             }
         }
         return List.copyOf(byText.values());
+    }
+
+    private static String restoreNotice(PoolHealth health) {
+        String period = health.components().stream()
+                .filter(component -> component.code().equals(RESTORE_OPEN))
+                .map(ComponentHealth::facts)
+                .map(facts ->
+                        new HistoryGap(Long.parseLong(facts.get("fromMillis")), Long.parseLong(facts.get("toMillis"))))
+                .findFirst()
+                .map(HistoryGap::describe)
+                .orElse("since that backup");
+        return "The pool was restored from a backup. Shares, earnings and statements " + period + " are incomplete.";
     }
 
     private static @Nullable String effect(Trouble issue, boolean hasWork) {

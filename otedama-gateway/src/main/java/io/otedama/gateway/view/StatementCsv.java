@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes a statement as CSV (RFC 4180) for spreadsheets. Amounts are in coins and times in UTC. */
 public final class StatementCsv {
@@ -46,7 +48,11 @@ public final class StatementCsv {
                         item.description(),
                         escape(Objects.requireNonNullElse(item.reason(), "")));
             }
-            csv.writeRecord(balanceRow(statement, statement.to(), "CLOSING", statement.closing(), "Closing balance"));
+            String closing = Stream.concat(
+                            Stream.of("Closing balance"),
+                            statement.gaps().stream().map(StatementView.Gap::describe))
+                    .collect(Collectors.joining(". "));
+            csv.writeRecord(balanceRow(statement, statement.to(), "CLOSING", statement.closing(), closing));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

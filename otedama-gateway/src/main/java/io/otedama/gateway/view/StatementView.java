@@ -1,6 +1,7 @@
 package io.otedama.gateway.view;
 
 import io.otedama.chain.CoinUnit;
+import io.otedama.ledger.HistoryGap;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
 import io.otedama.spi.Statement;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * units and times are milliseconds since 1970; {@link Statement} defines the fields.
  *
  * @param items oldest first
+ * @param gaps the restores that have lost a part of this period
  */
 public record StatementView(
         String account,
@@ -32,7 +34,18 @@ public record StatementView(
         long corrections,
         long payments,
         long closing,
-        List<Item> items) {
+        List<Item> items,
+        List<Gap> gaps) {
+
+    /** A period whose shares and entries were lost when the pool was restored from an old backup. */
+    public record Gap(long from, long to) {
+
+        /** Returns the sentence with which a statement points this out, without a final period. */
+        public String describe() {
+            return "Incomplete: the pool was restored from a backup, and may lack shares and entries "
+                    + new HistoryGap(from, to).describe();
+        }
+    }
 
     /**
      * Orders lines by time, with credits first within one journal record, so that an offsetting debit never shows a
@@ -63,9 +76,10 @@ public record StatementView(
     /**
      * Creates the view.
      *
+     * @param gaps all periods that the ledger lacks
      * @param withReasons whether the reader may see the operator's reasons
      */
-    public static StatementView of(Statement statement, String ticker, boolean withReasons) {
+    public static StatementView of(Statement statement, List<HistoryGap> gaps, String ticker, boolean withReasons) {
         List<Item> items = new ArrayList<>();
         long balance = statement.opening();
         for (StatementLine line :
@@ -100,7 +114,11 @@ public record StatementView(
                 statement.corrections(),
                 statement.payments(),
                 statement.closing(),
-                items);
+                items,
+                gaps.stream()
+                        .filter(gap -> gap.overlaps(statement.fromMillis(), statement.toMillis()))
+                        .map(gap -> new Gap(gap.fromMillis(), gap.toMillis()))
+                        .toList());
     }
 
     private static String describe(StatementLine line, String ticker) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import io.otedama.ledger.HistoryGap;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
 import io.otedama.spi.Statement;
@@ -18,8 +19,21 @@ class StatementCsvTest {
     private static List<CsvRecord> rows(String text) {
         EntryEvent event = new EntryEvent(5, 1, EntryKind.CORRECTION, "", 0, text);
         Statement statement = new Statement(text, 0, 10, true, 30, List.of(new StatementLine(event, -20)));
-        return CsvReader.builder().ofCsvRecord(StatementCsv.of(StatementView.of(statement, "BTC", true))).stream()
+        return CsvReader.builder()
+                .ofCsvRecord(StatementCsv.of(StatementView.of(statement, List.of(), "BTC", true)))
+                .stream()
                 .toList();
+    }
+
+    @Test
+    void onlyTheRestoresWithinThePeriodAreNamed() {
+        Statement statement = new Statement("alice", 60_000, 120_000, true, 0, List.of());
+        List<HistoryGap> gaps =
+                List.of(new HistoryGap(0, 59_999), new HistoryGap(1_000, 61_000), new HistoryGap(120_000, 130_000));
+
+        assertThat(StatementCsv.of(StatementView.of(statement, gaps, "BTC", false)))
+                .containsOnlyOnce("Incomplete")
+                .contains("from 1970-01-01T00:00:01Z to 1970-01-01T00:01:01Z");
     }
 
     @ParameterizedTest

@@ -16,7 +16,8 @@ class StatementViewTest {
                 new StatementLine(new EntryEvent(5, 1, EntryKind.CORRECTION, "txid", 0, ""), -20),
                 new StatementLine(new EntryEvent(5, 1, EntryKind.RECEIPT, "txid", 152, ""), 30));
 
-        List<StatementView.Item> items = StatementView.of(new Statement("alice", 0, 10, true, 0, lines), "BTC", true)
+        List<StatementView.Item> items = StatementView.of(
+                        new Statement("alice", 0, 10, true, 0, lines), List.of(), "BTC", true)
                 .items();
 
         assertThat(items).extracting(StatementView.Item::balance).containsExactly(30L, 10L);
@@ -35,7 +36,7 @@ class StatementViewTest {
                         new StatementLine.Part("d", 5, 0, 5, 0, "")));
 
         StatementView view =
-                StatementView.of(new Statement("alice", 0, 10, true, 100, List.of(transfer)), "BTC", false);
+                StatementView.of(new Statement("alice", 0, 10, true, 100, List.of(transfer)), List.of(), "BTC", false);
 
         assertThat(view.items())
                 .extracting(item -> item.balance() + " " + item.description() + " " + item.reference())

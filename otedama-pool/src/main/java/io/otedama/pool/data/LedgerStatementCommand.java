@@ -93,7 +93,9 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
         }
         String ticker =
                 coin().network(ledger).map(chain -> chain.rules().ticker()).orElse("");
-        print(StatementView.of(statement, ticker, true));
+        StatementView view = StatementView.of(statement, ledger.historyGaps(), ticker, true);
+        view.gaps().forEach(gap -> output().note(gap.describe()));
+        print(view);
         return ExitCode.OK;
     }
 

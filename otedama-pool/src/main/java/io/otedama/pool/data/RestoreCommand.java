@@ -103,7 +103,7 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
             output().printMessage("start the pool on " + data
                     + ". It takes the backup over, which stops the original pool if that is still running");
         } else {
-            printOldCopySteps(data);
+            OldCopySteps.print(data, output());
         }
     }
 
@@ -171,19 +171,5 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
                 DataDirectory.JOURNAL.in(data),
                 StandardCopyOption.ATOMIC_MOVE);
         output().printResult("restore: " + Json.pairs(DataCopy.of(records, files)));
-    }
-
-    private void printOldCopySteps(Path data) {
-        if (DataDirectory.mayBeRegional(data)) {
-            output().printMessage(
-                            "if this is a regional server, stop the original and start it on " + data
-                                    + ". The main pool keeps the shares that it has booked, and reports any that may be lost. The following notes apply to other pools");
-        }
-        output().printMessage("make sure that the original pool is no longer running, then start the pool on " + data
-                + ". It holds payouts until every wallet transaction that its ledger lacks is booked or"
-                + " ignored");
-        output().printMessage("transfers to the payout addresses of named accounts, if there are any, are suspended:"
-                + " the backup may list an address that was since replaced. Repeat the account changes that it lacks,"
-                + " then run 'account resume'");
     }
 }

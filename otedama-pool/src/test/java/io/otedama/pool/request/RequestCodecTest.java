@@ -12,6 +12,7 @@ import io.otedama.Correction;
 import io.otedama.CorrectionReport;
 import io.otedama.Deposit;
 import io.otedama.EarningsReport;
+import io.otedama.OpenRestore;
 import io.otedama.ReceiptStatement;
 import io.otedama.RecoveredReward;
 import io.otedama.Reversal;
@@ -31,6 +32,7 @@ import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
 import io.otedama.operator.BookSendsAction;
 import io.otedama.operator.CancelPaymentAction;
+import io.otedama.operator.CloseRestoreAction;
 import io.otedama.operator.ConfirmNewLedgerAction;
 import io.otedama.operator.CorrectionAction;
 import io.otedama.operator.DepositAction;
@@ -143,6 +145,8 @@ class RequestCodecTest {
             new RewardSharing.Report(List.of(HASH.toString()), 5, Map.of("alice", 4L, "pool:fee", 1L), 2, 7L),
             new ConfirmNewLedgerAction(),
             new ConfirmNewLedgerAction.Report(true, 7L),
+            new CloseRestoreAction(),
+            new CloseRestoreAction.Report(new OpenRestore(1, 2, 3, 4, 5, 6, 7, List.of("Wait")), 8L),
             new PayoutHoldAction(true, "restore"),
             true);
 

@@ -175,6 +175,44 @@ class RunningPoolCommandsIT {
     }
 
     @Test
+    void aRestoreIsClosedOnARunningPoolOnceItsPaymentsAreBooked() throws Exception {
+        loseAPayment();
+        assertThat(commands.run("payout", "hold").exitCode()).isZero();
+        try (CommandThread pool = startPoolWithWallet()) {
+            CommandRun early = commands.run("ledger", "close-restore");
+            assertThat(early.exitCode()).as(pool.err()).isEqualTo(ExitCode.FAILURE);
+            assertThat(early.err()).contains("payout book all");
+        }
+        assertThat(commands.run("payout", "book", "all", "--wallet", node.url()).out())
+                .containsExactly("payout: booked=all");
+        assertThat(commands.run("ledger", "close-restore").err()).contains("only a running pool");
+
+        try (CommandThread pool = startPoolWithWallet()) {
+            assertThat(commands.run("ledger", "close-restore").out())
+                    .as(pool.err())
+                    .singleElement()
+                    .asString()
+                    .matches("close-restore: record=\\d+ from=\\S+ to=\\S+ payments=1 booked=150000000 excess=0");
+        }
+        assertThat(commands.run("ledger", "close-restore").out()).containsExactly("close-restore: record=none");
+        assertThat(commands.run("ledger", "statement", ALICE).err()).contains("Incomplete: the pool was restored");
+        assertThat(commands.run("ledger", "verify").exitCode()).isZero();
+    }
+
+    @Test
+    void restoreNamesTheEndOfTheBackupAndTheSteps() throws Exception {
+        node.chain().mineBlocks(4);
+        startPool("").close();
+        String backups = directory.resolve("backups").toString();
+        commands.run("backup", backups);
+
+        assertThat(new DataCommands(directory.resolve("restored"))
+                        .run("restore", backups)
+                        .err())
+                .contains("the backup ends at 20", "mining block 5", "payout book all", "ledger close-restore");
+    }
+
+    @Test
     void aRunningPoolWithoutAWalletRejectsActionsThatNeedOne() throws Exception {
         try (CommandThread pool = startPool("")) {
             CommandRun cancel = commands.run("payout", "cancel", "1");

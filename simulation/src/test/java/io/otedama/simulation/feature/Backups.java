@@ -29,6 +29,12 @@ public final class Backups implements Feature {
         });
         // The oracle's bounds allow for what such a deduction takes
         world.operator().waitsOn("^Compare the deductions that the log lists");
+        world.operator().on("run ledger close-restore", issue -> {
+            if (world.poolCoin(world.coinOf(issue)).treasury().closeRestore()) {
+                world.note("the operator closes the restore of "
+                        + world.coinOf(issue).name());
+            }
+        });
         world.on(World.Hook.BOOKED_BY_HAND, () -> {
             // A coinbase could pay the balance before the booking is repeated, and a region could resend the work after
             // it
@@ -61,7 +67,8 @@ public final class Backups implements Feature {
             world.host().stop();
             world.host().restore(directory);
             rollback.run();
-            world.excuses().allow("PAYMENTS_UNBOOKED|PAYMENT_PAYEES_UNKNOWN|^earnings", 2 * World.STEPS_PER_DAY);
+            world.excuses()
+                    .allow("RESTORE_OPEN|PAYMENTS_UNBOOKED|PAYMENT_PAYEES_UNKNOWN|^earnings", 2 * World.STEPS_PER_DAY);
             if (world.choices().isChosen("direct") && !world.settings().has("wallet")) {
                 world.excuses().allow("RESTORE_COINBASES_ESTIMATED", World.STEPS_PER_DAY);
             }

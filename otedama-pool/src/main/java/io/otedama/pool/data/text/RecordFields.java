@@ -40,6 +40,7 @@ import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.spi.WriteOffRecord;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -374,6 +375,9 @@ public final class RecordFields {
                         .toList());
         fields.put("reason", funds.reason());
         fields.put("reference", funds.reference());
+        if (funds.sinceMillis() != 0) {
+            fields.put("since", Instant.ofEpochMilli(funds.sinceMillis()).toString());
+        }
     }
 
     private static void earnings(Map<String, Object> fields, EarningsRecord account) {

@@ -1,0 +1,112 @@
+package io.otedama.engine;
+
+import io.otedama.OpenRestore;
+import io.otedama.accounting.RestoreHistory;
+import io.otedama.coin.CoinAccounting;
+import io.otedama.internal.FutureResults;
+import io.otedama.ledger.HistoryGap;
+import io.otedama.operator.OperatorLedger;
+import io.otedama.operator.RestoreReports;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.FundsRecord;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.RecordType;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps an old copy of one coin's ledger from being quietly healthy: opens a restore at the copy's first start, and
+ * reports it until the operator closes it. Thread-safe.
+ */
+final class RestoreWatch {
+
+    private static final String REMEDY = "Finish the steps of the restore, then run ledger close-restore.";
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreWatch.class);
+
+    private final CoinAccounting coin;
+    private final RestoreHistory history;
+    private final OperatorLedger ledger;
+    private volatile Optional<OpenRestore> latest = Optional.empty();
+
+    RestoreWatch(CoinAccounting coin, RestoreHistory history, OperatorLedger ledger) {
+        this.coin = coin;
+        this.history = history;
+        this.ledger = ledger;
+    }
+
+    /** Call once the ledger is open, and before the first job of this run. */
+    void start(JournalSource journal, long nowMillis) {
+        long backupEnd = journal.restoredSequence();
+        if (backupEnd >= Math.max(1, journal.firstSequence())
+                && coin.coin().terms() != null
+                && coin.gate().ask(state -> state.tracksFunds() && history.openedSequence() <= backupEnd)
+                && !hasMinedSince(journal, backupEnd)) {
+            coin.gate().write(FundsRecord.restoreOpened(nowMillis, timeOf(journal, backupEnd)));
+        }
+        if (history.openGap().isPresent()) {
+            FutureResults.await(refresh(), "the ledger did not respond");
+            latest.ifPresent(restore -> LOG.warn(
+                    "{}: {}. Then run `ledger close-restore`",
+                    coin.coin().chain().rules().ticker(),
+                    RestoreReports.describe(restore, coin.coin().chain())));
+        }
+    }
+
+    /**
+     * The mark of a restore stays in its directory for good, so neither an upgrade nor a new merged coin may take it for a new
+     * one. Only a job proves an earlier start, because commands write other records to a stopped pool.
+     */
+    private static boolean hasMinedSince(JournalSource journal, long sequence) {
+        try (JournalCursor cursor = journal.readWithoutShares(sequence + 1)) {
+            while (cursor.next()) {
+                if (cursor.record().type() == RecordType.JOB) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    private static long timeOf(JournalSource journal, long sequence) {
+        try (JournalCursor cursor = journal.readFrom(sequence)) {
+            return cursor.next() ? cursor.record().epochMillis() : 0;
+        }
+    }
+
+    List<HistoryGap> gaps() {
+        return history.gaps();
+    }
+
+    /**
+     * Returns null unless a restore is open. A health check must not wait for the ledger, so each call starts the query
+     * whose figures the next one shows.
+     */
+    @Nullable
+    ComponentHealth health() {
+        HistoryGap gap = history.openGap().orElse(null);
+        if (gap == null) {
+            return null;
+        }
+        String detail = latest.filter(restore -> restore.toMillis() == gap.toMillis())
+                .map(restore -> RestoreReports.describe(restore, coin.coin().chain()))
+                .orElseGet(() -> RestoreReports.describe(gap));
+        var unused = refresh();
+        return coin.coin()
+                .labelled(ComponentHealth.degraded("restore", detail)
+                        .with("fromMillis", gap.fromMillis())
+                        .with("toMillis", gap.toMillis())
+                        .because(
+                                "RESTORE_OPEN",
+                                "the ledger was restored from an old copy, and the restore is not closed",
+                                REMEDY));
+    }
+
+    private CompletableFuture<?> refresh() {
+        return ledger.openRestore().thenAccept(restore -> latest = restore);
+    }
+}

@@ -1,0 +1,59 @@
+package io.otedama.pool.data;
+
+import io.otedama.OpenRestore;
+import io.otedama.chain.Network;
+import io.otedama.operator.CloseRestoreAction;
+import io.otedama.operator.CloseRestoreAction.Report;
+import io.otedama.operator.OperatorAction;
+import java.time.Instant;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+
+/** The {@code ledger close-restore} command: declares the restore of an old copy finished. */
+@Command(
+        name = "close-restore",
+        description =
+                "Declares the restore of an old copy finished, which ends its health issue. The pool must be running.",
+        footer = {
+            "",
+            "Health and the Operator page show the remaining steps. Exit code 1 while the wallet has transactions"
+                    + " that the ledger lacks. Each merge-mined coin has its own restore; select it with --coin."
+        })
+public final class LedgerCloseRestoreCommand extends ActionCommand<Report> {
+
+    public LedgerCloseRestoreCommand() {
+        super(Report.class);
+    }
+
+    @Override
+    protected OperatorAction<Report> action(Network chain) {
+        return new CloseRestoreAction();
+    }
+
+    @Override
+    protected void print(Report report, Network chain) {
+        if (isJson()) {
+            output().json(report);
+            return;
+        }
+        OpenRestore restore = report.restore();
+        output().printResult("close-restore: record=" + Objects.toString(report.record(), "none")
+                + (restore == null ? "" : figures(restore)));
+        if (restore == null) {
+            output().printMessage(
+                            "nothing was written: no restore is open. A restored pool opens one at its first start");
+        } else if (restore.rewards() > 0) {
+            output().printMessage(restore.rewards() + " lost reward(s) are still to be shared with 'ledger share'");
+        }
+    }
+
+    private static String figures(OpenRestore restore) {
+        return " from=" + Instant.ofEpochMilli(restore.fromMillis()) + " to=" + Instant.ofEpochMilli(restore.toMillis())
+                + " payments=" + restore.payments() + " booked=" + restore.booked() + " excess=" + restore.excess();
+    }
+
+    @Override
+    protected String route() {
+        return "ledger/close-restore";
+    }
+}

@@ -1,0 +1,76 @@
+package io.otedama.pool.data;
+
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.JobRecord;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.RecordType;
+import io.otedama.storage.journal.JournalReader;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+
+/** What {@code restore} prints about an old copy: where it ends, and the steps that remain. */
+final class OldCopySteps {
+
+    /** The first number of records that are searched for a job, from the end. */
+    private static final long FIRST_WINDOW = 1_000;
+
+    private static final List<String> STEPS = List.of(
+            "If it has named accounts, repeat the changes that the backup lacks. Their payouts are suspended, because the backup may list an address that was since replaced.",
+            "Run 'payout ignore TXID' for each of your own withdrawals since the backup, then 'payout book all'. The pool holds payouts until every wallet transaction that its ledger lacks is booked or ignored.",
+            "Share the rewards that 'ledger rewards' lists with 'ledger share'.",
+            "Repeat the ledger entries and manual payments that you made since the backup.",
+            "If it has named accounts, run 'account resume'.",
+            "Run 'ledger close-restore'. Health is degraded until then.");
+
+    private OldCopySteps() {}
+
+    /** @param data the restored data directory */
+    static void print(Path data, CommandOutput output) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
+            output.printMessage(describeEnd(journal));
+        }
+        if (DataDirectory.mayBeRegional(data)) {
+            output.printMessage(
+                    "if this is a regional server, stop the original and start it on " + data
+                            + ". The main pool keeps the shares that it has booked, and reports any that may be lost. The following steps apply to other pools");
+        }
+        output.printMessage("make sure that the original pool is no longer running, then start the pool on " + data
+                + ". If it has a payout scheme, finish the restore while it runs, for each of its coins:");
+        for (int i = 0; i < STEPS.size(); i++) {
+            output.note("  " + (i + 1) + ". " + STEPS.get(i));
+        }
+    }
+
+    private static String describeEnd(JournalReader journal) {
+        long last = journal.lastSequence();
+        try (JournalCursor cursor = journal.readFrom(Math.max(last, journal.firstSequence()))) {
+            if (!cursor.next()) {
+                return "the backup has no records";
+            }
+            int height = lastJobHeight(journal, last);
+            return "the backup ends at " + Instant.ofEpochMilli(cursor.record().epochMillis())
+                    + (height == 0 ? "" : ", when the pool was mining block " + height)
+                    + ", and lacks everything since";
+        }
+    }
+
+    /** Returns 0 if the journal has no job. */
+    private static int lastJobHeight(JournalReader journal, long last) {
+        int height = 0;
+        long start = last + 1;
+        for (long window = FIRST_WINDOW; height == 0 && start > journal.firstSequence(); window *= 10) {
+            start = Math.max(journal.firstSequence(), last - window);
+            try (JournalCursor cursor = journal.readWithoutShares(start)) {
+                while (cursor.next()) {
+                    if (cursor.record().type() == RecordType.JOB
+                            && JobRecord.of(cursor.record()).hasTemplate()) {
+                        height = JobRecord.of(cursor.record()).height();
+                    }
+                }
+            }
+        }
+        return height;
+    }
+}
