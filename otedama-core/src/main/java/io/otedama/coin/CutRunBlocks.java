@@ -95,8 +95,7 @@ final class CutRunBlocks implements AutoCloseable {
 
     private boolean walletHasLostPayments() {
         return payouts != null
-                && FutureResults.await(
-                        payouts.inspect(CutRunBlocks::hasLostPayments), "the wallet did not respond");
+                && FutureResults.await(payouts.inspect(CutRunBlocks::hasLostPayments), "the wallet did not respond");
     }
 
     private static boolean hasLostPayments(WalletAccess wallet) {

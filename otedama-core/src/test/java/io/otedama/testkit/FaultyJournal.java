@@ -3,6 +3,7 @@ package io.otedama.testkit;
 import io.otedama.error.JournalException;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.JournalBackup;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
@@ -26,6 +27,9 @@ public final class FaultyJournal implements ShareJournal {
 
     /** The error of the last append or flush, or null if it succeeded. */
     private volatile String lastError;
+
+    /** Its continuous backup. */
+    public volatile JournalBackup backup = JournalBackup.UNSET;
 
     /** Selects the appends that fail, by number. */
     public volatile LongPredicate failAppend = n -> false;
@@ -55,6 +59,11 @@ public final class FaultyJournal implements ShareJournal {
     public volatile long restoredSequence;
 
     public FaultyJournal() {}
+
+    @Override
+    public JournalBackup backup() {
+        return backup;
+    }
 
     @Override
     public long restoredSequence() {

@@ -7,6 +7,7 @@ import io.otedama.simulation.feature.Backups;
 import io.otedama.simulation.feature.BitcoinLikeChain;
 import io.otedama.simulation.feature.ChainFaults;
 import io.otedama.simulation.feature.Cluster;
+import io.otedama.simulation.feature.ContinuousBackups;
 import io.otedama.simulation.feature.Corrections;
 import io.otedama.simulation.feature.Crashes;
 import io.otedama.simulation.feature.FeeMarket;
@@ -94,6 +95,7 @@ final class Simulation {
                 new WrongClock(),
                 new LostInputs(),
                 new Backups(),
+                new ContinuousBackups(),
                 new Monitoring(),
                 new Regions());
     }

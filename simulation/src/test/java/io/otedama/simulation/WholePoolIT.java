@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WholePoolIT {
     /** Every optional feature is off, unless a scenario names it again. */
     private static final String PLAIN = "days=1,family=false,cluster=false,merged=false,upstreams=false,http=false,"
-            + "regions=false,accounts=false,feeMarket=false,smallCapacity=false,backups=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
+            + "regions=false,accounts=false,feeMarket=false,smallCapacity=false,backups=false,continuousBackup=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
 
     private static Result simulate(long seed, String choices, String history) {
         Result result = Shrinker.runOrFail(Scenario.of(seed, PLAIN + choices).withHistory(Event.parse(history)));
@@ -50,6 +50,18 @@ class WholePoolIT {
                 .filteredOn(note -> note.contains("closes the restore"))
                 .hasSize(2);
         assertThat(result.notes()).anyMatch(note -> note.contains("payout book"));
+    }
+
+    @Test
+    void lostDisksNeedNothingButRestoreOfContinuousBackup() {
+        Result result = simulate(
+                1,
+                "scheme=pplns,merged=true,accounts=true,names=true,miners=4,continuousBackup=true",
+                "14:lost-disk,20:lost-disk-while-paying,40:refund,41:lost-disk,50:lost-disk-while-paying,70:power-loss,80:lost-disk");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("the pool loses its disk at"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("restores the continuous backup"));
+        assertThat(result.notes()).noneMatch(note -> note.matches(".*health: (restore|payments|outcomes).*"));
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.otedama.pool.backup;
 
 import io.otedama.internal.Directories;
 import io.otedama.pool.settings.DataDirectory;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.StorePosition;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.journal.NioDisk;
@@ -49,7 +48,7 @@ final class BaseUpload {
      *
      * @return the base, which is not stored yet
      */
-    Base run(LogLink anchor, boolean isPruned) throws IOException {
+    Base run(long nowMillis, LogLink anchor, boolean isPruned) throws IOException {
         Path staging = data.resolve(STAGING);
         deleteIfExists(staging);
         try {
@@ -61,7 +60,7 @@ final class BaseUpload {
             try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(staging))) {
                 position = JournalPositions.of(journal, last);
             }
-            return new Base(PoolClock.system().epochMillis(), position, anchor, uploadAll(staging));
+            return new Base(nowMillis, position, anchor, uploadAll(staging));
         } finally {
             deleteIfExists(staging);
         }

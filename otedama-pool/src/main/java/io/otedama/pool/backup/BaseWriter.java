@@ -44,12 +44,13 @@ final class BaseWriter {
     private final JournalSource journal;
     private final Path data;
     private final Log log;
-    private final PoolClock clock = PoolClock.system();
+    private final PoolClock clock;
     private @Nullable Base newest;
     private boolean isComplete;
     private long checkedNs;
 
-    BaseWriter(BackupStore store, JournalSource journal, Path data, Log log) {
+    BaseWriter(BackupStore store, JournalSource journal, Path data, PoolClock clock, Log log) {
+        this.clock = clock;
         this.store = store;
         this.journal = journal;
         this.data = data;
@@ -123,7 +124,7 @@ final class BaseWriter {
 
     private void write() throws IOException {
         Base base = new BaseUpload(store, data, newest == null ? List.of() : newest.files())
-                .run(log.sync(), journal.firstSequence() > 1);
+                .run(clock.epochMillis(), log.sync(), journal.firstSequence() > 1);
         requireComplete(base, log.sync()); // Until its last record is confirmed, a successor might continue without it.
         store.put(base.objectName(), base.encode());
         var unusedBase = store.base(base.objectName());

@@ -26,7 +26,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,9 +72,9 @@ public final class ContinuousBackup implements JournalBackup {
     private final CompletableFuture<Void> claimed = new CompletableFuture<>();
 
     /** Completes with the log's end when the next iteration has uploaded everything. */
-    private final AtomicReference<CompletableFuture<@Nullable LogLink>> nextUpload =
-            new AtomicReference<>(new CompletableFuture<>());
+    private volatile CompletableFuture<@Nullable LogLink> nextUpload = new CompletableFuture<>();
 
+    private volatile CompletableFuture<@Nullable LogLink> currentUpload = new CompletableFuture<>();
     private final AtomicBoolean isMaintenanceQueued = new AtomicBoolean();
     private final AtomicBoolean isStopping = new AtomicBoolean();
     private volatile boolean isKnown;
@@ -94,7 +93,7 @@ public final class ContinuousBackup implements JournalBackup {
         this.interval = interval;
         this.writer = writer;
         this.log = new LogWriter(store, journal, data);
-        this.bases = new BaseWriter(store, journal, data, new LogOfBases());
+        this.bases = new BaseWriter(store, journal, data, PoolClock.system(), new LogOfBases());
         BackedUpMark mark = BackedUpMark.read(journalDirectory);
         boolean isValid =
                 mark.location().equals(store.location()) && JournalPositions.contains(journal, mark.position());
@@ -110,7 +109,7 @@ public final class ContinuousBackup implements JournalBackup {
     public CompletableFuture<?> start(boolean isTargetKnown, ErrorHandler errorHandler) {
         isKnown = isTargetKnown;
         writeMark();
-        CompletableFuture<?> first = nextUpload.get();
+        CompletableFuture<?> first = nextUpload;
         thread.start();
         CompletableFuture<?> awaited = writer == Writer.COMMAND
                 ? first.thenCompose(done -> backUp())
@@ -151,7 +150,9 @@ public final class ContinuousBackup implements JournalBackup {
         try (log) {
             while (ending == null) {
                 wakeUps.drainPermits();
-                uploadOnce(nextUpload.getAndSet(new CompletableFuture<>()));
+                currentUpload = nextUpload;
+                nextUpload = new CompletableFuture<>(); // Whoever got the old one has written before this upload reads.
+                uploadOnce(currentUpload);
                 pause();
             }
         }
@@ -270,7 +271,8 @@ public final class ContinuousBackup implements JournalBackup {
             handler = isStopping.get() ? null : errors;
         }
         wakeUps.release();
-        nextUpload.get().completeExceptionally(reason);
+        nextUpload.completeExceptionally(reason);
+        currentUpload.completeExceptionally(reason);
         progress.onBaseFailure(reason);
         if (handler != null) {
             handler.onError(NAME, reason, true);
@@ -293,7 +295,7 @@ public final class ContinuousBackup implements JournalBackup {
     }
 
     private CompletableFuture<@Nullable LogLink> requestUpload() {
-        CompletableFuture<@Nullable LogLink> upload = nextUpload.get();
+        CompletableFuture<@Nullable LogLink> upload = nextUpload;
         PoolException reason = ending;
         if (reason != null) {
             upload.completeExceptionally(reason);

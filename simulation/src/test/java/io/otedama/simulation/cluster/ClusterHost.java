@@ -405,7 +405,7 @@ public final class ClusterHost implements Host {
         nodes.forEach(Node::replaceDisk);
         key = null;
         outage = null;
-        command("restore", newestBackup.toString());
+        command("restore", newestBackup == null ? backups : newestBackup.toString());
     }
 
     @Override

@@ -151,6 +151,11 @@ public final class Oracle implements ShareLog {
         gifts.merge(miner, change, Bounds::plus);
     }
 
+    /** Returns how many blocks the pool has found on all chains. */
+    public int blockCount() {
+        return coins.values().stream().mapToInt(CoinEarnings::blockCount).sum();
+    }
+
     /** Returns an action that makes the oracle forget what happens from now on, as the restore of a backup does. */
     public Runnable backup() {
         Share newestInBackup = newest;

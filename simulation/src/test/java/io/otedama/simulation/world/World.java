@@ -54,6 +54,8 @@ public final class World implements AutoCloseable {
     /** Outlasts the end of a node outage, or a killed pool could still pay. Guarded by this. */
     private boolean isIsolated;
 
+    private Consumer<Boolean> isolationListener = isolated -> {};
+
     private final Map<String, Consumer<SplittableRandom>> faults = new LinkedHashMap<>();
     private final Map<String, IntPredicate> aimedFaults = new LinkedHashMap<>();
     private final Map<Hook, List<Runnable>> hooks = new EnumMap<>(Hook.class);
@@ -75,6 +77,8 @@ public final class World implements AutoCloseable {
     public enum Hook {
         /** The pool has started, or another cluster node has taken over. No miner has connected yet. */
         STARTED(true),
+        /** The supervisor is about to start the pool. */
+        BEFORE_START(false),
         /** The primary chain has a new tip. */
         NEW_TIP(false),
         /** A step has its foreign blocks, and the supervisor has started the pool if it can. */
@@ -181,6 +185,7 @@ public final class World implements AutoCloseable {
     /** Starts the pool if it is not running and can start. Without its node or any work it would only give up. */
     public void supervise() {
         if (!host.isUp() && step >= downUntilStep && isReachable(coin()) && fleet.hasWorkingSource()) {
+            fire(Hook.BEFORE_START);
             host.start();
             awaitFirstPayoutCheck();
             fire(Hook.STARTED);
@@ -290,6 +295,12 @@ public final class World implements AutoCloseable {
     public synchronized void setIsolated(boolean isolated) {
         isIsolated = isolated;
         coins.forEach(coin -> coin.setReachable(!isIsolated && isReachable(coin)));
+        isolationListener.accept(isolated);
+    }
+
+    /** Sets what else {@link #setIsolated} cuts the pool off from. */
+    public synchronized void onIsolation(Consumer<Boolean> listener) {
+        isolationListener = listener;
     }
 
     /** Offers something that can happen to this pool. It runs between two steps, while the pool is up. */

@@ -1,0 +1,141 @@
+package io.otedama.pool.backup;
+
+import static io.otedama.pool.backup.JournalWriter.KEY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.testkit.VirtualClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The daily base, the hourly check and the deletion of old objects, in virtual time. */
+class BaseWriterTest {
+    private final VirtualClock clock = new VirtualClock(1_790_000_000);
+    private final List<String> events = new ArrayList<>();
+
+    @TempDir
+    Path directory;
+
+    private Path target;
+    private JournalWriter writer;
+    private BackupStore store;
+    private LogWriter log;
+    private BaseWriter bases;
+
+    @BeforeEach
+    void writeFirstBase() throws IOException {
+        target = Files.createDirectory(directory.resolve("target"));
+        writer = new JournalWriter(directory.resolve("data"), target, KEY).boot();
+        store = new BackupStore(writer.target, KEY);
+        log = new LogWriter(store, writer.journal, writer.data);
+        log.claim(false);
+        bases = new BaseWriter(store, writer.journal, writer.data, clock, new BaseWriter.Log() {
+            @Override
+            public LogLink sync() throws IOException {
+                return log.upload(link -> {});
+            }
+
+            @Override
+            public Claim requireHighestClaim() throws IOException {
+                return log.requireHighestClaim();
+            }
+
+            @Override
+            public void onIncomplete(String problem) {
+                events.add(problem);
+            }
+
+            @Override
+            public void onComplete() {
+                events.add("complete");
+            }
+        });
+        runFor(Duration.ZERO);
+        events.clear();
+    }
+
+    @AfterEach
+    void close() {
+        log.close();
+        writer.close();
+    }
+
+    private void runFor(Duration time) throws IOException {
+        for (int i = 0; i < 3; i++) {
+            writer.append(150);
+            log.upload(link -> {});
+        }
+        clock.advance(time);
+        bases.maintain();
+    }
+
+    private void assertRestoresEverything() throws IOException {
+        assertThat(JournalWriter.restore(target, KEY, directory.resolve("copy"), false)
+                        .copied()
+                        .records())
+                .isEqualTo(writer.journal.durableSequence());
+    }
+
+    @Test
+    void keepsOnlyWhatTheNewestTwoDailyBasesNeed() throws IOException {
+        log.claim(true);
+        for (int hours = 0; hours < 4 * 24; hours += 12) {
+            runFor(Duration.ofHours(12));
+        }
+
+        assertThat(store.baseNames()).hasSize(2);
+        Base newer = store.base(store.baseNames().get(0));
+        Base older = store.base(store.baseNames().get(1));
+        assertThat(newer.createdMillis() - older.createdMillis())
+                .isEqualTo(Duration.ofDays(1).toMillis());
+        Set<String> needed = new HashSet<>(newer.chunkNames());
+        needed.addAll(older.chunkNames());
+        assertThat(store.chunkNames()).containsExactlyInAnyOrderElementsOf(needed);
+        assertThat(store.logNames()).last().isEqualTo(older.anchor().name());
+        assertThat(store.claims()).hasSize(1);
+        assertThat(writer.data.resolve("base.new")).doesNotExist();
+
+        Files.write(target.resolve(newer.objectName()), new byte[100]);
+        assertRestoresEverything();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"base/", "chunks/", "log/"})
+    void hourlyCheckReplacesBaseIfNeededObjectIsMissing(String folder) throws IOException {
+        runFor(Duration.ofMinutes(59));
+        writer.target.delete(writer.target.list(folder, 1).get(0));
+
+        runFor(Duration.ofMinutes(1));
+
+        assertThat(events).hasSize(2).last().isEqualTo("complete");
+        assertThat(events.get(0)).isNotEqualTo("complete");
+        assertRestoresEverything();
+    }
+
+    @Test
+    void failedDeletionHoldsNothing() throws IOException {
+        writer.target.before = request -> {
+            if (request.startsWith("delete")) {
+                throw new IOException("access denied");
+            }
+        };
+
+        for (int day = 0; day < 3; day++) {
+            runFor(Duration.ofDays(1));
+        }
+
+        assertThat(events).containsOnly("complete");
+        assertRestoresEverything();
+    }
+}

@@ -1,0 +1,21 @@
+package io.otedama.storage.backup;
+
+import io.otedama.spi.BackupTarget;
+import io.otedama.spi.BackupTargetContract;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+
+class DirectoryTargetTest extends BackupTargetContract {
+    @TempDir
+    Path directory;
+
+    @Override
+    protected BackupTarget openEmpty() {
+        return new DirectoryTarget(directory);
+    }
+
+    @Override
+    protected BackupTarget openMissing() {
+        return new DirectoryTarget(directory.resolve("unmounted"));
+    }
+}

@@ -1,0 +1,114 @@
+package io.otedama.simulation.feature;
+
+import io.otedama.simulation.world.Coin;
+import io.otedama.simulation.world.Coin.PaymentStage;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.SplittableRandom;
+
+/** A continuous backup to a directory, and the loss of the pool's disk. It excuses nothing, and has no remedy but a restore. */
+public final class ContinuousBackups implements Feature {
+    private World world;
+    private Path target;
+    private Path detached;
+    private volatile boolean isDiskLost;
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        if (world.choices().isChosen("backups") || !world.choices().chance("continuousBackup", 70)) {
+            return;
+        }
+
+        target = world.directory().resolve("target");
+        detached = world.directory().resolve("detached-target");
+        try {
+            Files.createDirectory(target);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        world.settings().section("backup").put("to", target.toString());
+        if (world.choices().chance("encryptedBackup", 50)) {
+            world.settings().section("backup").put("key", "ab".repeat(32));
+        }
+        world.onIsolation(this::setDetached);
+        world.on(World.Hook.STARTED, this::backUp);
+        world.on(World.Hook.BEFORE_START, this::restoreIfLost);
+
+        world.addFault("lost-disk", fault -> loseDisk());
+        if (!world.choices().isChosen("cluster")) {
+            world.addFault("lost-disk-while-paying", this::loseDiskWhilePaying);
+        }
+    }
+
+    /** A killed pool goes on until it is closed, and must not upload meanwhile. */
+    private synchronized void setDetached(boolean isDetached) {
+        try {
+            if (isDetached && Files.exists(target)) {
+                Files.move(target, detached);
+            } else if (!isDetached && Files.exists(detached)) {
+                Files.move(detached, target);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Simulated time must not jump while the first base is written, or the backup would look late. */
+    private void backUp() {
+        world.operator()
+                .attempt(() ->
+                        world.poolCoin(world.coin()).treasury().operatorLedger().awaitBackup());
+    }
+
+    /** Loses the shares since the last upload too, unless an upstream pool would pay for them. */
+    private void loseDisk() {
+        backUp();
+        Runnable rollback = () -> {};
+        if (!world.choices().isChosen("upstreams")) {
+            rollback = world.oracle().backup();
+            int blocks = world.oracle().blockCount();
+            setDetached(true);
+            world.fleet().mine();
+            if (world.oracle().blockCount() > blocks && world.host().isUp()) { // The pool uploads a block at once.
+                setDetached(false);
+                backUp();
+                rollback = () -> {};
+            }
+        }
+        if (world.choices().isChosen("cluster")) {
+            world.setIsolated(true);
+        } else {
+            world.host().kill();
+        }
+        isDiskLost = true;
+        restoreIfLost();
+        rollback.run();
+    }
+
+    private void loseDiskWhilePaying(SplittableRandom fault) {
+        PaymentStage stage = PaymentStage.values()[fault.nextInt(PaymentStage.values().length)];
+        Coin coin = world.coins().get(fault.nextInt(world.coins().size()));
+        coin.onNextPayment(stage, () -> {
+            if (world.host().isUp()) {
+                isDiskLost = true;
+                world.host().kill();
+                world.note("the pool loses its disk at " + stage);
+            }
+        });
+    }
+
+    private void restoreIfLost() {
+        if (isDiskLost) {
+            isDiskLost = false;
+            world.host().stop();
+            world.setIsolated(false);
+            world.host().restore(target.toString());
+            world.note("the operator restores the continuous backup");
+        }
+    }
+}
