@@ -36,6 +36,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,10 +110,38 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
             wallet.refresh();
             JsonNode balance = wallet.call("get_balance", Map.of());
             long immature = wallet.lockedRewards(Math.max(0, wallet.height() - UNLOCKED_REWARD_DEPTH));
-            return Math.max(
+            long seen = Math.max(
                     balance.required("unlocked_balance").asLong(),
                     balance.required("balance").asLong() - immature);
+            return seen + unseenChange();
         });
+    }
+
+    /**
+     * Returns what the balance lacks because of the pool's payments in the mempool that the wallet did not relay itself,
+     * as after a crash or a reorganisation. Until such a payment is mined, the wallet counts neither its frozen inputs
+     * nor its change.
+     */
+    private long unseenChange() {
+        Map<Hash256, Long> frozen = wallet.unspent().stream()
+                .filter(Output::frozen)
+                .collect(Collectors.toMap(Output::keyImage, Output::amount, Math::max));
+        if (frozen.isEmpty()) {
+            return 0;
+        }
+        Daemon daemon = daemons.select();
+        Set<Hash256> spent = daemon.spent(List.copyOf(frozen.keySet())).keySet();
+        long change = 0;
+        for (Transaction spender :
+                spent.isEmpty() ? List.<Transaction>of() : daemon.spenders(spent, daemon.mempool())) {
+            long inputs = spender.keyImages().stream()
+                    .mapToLong(image -> frozen.getOrDefault(image, 0L))
+                    .sum();
+            change += SignedPayment.read(wallet, spender.txid())
+                    .map(signed -> inputs - signed.cost())
+                    .orElse(0L);
+        }
+        return change;
     }
 
     @Override

@@ -35,6 +35,11 @@ record SignedPayment(long epochMillis, long fee, List<String> keyImages, List<De
         }
     }
 
+    /** Returns what leaves the wallet: the payees' amounts and the fee. */
+    long cost() {
+        return fee + destinations.stream().mapToLong(Destination::amount).sum();
+    }
+
     void write(WalletRpc wallet, Hash256 txid) {
         wallet.setAttribute(attribute(txid), JSON.valueToTree(this).toString());
     }

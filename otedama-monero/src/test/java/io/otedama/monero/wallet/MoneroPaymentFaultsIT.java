@@ -259,6 +259,21 @@ class MoneroPaymentFaultsIT {
         assertPaidOnce();
     }
 
+    /** The restarted pool broadcasts through the daemon, and the wallet learns of that only from a block. */
+    @Test
+    void fundsIncludeTheChangeOfAPaymentThatTheWalletMissesInTheMempool() {
+        long before = pool.payouts().funds().join();
+        creditNewPayee();
+        restart(killPoolAt(Step.JOURNALED));
+        sendAll();
+        long after = before - AMOUNT - openPayment().newest().fee();
+
+        assertThat(daemon.call("get_info", Map.of()).path("tx_pool_size").asInt())
+                .isOne();
+        assertThat(pool.payouts().funds().join()).isEqualTo(after);
+        assertPaidOnce();
+    }
+
     /** The wallet's own history has no payees for this transaction, and no entry at all while it is in the mempool. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
