@@ -349,6 +349,24 @@ class FundsOutcomeTest {
     }
 
     @Test
+    void withdrawalDoesNotHideEarlierPaymentsFromNewLedger() {
+        wallet.fund(10 * COIN);
+        try (OutcomeRig earlier = new OutcomeRig()) {
+            start(earlier, "pplns", ON_REQUEST);
+            earlier.credit(ALICE, COIN);
+            earlier.pool.payouts().orElseThrow().runNow().join();
+            wallet.mine(10);
+        }
+        wallet.spendElsewhere(List.of());
+        wallet.mine(10);
+
+        start("pplns");
+        check();
+
+        assertThat(issueCodes()).containsExactly("LEDGER_NEW_BESIDE_USED_WALLET");
+    }
+
+    @Test
     void rewardOfEarlierLedgerIsReportedButNotBooked() {
         start("pplns");
         reward(5, boot() - 1, 101);

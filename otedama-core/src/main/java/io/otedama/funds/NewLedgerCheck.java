@@ -9,6 +9,7 @@ import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +38,9 @@ public final class NewLedgerCheck {
 
     /** Returns the latest transaction before a time that a pool has built in this wallet. */
     public static Optional<Hash256> earlierPayment(Wallet wallet, long beforeMillis) {
-        List<WalletSend> sends = wallet.sentSince(txid -> true);
+        // A wallet may stop at the first known transaction, and the latest ones may be the operator's own.
+        AtomicInteger listed = new AtomicInteger();
+        List<WalletSend> sends = wallet.sentSince(txid -> listed.incrementAndGet() >= MAX_SENDS);
         for (int i = sends.size() - 1; i >= Math.max(0, sends.size() - MAX_SENDS); i--) {
             WalletSend send = sends.get(i);
             if (send.epochMillis() < beforeMillis && wallet.origin(send.txid()) == Wallet.Origin.POOL) {
