@@ -17,6 +17,7 @@ import io.otedama.spi.TxOutPoint;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,9 +123,12 @@ final class WalletRpc {
      * would miss the change of a {@code bumpfee}, and all change under {@code spendzeroconfchange=0}.
      */
     List<UnspentCoin> unspentWithChange() {
+        // Anyone can send the wallet a transaction with thousands of outputs, and each lookup lists them all.
+        Map<String, Boolean> isChangeByTxid = new HashMap<>();
         return spendable(
                 call("listunspent", 0, ANY_CONFIRMATIONS, List.of(), true),
-                coin -> coin.path("confirmations").asInt(0) > 0 || isChange(coin));
+                coin -> coin.path("confirmations").asInt(0) > 0
+                        || isChangeByTxid.computeIfAbsent(coin.path("txid").asText(), txid -> isChange(coin)));
     }
 
     /**

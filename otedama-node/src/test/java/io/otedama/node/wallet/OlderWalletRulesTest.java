@@ -130,6 +130,21 @@ class OlderWalletRulesTest {
         assertThat(wallet().funds()).isEqualTo(100_000_000);
     }
 
+    /** Anyone can send the pool's address a transaction with thousands of outputs, and each lookup lists them all. */
+    @Test
+    void fundsLookUpAnUnconfirmedTransactionOnceForAllItsOutputs() {
+        var unused = wallet().funds();
+        daemon.server().fakeAnswers("listunspent", 1, """
+                [{"txid": "%1$s", "vout": 0, "amount": 1, "confirmations": 0},
+                 {"txid": "%1$s", "vout": 1, "amount": 2, "confirmations": 0}]
+                """.formatted("ab".repeat(32)));
+        daemon.server().fakeAnswers("gettransaction", 1, """
+                {"fee": -0.1, "confirmations": 0, "walletconflicts": []}
+                """);
+
+        assertThat(wallet().funds()).isEqualTo(300_000_000);
+    }
+
     @Test
     void feeBumpReplacesOriginalTransaction() {
         TransactionPlan plan = defaultPlan(3, MIN_OUTPUT);
