@@ -247,6 +247,7 @@ final class Simulation {
 
     private void inject(Event event) {
         if (world.host().isUp()) {
+            world.fire(World.Hook.BEFORE_INTERVENTION);
             world.note("fault: " + event.fault());
             world.faults().get(event.fault()).accept(world.choices().random(event.toString()));
         } else {

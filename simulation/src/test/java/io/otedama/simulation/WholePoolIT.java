@@ -65,6 +65,18 @@ class WholePoolIT {
     }
 
     @Test
+    void outageOfBackupTargetOnlyDelaysPayments() {
+        Result result = simulate(
+                1,
+                "scheme=pplns,continuousBackup=true,operatorSteps=18,payoutHours=1",
+                "50:backup-outage,80:lost-disk");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("BACKUP_BEHIND"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("PAYMENTS_AWAIT_BACKUP"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("the backup's target is back"));
+    }
+
+    @Test
     void perSharePoolNoticesEmptiedWalletAndMissingVolume() {
         Result result = simulate(3, "scheme=fpps,miners=2", "30:empty-volume,50:emptied-wallet");
 

@@ -10,12 +10,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 
-/** A continuous backup to a directory, and the loss of the pool's disk. It excuses nothing, and has no remedy but a restore. */
+/**
+ * A continuous backup to a directory. The loss of the pool's disk excuses nothing, and has no remedy but a restore. An outage of
+ * the target lasts until the operator acts or another fault happens.
+ */
 public final class ContinuousBackups implements Feature {
     private World world;
     private Path target;
     private Path detached;
     private volatile boolean isDiskLost;
+    private boolean isTargetDown;
 
     @Override
     public void install(World newWorld) {
@@ -42,6 +46,33 @@ public final class ContinuousBackups implements Feature {
         world.addFault("lost-disk", fault -> loseDisk());
         if (!world.choices().isChosen("cluster")) {
             world.addFault("lost-disk-while-paying", this::loseDiskWhilePaying);
+        }
+        if (!world.choices().isChosen("cluster") && !hasRoutineRequests()) {
+            world.addFault("backup-outage", fault -> beginOutage());
+            world.on(World.Hook.BEFORE_INTERVENTION, this::endOutage);
+            world.operator().waitsOn("^Make the backup's target available", "^See the backup's health check");
+        }
+    }
+
+    /** Neither the simulated application nor the manual payer repeats a request that is not backed up. */
+    private boolean hasRoutineRequests() {
+        return world.choices().isChosen("accounts") || world.settings().has("manualPayments");
+    }
+
+    private void beginOutage() {
+        isTargetDown = true;
+        setDetached(true);
+        world.excuses()
+                .allow(
+                        "BACKUP_BEHIND|PAYMENTS_AWAIT_BACKUP|^outcomes/payment",
+                        world.operator().reactionSteps() + 2);
+    }
+
+    private void endOutage() {
+        if (isTargetDown) {
+            isTargetDown = false;
+            setDetached(false);
+            world.note("the backup's target is back");
         }
     }
 

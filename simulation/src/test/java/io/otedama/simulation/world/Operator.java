@@ -67,6 +67,7 @@ public final class Operator {
 
     /** Makes a request that the pool may reject for now, and returns whether it succeeded. */
     public boolean attempt(Runnable request) {
+        world.fire(World.Hook.BEFORE_INTERVENTION);
         try {
             request.run();
             return true;

@@ -85,6 +85,8 @@ public final class World implements AutoCloseable {
         STEP_BEGUN(false),
         /** Time has passed, and the pool's timers are about to run. */
         BEFORE_TIMERS(true),
+        /** A fault is about to be injected, or the operator is about to act. */
+        BEFORE_INTERVENTION(false),
         /** The miners have submitted a step's shares. */
         AFTER_MINING(true),
         /** The operator has booked payments that the pool's wallet knows nothing about. */
