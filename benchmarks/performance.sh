@@ -4,7 +4,7 @@
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
-# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic start (default: all).
+# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic backup start (default: all).
 # --quick: seconds instead of minutes, as a smoke test whose numbers are meaningless.
 # POOL: the start script of the pool to measure, such as that of an unpacked archive; the default is the build's.
 # POOL_FLAGS: JVM flags of the baseline server and of pools inside the benchmark's process; by default the cheapest collector.
@@ -15,7 +15,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-known='load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic start'
+known='load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth realistic backup start'
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' benchmarks/performance.sh; }
 refuse() { # MESSAGE
   printf '%s\n\n' "$1" >&2
@@ -116,10 +116,10 @@ start_pool() { # BLOCK_EVERY [HTTP]
   start pool "$script" run --config "$work/pool.yaml"
 }
 
-start_plain_pool() { # SIZE BLOCK_EVERY: with the default pipeline sizes
+start_plain_pool() { # SIZE BLOCK_EVERY [SETTING...]: with the default pipeline sizes
   write_settings "$2"
   sed '/^pipeline:/,$d; /^sv2/d' "$work/pool.yaml" >"$work/plain.yaml"
-  echo "size: $1" >>"$work/plain.yaml"
+  printf '%s\n' "size: $1" "${@:3}" >>"$work/plain.yaml"
   start pool "$script" run --config "$work/plain.yaml"
 }
 
@@ -288,6 +288,16 @@ step_realistic() { # LOAD POOL MINERS RATE WARMUP SECONDS: the second and third 
   load "realistic-$1-$2-warm" --connections "$3" --rate "$4" --warmup "$(seconds "$5")" --seconds "$(seconds "$6")"
 }
 
+step_backup() { # with | without
+  local settings=('payout: pplns')
+  if [[ $1 == with ]]; then
+    mkdir "$work/target"
+    settings+=("backup: {to: '$work/target', key: $(printf 'ab%.0s' {1..32})}")
+  fi
+  transactions=3000 start_plain_pool standard 600 "${settings[@]}"
+  load "backup-$1" --connections 2000 --rate 1000 --warmup "$(seconds 120)" --seconds "$(seconds 180)"
+}
+
 step_memory() { # NAME POOL
   start_for_real_load "$2"
   load "memory-busy-$1" --connections "$($quick && echo 500 || echo 15000)" --ramp 2500 --rate 3000 --warmup 0 \
@@ -397,6 +407,12 @@ for step in "${steps[@]}"; do
       await_background
       for name in standard ${CKPOOL:+ckpool}; do
         in_background "large-$name" step_realistic large "$name" 2000 1000 20 60
+      done
+      await_background
+      ;;
+    backup) # in the same seconds, because the difference is smaller than that between two runs
+      for name in with without; do
+        in_background "$name" step_backup "$name"
       done
       await_background
       ;;

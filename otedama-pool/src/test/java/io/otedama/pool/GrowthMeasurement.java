@@ -7,7 +7,9 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.storage.growth.SteadyPool;
 import io.otedama.storage.jdbc.SqliteStore;
+import io.otedama.storage.journal.BackedUpMark;
 import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.journal.NioDisk;
 import io.otedama.testkit.Tags;
 import java.io.File;
 import java.io.IOException;
@@ -46,6 +48,7 @@ class GrowthMeasurement {
     /** {@code ledger verify} reads the whole journal, so it is skipped for more days than this. */
     private static final int MAX_VERIFIED_DAYS = Integer.getInteger("growth.verified", 30);
 
+    private static final String BACKUP_KEY = "ab".repeat(32);
     private static final long POLL_MS = 10;
     private static final double MIB = 1 << 20;
 
@@ -91,22 +94,49 @@ class GrowthMeasurement {
         if (days <= MAX_VERIFIED_DAYS) {
             command("ledger", "verify");
         }
-        delete(data);
         delete(backups);
+        backUpContinuouslyAndRestore();
+        delete(data);
+    }
+
+    private Run runPool(RegtestServer node, String settings) throws IOException {
+        Path config = Files.writeString(
+                directory.resolve("pool.yaml"), """
+                nodes: %s
+                address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
+                payout: %s
+                listen: 127.0.0.1:0
+                http: 127.0.0.1:0
+                data: %s
+                """.formatted(node.url(), SteadyPool.TERMS, data) + settings);
+        return new Run("run", "--config", config.toString());
+    }
+
+    private void backUpContinuouslyAndRestore() throws Exception {
+        Path target = Files.createDirectory(directory.resolve("target"));
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            Run run = runPool(node, "backup: {to: '%s', key: %s}".formatted(target, BACKUP_KEY));
+            NioDisk journal = new NioDisk(DataDirectory.JOURNAL.in(data));
+            run.await(
+                    "start until continuously backed up",
+                    () -> BackedUpMark.read(journal).position().sequence() > 0);
+            run.process.toHandle().destroy();
+            run.finish("first continuous backup");
+        }
+        report("continuous backup, MiB", size(target) / MIB);
+
+        delete(data);
+        Run restore =
+                new Run("restore", "--config", directory.resolve("pool.yaml").toString());
+        restore.await("restore", () -> !restore.process.isAlive());
+        restore.finish("restore");
+        delete(target);
     }
 
     private void start() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            Path config = Files.writeString(
-                    directory.resolve("pool.yaml"), """
-                    nodes: %s
-                    address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
-                    payout: %s
-                    listen: 127.0.0.1:0
-                    http: 127.0.0.1:0
-                    data: %s
-                    """.formatted(node.url(), SteadyPool.TERMS, data));
-            Run run = new Run("run", "--config", config.toString());
+            Run run = runPool(node, "");
+
             run.await("start until listening", () -> run.output().contains("stratum: listening on"));
             try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
                 long last = journal.lastSequence();

@@ -7,11 +7,20 @@ import io.otedama.Pool;
 import io.otedama.PoolBuilder;
 import io.otedama.chain.Hex;
 import io.otedama.pipeline.PipelineConfig;
+import io.otedama.pool.backup.BackedUpJournal;
+import io.otedama.pool.backup.ContinuousBackup.Writer;
+import io.otedama.pool.settings.BackupSettings;
+import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.GuardConfig;
 import io.otedama.security.GuardRates;
 import io.otedama.security.RateLimit;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.ShareJournal;
+import io.otedama.storage.backup.DirectoryTarget;
+import io.otedama.storage.journal.Durability;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.transport.StratumLimits;
@@ -27,11 +36,14 @@ import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Accepted shares over TCP: the pool's own threads, event loops and pipeline, together allocate less than one byte
@@ -47,9 +59,9 @@ class ShareAllocationIT {
     private static final int PIPELINED = 64;
     private static final int TOTAL = WARM_UP + ROUNDS * SHARES_PER_ROUND;
 
-    /** These see no share. They allocate some kilobytes per second, which a slow host would add to the result. */
+    /** No share waits for these. They allocate at intervals, which a slow host would add to the result. */
     private static final List<String> TIMER_THREADS =
-            List.of("otedama-jobs", "otedama-health", "otedama-detection", "otedama-requests");
+            List.of("otedama-jobs", "otedama-health", "otedama-detection", "otedama-requests", "otedama-backup");
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -68,6 +80,19 @@ class ShareAllocationIT {
         WorkSource upstream = WorkSource.of("hub", new ScriptedUpstream(PoolClock.system(), 1));
         extranonce2 = "00000001";
         measure(pool -> pool.upstreams(WorkSources.of(upstream)));
+    }
+
+    @Test
+    void sharesOfBackedUpJournalAllocateLessThanOneByteEach(@TempDir Path data, @TempDir Path target) throws Exception {
+        ShareJournal file = FileJournal.open(
+                DataDirectory.JOURNAL.in(data), JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM));
+        BackupSettings backup =
+                new BackupSettings(true, () -> new DirectoryTarget(target), target, null, Duration.ofSeconds(1));
+        ShareJournal journal = BackedUpJournal.of(file, backup, data, Writer.POOL);
+
+        measure(pool -> pool.journal(journal));
+
+        assertThat(target.resolve("log")).isNotEmptyDirectory();
     }
 
     private void measure(Consumer<PoolBuilder> settings) throws Exception {
