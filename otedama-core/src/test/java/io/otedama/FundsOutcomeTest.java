@@ -112,7 +112,9 @@ class FundsOutcomeTest {
         check();
 
         assertThat(code()).isEqualTo("FUNDS_SHORTFALL");
-        assertThat(rig.check("funds").detail()).startsWith("the wallet lacks 3.00000000 BTC");
+        assertThat(rig.check("funds").detail())
+                .startsWith("the wallet lacks 3.00000000 BTC")
+                .doesNotContain("overdrawn");
         assertThat(rig.check("funds").facts()).containsEntry("atStake", "300000000");
 
         rig.pool.payouts().orElseThrow().runNow().join();
@@ -218,7 +220,9 @@ class FundsOutcomeTest {
 
         treasury().share(RewardSharing.byList(block, Map.of(BOB, REWARD), "list"));
         check();
-        assertThat(rig.check("funds").detail()).startsWith("the wallet lacks 10.0000");
+        assertThat(rig.check("funds").detail())
+                .startsWith("the wallet lacks 10.0000")
+                .contains("own accounts are overdrawn by 10.0000");
     }
 
     @Test

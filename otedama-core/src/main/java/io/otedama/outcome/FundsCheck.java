@@ -95,10 +95,14 @@ final class FundsCheck {
     private String describeShortfall(FundsReading reading) {
         Liabilities owed = reading.liabilities();
         long cold = coin.policy().coldStorage();
+        long overdraft = owed.balances() - owed.total();
         return "the wallet lacks " + coin.format(shortfall(reading)) + ": it holds " + coin.format(reading.funds())
                 + (cold > 0 ? ", and " + coin.format(cold) + " is declared as cold storage" : "")
                 + ", but miners are owed " + coin.format(owed.balances())
-                + (owed.reserve() > 0 ? " and the reserve is " + coin.format(owed.reserve()) : "");
+                + (owed.reserve() > 0 ? " and the reserve is " + coin.format(owed.reserve()) : "")
+                + (overdraft >= shortfall(reading)
+                        ? "; the pool's own accounts are overdrawn by " + coin.format(overdraft)
+                        : "");
     }
 
     private Finding ofRewards(Problem problem, Map<Hash256, Long> rewards, String state) {

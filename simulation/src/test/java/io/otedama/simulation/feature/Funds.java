@@ -30,6 +30,7 @@ public final class Funds implements Feature {
     private static final int MARGINS_PER_SUBSIDY = 100;
 
     private World world;
+    private boolean hasRebookedBlock;
 
     @Override
     public void install(World newWorld) {
@@ -45,6 +46,10 @@ public final class Funds implements Feature {
         world.excuses().allowAfter("FUNDS_REWARDS", "FUNDS_REWARDS");
         world.excuses().allowAfter("REGION_(LAGGING|JOURNAL_REPLACED|GAP)", "FUNDS_REWARDS");
         world.on(World.Hook.RESTORED, () -> world.excuses().allow("FUNDS_REWARDS", World.STEPS_PER_DAY));
+        world.on(
+                World.Hook.BLOCK_REBOOKED,
+                () -> hasRebookedBlock |= world.choices().isChosen("backups"));
+        world.excuses().allowAbout("FUNDS_SHORTFALL", () -> hasRebookedBlock ? List.of("overdrawn") : List.of());
         if (world.coin() instanceof RegtestCoin coin) {
             world.addFault("emptied-wallet", fault -> emptyWallet(coin));
         }

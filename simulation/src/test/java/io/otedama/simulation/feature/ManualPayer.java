@@ -96,11 +96,12 @@ public final class ManualPayer {
         world.time().runWithTimers(() -> world.host().command(command));
     }
 
-    /** Returns the output of {@code payout plan}. */
+    /** Returns the output of {@code payout plan}, which may ask the running pool to upload its backup. */
     private static JsonNode plan(World world) {
+        List<String> output = new ArrayList<>();
+        world.time().runWithTimers(() -> output.addAll(world.host().command("payout", "plan", "--json")));
         try {
-            return JSON.readTree(
-                    world.host().command("payout", "plan", "--json").get(0));
+            return JSON.readTree(output.get(0));
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
