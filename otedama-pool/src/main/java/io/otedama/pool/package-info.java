@@ -13,6 +13,7 @@
  *
  *   these build on, top to bottom:  run       the pool assembled from its settings
  *                                  request   carries a command's ledger entry to a running pool
+ *                                  backup    the continuous backup, and copies of a data directory
  *                                  settings  every key and its default
  *                                  input     parsing of YAML, options and variables
  *                                  console   terminal output, exit codes and logging

@@ -51,6 +51,7 @@ class ManualNamesTest {
             "ClientHello",
             "DigiByte",
             "EncryptAndHash",
+            "MiB",
             "MixHash",
             "MixKey",
             "SubmitShares",

@@ -96,6 +96,7 @@ class ModuleArchitectureTest {
             "io.otedama.stratum.v2.noise",
             "io.otedama.test",
             "io.otedama.pool",
+            "io.otedama.pool.backup",
             "io.otedama.pool.check",
             "io.otedama.pool.console",
             "io.otedama.pool.data",

@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
                     + " Exit code 0 on success, 1 if the restore was interrupted, 2 if the backup cannot be read or"
                     + " the directory is in use."
         })
-public final class RestoreCommand extends PoolCommand implements ReadingCommand, PoolLocation.OptionalData {
+public final class RestoreCommand extends PoolCommand implements ReadingCommand, PoolLocation.DataOnDemand {
 
     @Parameters(
             index = "0",

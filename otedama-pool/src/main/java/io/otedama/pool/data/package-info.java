@@ -9,6 +9,7 @@
  *               &lt;-FileJournal----- ActionCommand: corrections, withdrawals, reversals
  *   DIR/requests &lt;-RequestSender-- ActionCommand, if a pool is running
  *   DIR --BackupCommand--&gt; BackupFolder --RestoreCommand--&gt; another DIR
+ *   a continuous backup --RestoreCommand, ContinuousRestore--&gt; another DIR
  * </pre>
  *
  * <p>{@code PoolLocation} finds the directory and the settings, and {@code CoinOption} selects the coin. A command

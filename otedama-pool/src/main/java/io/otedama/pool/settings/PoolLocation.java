@@ -342,7 +342,7 @@ public final class PoolLocation {
     }
 
     /** A command that has a use without a data directory, and asks for one when it needs it. */
-    public interface OptionalData {}
+    public interface DataOnDemand {}
 
     /** Makes {@code --data} optional when there are settings to take it from. */
     static final class DataFromSettings implements IDefaultValueProvider {
@@ -354,7 +354,7 @@ public final class PoolLocation {
             return owner instanceof PoolLocation pool
                             && (pool.file() != null
                                     || pool.hasDataVariable()
-                                    || argument.command().userObject() instanceof OptionalData)
+                                    || argument.command().userObject() instanceof DataOnDemand)
                     ? FROM_SETTINGS
                     : null;
         }

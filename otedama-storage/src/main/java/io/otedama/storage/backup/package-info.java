@@ -1,5 +1,8 @@
 /**
- * Encrypted files, for backups on storage that others can read. File names, times and sizes are not hidden.
+ * Storage for backups. {@code DirectoryTarget} holds the objects of a continuous backup in a directory.
+ *
+ * <p>{@code EncryptedDisk} encrypts the files that the {@code backup} command copies to storage that others can read. File
+ * names, times and sizes are not hidden.
  *
  * <p>Each field is given as its byte offset, its name and its size in bytes.
  *

@@ -1,5 +1,6 @@
 package io.otedama.storage.journal;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.JournalException;
 import io.otedama.spi.JournalBackup;
 import io.otedama.spi.JournalCursor;
@@ -122,6 +123,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         }
     }
 
+    @Internal
     @Override
     public JournalBackup backup() {
         return BackedUpMark.follow(disk);
