@@ -18,7 +18,7 @@ final class OldCopySteps {
 
     private static final List<String> STEPS = List.of(
             "If it has named accounts, repeat the changes that the backup lacks. Their payouts are suspended, because the backup may list an address that was since replaced.",
-            "Run 'payout ignore TXID' for each of your own withdrawals since the backup, then 'payout book all'. The pool holds payouts until every wallet transaction that its ledger lacks is booked or ignored.",
+            "Run 'payout ignore TXID' for each of your own withdrawals since the backup, and for each transfer to the pool's own wallet, even an older one. Then run 'payout book all'. The pool holds payouts until every wallet transaction that its ledger lacks is booked or ignored.",
             "Share the rewards that 'ledger rewards' lists with 'ledger share'.",
             "Repeat the ledger entries and manual payments that you made since the backup.",
             "If it has named accounts, run 'account resume'.",
