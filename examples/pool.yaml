@@ -119,6 +119,12 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # The data directory: journal, ledger, blocks and keys. Default: nothing is persisted; with payout, otedama-data.
 # data: /var/lib/otedama
 
+# Continuous backup of the journal, which payments wait for. A mainnet pool that keeps balances is degraded until it has a target,
+# or "backup: none". The target is an existing directory on another disk, or s3://BUCKET/PREFIX; see docs/backup.md.
+# backup:
+#   to: /mnt/backup/otedama
+#   interval: 10       # seconds between uploads, 1 to 60
+
 # When shares are fsynced to survive a power loss: batch (before the response), interval:100ms (at most that much later), or
 # os (left to the operating system). They always survive a process crash.
 # durability: batch

@@ -49,6 +49,11 @@ groups:
         labels: { severity: page }
         annotations:
           summary: Writes to the share journal are failing on {{ $labels.instance }}.
+      - alert: BackupIsBehind
+        expr: otedama_backup_lag_seconds > 900
+        labels: { severity: page }
+        annotations:
+          summary: The continuous backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} behind, and payouts wait for it.
       - alert: WorkIsOld
         expr: otedama_component_fact{component="node",fact="templateAgeSeconds"} > 120
         for: 2m

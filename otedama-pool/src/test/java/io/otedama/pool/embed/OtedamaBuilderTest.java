@@ -144,6 +144,21 @@ class OtedamaBuilderTest {
                     "journal",
                     "{days: 40, wholeHashes: true}",
                     b -> b.journal(j -> j.days(40).wholeHashes(true))),
+            new Key("backup", "none", OtedamaBuilder::noBackup),
+            new Key(
+                    "backup",
+                    "{to: copy, interval: 30}",
+                    b -> b.backup(o -> o.to(Path.of("copy")).interval(Duration.ofSeconds(30)))),
+            new Key(
+                    "backup",
+                    "{to: 's3://pool/main', endpoint: 'http://%s', region: auto, accessKey: id, secretKey: secret, key: %s}"
+                            .formatted(PORT.address(), "a1".repeat(32)),
+                    b -> b.backup(o -> o.to("s3://pool/main")
+                            .endpoint("http://" + PORT.address())
+                            .region("auto")
+                            .accessKey("id")
+                            .secretKey("secret")
+                            .key("a1".repeat(32)))),
             new Key("size", "small", b -> b.size("small")),
             new Key("sessionStore", "chronicle", b -> b.sessionStore("chronicle")),
             new Key(

@@ -133,6 +133,9 @@ public final class SettingsProbe {
             found.put(key, leaf(key, place));
             return;
         }
+        if (key.equals("backup") && accepts(key, "none")) { // Unlike leaving the section out, this is a decision.
+            found.put(key, leaf(key, place));
+        }
         SHORT_FORMS.forEach((kind, value) -> {
             if (accepts(key, value)) {
                 found.put(key, new Leaf(kind, ""));
@@ -192,10 +195,19 @@ public final class SettingsProbe {
                 .toList();
     }
 
+    /** Adds a bucket, because the other keys of the section are rejected without one. It is never opened. */
+    private static Object withBucket(Map<?, ?> backup) {
+        Map<Object, Object> withBucket = new HashMap<>(backup);
+        withBucket.putIfAbsent("to", "s3://bucket");
+        return withBucket;
+    }
+
     private static List<ConfigProblem> problems(Object document) {
         Map<Object, Object> settings = new HashMap<>(BASE_SETTINGS);
         settings.putAll((Map<?, ?>) asStrings(document));
         settings.computeIfPresent("merged", (key, coins) -> coins instanceof List<?> list ? withWallet(list) : coins);
+        settings.computeIfPresent(
+                "backup", (key, backup) -> backup instanceof Map<?, ?> map ? withBucket(map) : backup);
         Problems problems = new Problems(key -> key);
         Section root = new Section("", settings, problems, new EnvironmentText(name -> "of the environment"));
         try {
