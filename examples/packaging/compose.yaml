@@ -1,9 +1,17 @@
 # The pool, a node, Prometheus and Grafana on one host. Set NODE_IMAGE and RPC_PASSWORD in a .env file next to this one.
+# Also set BACKUP_DIR there, a directory on another disk for the continuous backup, and BACKUP_KEY. Keep a copy of .env elsewhere.
+#   sudo install -d -o 10001 -m 700 /mnt/backup/otedama   # BACKUP_DIR=...
+#   openssl rand -hex 32                                  # BACKUP_KEY=...
 # Create the pool's wallet first, and add its address to .env:
 #   docker compose up -d node
 #   cli="docker compose exec node litecoin-cli -datadir=/data -rpcuser=otedama -rpcpassword=..."
 #   $cli -named createwallet wallet_name=pool load_on_startup=true
 #   $cli getnewaddress                               # ADDRESS=...
+#   docker compose up -d
+# If the volume "pool" is lost, remove the pool's container and what is left of that volume, and restore the backup. A new volume
+# already has the folder plugins, and restore needs an empty directory, so it goes through a subdirectory. Add your plug-ins first.
+#   docker compose run --rm --no-deps --entrypoint sh pool -c \
+#     '/opt/otedama/bin/otedama restore --data restored && rm -rf restored/plugins && mv restored/* . && rmdir restored'
 #   docker compose up -d
 services:
   pool:
@@ -13,8 +21,12 @@ services:
       OTEDAMA_ADDRESS: ${ADDRESS:-}
       OTEDAMA_PAYOUT: pplns:fee=1%
       OTEDAMA_WALLET: http://otedama:${RPC_PASSWORD}@node:9332/wallet/pool
+      OTEDAMA_BACKUP_TO: /mnt/backup/otedama
+      OTEDAMA_BACKUP_KEY: ${BACKUP_KEY:?set it in .env}
     ports: ["3333:3333", "127.0.0.1:8080:8080"]
-    volumes: ["pool:/var/lib/otedama"]
+    volumes:
+      - pool:/var/lib/otedama
+      - ${BACKUP_DIR:?set it in .env}:/mnt/backup/otedama
     read_only: true
     tmpfs: ["/tmp:exec"] # SQLite unpacks its native library here
     cap_drop: [ALL]

@@ -1,5 +1,7 @@
 # A three-node cluster; apply kubernetes-group.yaml first. The secret "otedama" holds address, nodes and wallet.
 # Miners connect through HAProxy, which polls /health/ready on each node; only the leader is ready.
+# The secret "otedama-backup" names the cluster's one backup target, as described in kubernetes.yaml. A node that loses its volume
+# copies the journal from the others. If all volumes are lost, follow kubernetes-restore.yaml.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -71,6 +73,8 @@ spec:
             - {name: OTEDAMA_PAYOUT, value: "pplns:fee=1%"}
             - {name: OTEDAMA_PROXIES, value: "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16"} # the cluster's pods, for HAProxy
             - {name: OTEDAMA_HTTPPROXIES, value: "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16"}
+          envFrom:
+            - secretRef: {name: otedama-backup}
           ports:
             - {name: stratum, containerPort: 3333}
             - {name: http, containerPort: 8080}

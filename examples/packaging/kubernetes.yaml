@@ -1,4 +1,12 @@
-# A standalone pool. Create a secret "otedama" with address, nodes and wallet, then run kubectl apply -f kubernetes.yaml.
+# A standalone pool. Create a secret "otedama" with address, nodes and wallet, and one for the continuous backup to S3:
+#   kubectl create secret generic otedama-backup --from-env-file=backup.env
+# backup.env has these lines. Keep a copy of it outside the cluster, because a restore needs the key (openssl rand -hex 32).
+#   OTEDAMA_BACKUP_TO=s3://BUCKET/PREFIX
+#   OTEDAMA_BACKUP_ENDPOINT=https://HOST      or, for Amazon S3, OTEDAMA_BACKUP_REGION=REGION
+#   OTEDAMA_BACKUP_ACCESSKEY=...
+#   OTEDAMA_BACKUP_SECRETKEY=...
+#   OTEDAMA_BACKUP_KEY=...
+# Then run kubectl apply -f kubernetes.yaml. After a lost volume, follow kubernetes-restore.yaml.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -30,6 +38,8 @@ spec:
             - {name: OTEDAMA_ADDRESS_FILE, value: /run/secrets/otedama/address}
             - {name: OTEDAMA_WALLET_FILE, value: /run/secrets/otedama/wallet}
             - {name: OTEDAMA_PAYOUT, value: "pplns:fee=1%"}
+          envFrom:
+            - secretRef: {name: otedama-backup}
           ports:
             - {name: stratum, containerPort: 3333}
             - {name: http, containerPort: 8080}

@@ -9,3 +9,8 @@ nodes:
 address:
 listen: 0.0.0.0:3333
 data: /var/lib/otedama
+# The continuous backup, on another disk. The service may write only to this directory; see operating.md in the manual.
+#   sudo install -d -o otedama -g otedama -m 700 /mnt/backup/otedama
+# After a lost disk, run this before you start the service: sudo -u otedama otedama-pool restore
+# backup:
+#   to: /mnt/backup/otedama

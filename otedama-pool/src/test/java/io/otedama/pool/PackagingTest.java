@@ -53,6 +53,22 @@ class PackagingTest {
         assertThat(value(unit, "RestartPreventExitStatus")).isEqualTo(String.valueOf(ExitCode.CONFIGURATION));
     }
 
+    @Test
+    void serviceMayWriteToTheBackupDirectoryThatItsSettingsSuggest() throws IOException {
+        String directory =
+                Files.readString(FILES.resolve("debian/pool.yaml")).replaceFirst("(?s).*#   to: (\\S+).*", "$1");
+
+        assertThat(Files.readAllLines(FILES.resolve("otedama.service"))).contains("ReadWritePaths=-" + directory);
+    }
+
+    @Test
+    void composeFileMountsItsBackupTarget() throws IOException {
+        String compose = Files.readString(FILES.resolve("compose.yaml"));
+        String directory = compose.replaceFirst("(?s).*OTEDAMA_BACKUP_TO: (\\S+).*", "$1");
+
+        assertThat(compose).contains("}:" + directory + "\n");
+    }
+
     /** Secrets are parsed as systemd does: nothing in them is executed or expanded. */
     @Test
     void commandsGetTheSecretsOfTheService(@TempDir Path directory) throws Exception {
@@ -260,7 +276,7 @@ class PackagingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kubernetes-group.yaml", "kubernetes-members.yaml"})
+    @ValueSource(strings = {"kubernetes-group.yaml", "kubernetes-members.yaml", "kubernetes-restore.yaml"})
     void containerFilesUseOnlyValidCommands(String file) throws IOException {
         List<String> commands = ARGUMENTS
                 .matcher(Files.readString(FILES.resolve(file)))
