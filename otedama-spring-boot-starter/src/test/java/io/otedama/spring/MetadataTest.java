@@ -60,6 +60,7 @@ class MetadataTest {
         PROPERTIES.keySet().forEach(name -> all.put(name, "1"));
         all.keySet().removeIf(name -> name.startsWith(otherRole));
         all.remove("otedama.difficulty"); // This key is either a number or a section.
+        all.remove("otedama.backup"); // This one is either a word or a section.
         all.remove("otedama.family"); // The other keys are not read if the family is unknown.
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new MapPropertySource("all", all));
@@ -80,6 +81,9 @@ class MetadataTest {
             limits.idle-millis  | java.time.Duration                               | 600000ms
             payments.threshold  | java.lang.Long                                   | 1000000
             payments.thresholds | java.util.Map<java.lang.String,java.lang.String> | ''
+            backup.to           | java.lang.String                                 | ''
+            backup.secret-key   | java.lang.String                                 | ''
+            backup.interval     | java.time.Duration                               | 10s
             empty-blocks        | java.lang.Boolean                                | true
             listen              | java.lang.String                                 | 127.0.0.1:3333
             zmq                 | java.util.List<java.lang.String>                 | ''
@@ -100,6 +104,7 @@ class MetadataTest {
                         .as(name)
                         .isNotBlank()
                         .doesNotContain("`", "]("));
+        assertThat(HINTS.get("otedama.backup")).containsExactly("none");
         assertThat(HINTS.get("otedama.payout")).contains("pplns", "solo");
         assertThat(HINTS.get("otedama.payments.fee")).containsExactlyInAnyOrder("pool", "miners");
         assertThat(HINTS.get("otedama.accounts.logins")).containsExactlyInAnyOrder("addresses", "names", "both");

@@ -11,6 +11,7 @@ import io.otedama.Pool;
 import io.otedama.PoolState;
 import io.otedama.account.Account;
 import io.otedama.chain.Network;
+import io.otedama.error.BackupPendingException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
@@ -172,6 +173,45 @@ class StarterTest {
         }
         assertThat(received).startsWith("STARTING").endsWith("STOPPED");
         await().until(() -> nonDaemonPoolThreads().findAny().isEmpty());
+    }
+
+    @Test
+    void backupPropertiesMakeAccountChangesWaitForTheTarget(@TempDir Path directory) throws IOException {
+        Path target = Files.createDirectory(directory.resolve("backup"));
+        String data = "--otedama.data=" + directory.resolve("data");
+        String payout = "--otedama.payout=pplns";
+        try (ConfigurableApplicationContext context = start(
+                data,
+                payout,
+                "--otedama.backup.to=" + target,
+                "--otedama.backup.interval=1m",
+                "--otedama.backup.key=${backup.key}",
+                "--backup.key=" + "01".repeat(32))) {
+            Otedama pool = context.getBean(Otedama.class);
+            pool.accounts().put(Account.named("alice")).join();
+            assertThat(target.resolve("log")).isNotEmptyDirectory();
+
+            Files.move(target, directory.resolve("unmounted"));
+            assertThatThrownBy(() -> pool.accounts().put(Account.named("bob")).join())
+                    .hasCauseInstanceOf(BackupPendingException.class);
+        }
+
+        assertThatThrownBy(() -> start(data, payout)).hasStackTraceContaining("this ledger is backed up to " + target);
+        start(data, payout, "--otedama.backup=none").close();
+    }
+
+    @Test
+    void backupToS3NamesTheMissingDependency(@TempDir Path data) {
+        assertThatThrownBy(() -> start(
+                        "--otedama.data=" + data,
+                        "--otedama.backup.to=s3://pool-backups/main",
+                        "--otedama.backup.endpoint=http://127.0.0.1:" + node.port(),
+                        "--otedama.backup.access-key=id",
+                        "--otedama.backup.secret-key=secret",
+                        "--otedama.backup.key=" + "01".repeat(32)))
+                .rootCause()
+                .hasMessageContaining("io.otedama:otedama-s3")
+                .hasMessageNotContaining("is not a setting");
     }
 
     /** A scheme without a {@code META-INF/services} entry. */
