@@ -100,7 +100,12 @@ class InitCommandTest {
         assertThat(settings().wallet().policy().feePayer())
                 .isEqualTo(minersPayTheFee ? FeePayer.OUTPUTS : FeePayer.WALLET);
         assertThat(file()).content().doesNotContain("secret");
-        assertThat(output()).contains("check: ok").doesNotContain("is missing");
+        assertThat(output()).contains("check: ok");
+        assertThat(output().lines())
+                .filteredOn(line -> line.contains("is missing"))
+                .singleElement()
+                .asString()
+                .contains("backup: is missing");
     }
 
     @ParameterizedTest
@@ -210,12 +215,53 @@ class InitCommandTest {
         "--chain, --yes --upstream 127.0.0.1:1 --user farm --chain nocoin",
         "--backup, --yes --upstream 127.0.0.1:1 --user farm --backup pool",
         "--backup, --yes --mode shared --backup 127.0.0.1:1",
-        "--backup-user, --yes --backup-user farm"
+        "--backup-user, --yes --backup-user farm",
+        "--backup-to, --yes --backup-to no-such-directory",
+        "--backup-to, --yes --backup-to s3://pool-backups/main"
     })
     void missingOrInvalidOptionIsReportedAndNothingIsWritten(String key, String options) throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
 
         assertRejected(key, () -> init("", options.split(" ", -1)));
+    }
+
+    @Test
+    void backupDirectoryGetsAKeyThatIsNeverPrinted() throws IOException {
+        Path target = Files.createDirectory(home.resolve("second disk: #1"));
+
+        assertThat(initShared("--backup-to", target.toString())).isEqualTo(ExitCode.OK);
+
+        assertThat(settings().backup().directory()).isEqualTo(target);
+        assertThat(settings().backup().keyBytes()).hasSize(32);
+        assertThat(output())
+                .contains("check: backup " + target + " records=0", "Keep a copy")
+                .doesNotContain(settings().backup().key());
+    }
+
+    @Test
+    void backupCanBeDeclined() throws IOException {
+        assertThat(initShared("--backup-to", "none")).isEqualTo(ExitCode.OK);
+
+        assertThat(settings().backup().hasTarget()).isFalse();
+        assertThat(settings().lacksBackup()).isFalse();
+        assertThat(output()).doesNotContain("backup: is missing");
+    }
+
+    @Test
+    void sharedPoolWithoutADecisionAboutItsBackupIsWarned() throws IOException {
+        assertThat(initShared()).isEqualTo(ExitCode.OK);
+
+        assertThat(settings().lacksBackup()).isTrue();
+        assertThat(file()).content().contains("# backup:");
+        assertThat(output()).contains("backup: is missing");
+    }
+
+    private int initShared(String... options) throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+        List<String> all =
+                new ArrayList<>(List.of("--yes", "--mode", "shared", "--manual-payments", "--address", ADDRESS));
+        all.addAll(List.of(options));
+        return init("", all.toArray(String[]::new));
     }
 
     /** The backup is itself a proxy, which leaves its miners an extranonce2 of four bytes. */
