@@ -49,7 +49,7 @@ public final class Funds implements Feature {
         world.on(
                 World.Hook.BLOCK_REBOOKED,
                 () -> hasRebookedBlock |= world.choices().isChosen("backups"));
-        world.excuses().allowAbout("FUNDS_SHORTFALL", () -> hasRebookedBlock ? List.of("overdrawn") : List.of());
+        world.excuses().allowIf("FUNDS_SHORTFALL", this::isExplained);
         if (world.coin() instanceof RegtestCoin coin) {
             world.addFault("emptied-wallet", fault -> emptyWallet(coin));
         }
@@ -108,17 +108,29 @@ public final class Funds implements Feature {
         }
     }
 
-    private void coverShortfall(Issue issue) {
-        Coin coin = world.coinOf(issue);
+    /** Whether a restore has overdrawn the pool, or at least that much has left the wallet without a booking. */
+    private boolean isExplained(Issue shortfall) {
+        return (hasRebookedBlock && shortfall.detail().contains("overdrawn"))
+                || amountOf(shortfall) <= -world.outsideFunds(world.coinOf(shortfall));
+    }
+
+    private long amountOf(Issue issue) {
         String lacking = SHORTFALL
                 .matcher(issue.detail())
                 .results()
                 .findFirst()
                 .orElseThrow()
                 .group(1);
-        long amount = new BigDecimal(lacking).movePointRight(coin.decimals()).longValueExact();
+        return new BigDecimal(lacking)
+                .movePointRight(world.coinOf(issue).decimals())
+                .longValueExact();
+    }
+
+    private void coverShortfall(Issue issue) {
+        Coin coin = world.coinOf(issue);
+        long amount = amountOf(issue);
         if (!coin.isCongested() && world.isReachable(coin)) {
-            world.note("the operator covers a shortfall of " + lacking + " " + coin.name());
+            world.note("the operator covers a shortfall of " + amount + " on " + coin.name());
             world.fundWallet(coin, amount + coin.subsidy() / MARGINS_PER_SUBSIDY);
         }
     }

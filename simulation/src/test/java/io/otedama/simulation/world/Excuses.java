@@ -40,8 +40,12 @@ public final class Excuses {
 
     /** Allows an issue at any time, provided that its detail names one of the subjects, such as a transaction. */
     public void allowAbout(String code, Supplier<List<?>> subjects) {
-        recognisers.add(issue -> issue.code().equals(code)
-                && subjects.get().stream().map(String::valueOf).anyMatch(issue.detail()::contains));
+        allowIf(code, issue -> subjects.get().stream().map(String::valueOf).anyMatch(issue.detail()::contains));
+    }
+
+    /** Allows an issue at any time, provided that what it says is true. */
+    public void allowIf(String code, Predicate<Issue> isTrue) {
+        recognisers.add(issue -> issue.code().equals(code) && isTrue.test(issue));
     }
 
     /** Allows one issue while another one, which was itself excused, is reported, and for a while afterwards. */
