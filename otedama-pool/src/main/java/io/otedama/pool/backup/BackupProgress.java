@@ -48,7 +48,15 @@ final class BackupProgress {
         return backedUp;
     }
 
-    /** Called with the end of the log, when it is claimed and after each confirmed upload. */
+    /**
+     * Called with the end of the log when it is claimed. That end does not count until this writer has continued it: its own
+     * writer may have been superseded before confirming it, by one whose upload from an earlier object is still on its way.
+     */
+    synchronized void onClaimed(StorePosition end) {
+        logged = end.sequence() < backedUp.sequence() ? end : backedUp;
+    }
+
+    /** Called with the end of the log after each confirmed upload. */
     synchronized void onLogged(StorePosition position) {
         logged = position;
         advance();

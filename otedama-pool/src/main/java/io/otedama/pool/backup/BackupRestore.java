@@ -84,7 +84,7 @@ public final class BackupRestore {
         List<DamagedObjectException> failures = new ArrayList<>();
         for (String name : bases) {
             try {
-                Result result = restore(store.base(name), index, allowsPartial);
+                Result result = restore(store.base(name), bases.get(0), index, allowsPartial);
                 failures.forEach(failure -> notes.accept("an older base was used, because " + failure.getMessage()));
                 return result;
             } catch (DamagedObjectException e) {
@@ -96,7 +96,8 @@ public final class BackupRestore {
                 : failures.get(0);
     }
 
-    private Result restore(Base base, LogIndex index, boolean allowsPartial) throws IOException {
+    /** @param newestBase the name of that object; the log is incomplete unless it reaches that base's last record */
+    private Result restore(Base base, String newestBase, LogIndex index, boolean allowsPartial) throws IOException {
         clear();
         writeFiles(base);
         String damage = null;
@@ -109,7 +110,9 @@ public final class BackupRestore {
                 throw new DamagedObjectException(base.objectName(), "does not end with the record that it names");
             }
             try {
-                appendLog(base, index, journal);
+                if (appendLog(base, index, journal) < Base.sequenceOf(newestBase)) {
+                    throw new DamagedObjectException(newestBase, "is newer than the end of the log");
+                }
             } catch (DamagedObjectException e) {
                 if (!allowsPartial) {
                     throw e;
@@ -131,7 +134,8 @@ public final class BackupRestore {
         }
 
         if (damage == null) {
-            new BackedUpMark(last, store.location()).write(new NioDisk(journalDirectory));
+            // The log's last objects may be unconfirmed, so nothing counts before the first start has continued them.
+            new BackedUpMark(StorePosition.NONE, store.location()).write(new NioDisk(journalDirectory));
         } else {
             WholeFile.write(journalDirectory.resolve("RESTORED"), new byte[0]);
         }
@@ -187,8 +191,12 @@ public final class BackupRestore {
         return file.startsWith(journal) ? journalDirectory.resolve(journal.relativize(file)) : file;
     }
 
-    /** Appends the records after the base, for as long as each object is the one that its successor names. */
-    private void appendLog(Base base, LogIndex index, FileJournal journal) throws IOException {
+    /**
+     * Appends the records after the base, for as long as each object is the one that its successor names.
+     *
+     * @return the log's last record
+     */
+    private long appendLog(Base base, LogIndex index, FileJournal journal) throws IOException {
         LogName anchor = base.anchor().name();
         List<LogName> lineage = index.lineage(anchor, index.end().orElse(anchor));
         LogLink previous = null;
@@ -208,9 +216,7 @@ public final class BackupRestore {
                 keyFiles.restoreTo(data);
             }
         }
-        if (previous == null || previous.last().sequence() < base.last().sequence()) {
-            throw new DamagedObjectException(base.objectName(), "is newer than the end of the log");
-        }
+        return Objects.requireNonNull(previous).last().sequence();
     }
 
     private static void append(LogObject object, Base base, FileJournal journal) throws DamagedObjectException {

@@ -91,6 +91,11 @@ public final class BackupStore implements AutoCloseable {
         return all(Base.FOLDER, BASE);
     }
 
+    /** Returns the last record of the newest base, which the log has reached unless it is damaged; 0 if there is no base. */
+    long newestBaseSequence() throws IOException {
+        return first(Base.FOLDER, BASE).map(Base::sequenceOf).orElse(0L);
+    }
+
     Base base(String name) throws IOException {
         return decode(name, Base::read);
     }

@@ -31,6 +31,11 @@ record Base(long createdMillis, StorePosition last, LogLink anchor, List<Base.Fi
         return FOLDER + Claim.inverted(last.sequence());
     }
 
+    /** Returns the last record of the base with this {@link #objectName}. */
+    static long sequenceOf(String objectName) {
+        return Claim.parseInverted(objectName, FOLDER.length());
+    }
+
     /** Returns the object names of its chunks. */
     Set<String> chunkNames() {
         return files.stream()

@@ -194,11 +194,12 @@ public final class ContinuousBackup implements JournalBackup {
     }
 
     private void claim() throws IOException {
-        boolean hasBase = !store.baseNames().isEmpty();
+        long baseSequence = store.newestBaseSequence();
         LogLink end = log.claim(isKnown);
         if (end != null) {
-            progress.onLogged(end.last());
-            if (hasBase) { // The first maintenance verifies that it is complete.
+            progress.onClaimed(end.last());
+            // The first maintenance verifies that the base is complete.
+            if (baseSequence > 0 && baseSequence <= end.last().sequence()) {
                 progress.onComplete();
             }
         }
@@ -324,7 +325,8 @@ public final class ContinuousBackup implements JournalBackup {
         if (!isStopping.compareAndSet(false, true)) {
             return;
         }
-        if (thread.isAlive() && ending == null && awaitQuietly(backUp(), LAST_UPLOAD_WAIT) != null) {
+        // A claim made now could supersede a successor, such as a cluster's next leader.
+        if (claimed.isDone() && ending == null && awaitQuietly(backUp(), LAST_UPLOAD_WAIT) != null) {
             LOG.warn("The backup in {} lacks the last records until the next start", location());
         }
         end(new PoolException("the pool has stopped"));

@@ -65,8 +65,13 @@ final class LogWriter implements AutoCloseable {
     @Nullable
     LogLink claim(boolean isKnown) throws IOException {
         Optional<Claim> highest = store.highestClaim();
+        long baseSequence = store.newestBaseSequence();
         LogLink end = checkedEnd(); // A copy that is out of date must not disturb the writer.
-        if (isKnown && highest.isEmpty() && end == null) {
+        if (baseSequence > journal.durableSequence()) {
+            throw outOfDate(baseSequence);
+        }
+        // A log object proves nothing: the upload that finds a disk missing has already written to its mount point.
+        if (isKnown && highest.isEmpty() && baseSequence == 0) {
             throw new IOException("it is empty, although this ledger is backed up there. Check that the right disk or"
                     + " bucket is attached. To begin a new backup in the same place, start once with backup: none");
         }
@@ -96,14 +101,18 @@ final class LogWriter implements AutoCloseable {
                     "Name an empty target");
         }
         if (!JournalPositions.contains(journal, end.last())) {
-            throw new ConfigurationException(
-                    "data",
-                    data + " is out of date, or is another pool's: it lacks record " + sequence + " of the backup in "
-                            + store.location(),
-                    "Run restore into an empty directory, and start the pool there. If this is another pool, give it"
-                            + " a backup.to of its own");
+            throw outOfDate(sequence);
         }
         return end;
+    }
+
+    private ConfigurationException outOfDate(long sequence) {
+        return new ConfigurationException(
+                "data",
+                data + " is out of date, or is another pool's: it lacks record " + sequence + " of the backup in "
+                        + store.location(),
+                "Run restore into an empty directory, and start the pool there. If this is another pool, give it"
+                        + " a backup.to of its own");
     }
 
     private static String hostName() {

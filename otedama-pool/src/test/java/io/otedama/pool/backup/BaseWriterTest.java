@@ -2,6 +2,7 @@ package io.otedama.pool.backup;
 
 import static io.otedama.pool.backup.JournalWriter.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
@@ -121,6 +122,23 @@ class BaseWriterTest {
         assertThat(events).hasSize(2).last().isEqualTo("complete");
         assertThat(events.get(0)).isNotEqualTo("complete");
         assertRestoresEverything();
+    }
+
+    @Test
+    void olderBaseDoesNotHideThatLogEndsBeforeNewerOne() throws IOException {
+        List<LogName> kept = store.logNames();
+        runFor(Duration.ofDays(1));
+        for (LogName name : store.logNames()) {
+            if (!kept.contains(name)) {
+                store.delete(name.objectName());
+            }
+        }
+
+        assertThatThrownBy(() -> JournalWriter.restore(target, KEY, directory.resolve("copy"), false))
+                .isInstanceOf(DamagedObjectException.class);
+        assertThat(JournalWriter.restore(target, KEY, directory.resolve("copy"), true)
+                        .damage())
+                .isNotNull();
     }
 
     @Test

@@ -250,6 +250,90 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void mountPointThatReceivedOneUploadIsNotInitialisedAtNextStart() throws IOException {
+        JournalWriter original = startOriginal();
+        Files.move(target, directory.resolve("unmounted"));
+        Files.createDirectory(target);
+        original.append(1);
+        assertThatThrownBy(() -> original.backup.backUp().join())
+                .hasMessageContaining("no longer has this pool's claim");
+        original.close();
+
+        JournalWriter restarted = open("original");
+        var unused = restarted.backup.start(true, (where, error, fatal) -> {});
+
+        assertThatThrownBy(() -> restarted.backup.backUp().join()).hasMessageContaining("it is empty");
+        assertThat(objects("claims/")).isEmpty();
+    }
+
+    @Test
+    void uploadOfSupersededWriterCountsOnlyOnceItsHeirHasContinuedIt() throws IOException {
+        JournalWriter original = startOriginal();
+        long shared = restore("copy");
+        JournalWriter copy = open("copy");
+        CompletableFuture<Void> uploads = new CompletableFuture<>();
+        CompletableFuture<Void> arrives = new CompletableFuture<>();
+        copy.target.before = request -> {
+            if (request.startsWith("put log/")) {
+                uploads.complete(null);
+                arrives.join();
+            }
+        };
+        original.target.before = request -> {
+            if (request.startsWith("put log/")) {
+                copy.start(true);
+                uploads.join();
+            }
+        };
+        original.append(9);
+        assertThatThrownBy(() -> original.backup.backUp().join()).hasMessageContaining("has taken over");
+
+        assertThat(restore("heir")).isEqualTo(shared + 9);
+        JournalWriter heir = open("heir");
+        heir.target.before = request -> {
+            if (request.startsWith("put log/")) {
+                throw new IOException("down");
+            }
+        };
+        heir.start(true);
+        arrives.complete(null);
+        copy.fatalError.join();
+
+        assertThat(restore("last")).isLessThan(shared + 9);
+        assertThat(heir.backup.backedUpSequence()).isLessThanOrEqualTo(shared);
+    }
+
+    @Test
+    void emptyDirectoryDoesNotOverwriteBackupThatHasLostItsLog() throws IOException {
+        startOriginal().close();
+        Directories.delete(target.resolve("log"));
+
+        assertOutOfDate(open("empty"));
+    }
+
+    @Test
+    void writerThatStopsBeforeItsClaimDoesNotSupersedeItsSuccessor() throws IOException {
+        startOriginal().close();
+        restore("copy");
+        JournalWriter former = open("original");
+        former.target.before = request -> {
+            throw new IOException("down");
+        };
+        var unused = former.backup.start(true, (where, error, fatal) -> {});
+        assertThatThrownBy(() -> former.backup.backUp().join()).hasMessageContaining("down");
+        JournalWriter successor = open("copy");
+        successor.target.before = request -> {
+            if (request.startsWith("put log/")) {
+                successor.target.before = next -> {};
+                former.target.before = next -> {};
+                former.close();
+            }
+        };
+
+        assertThat(successor.start(true).appendAndBackUp(1)).isEqualTo(successor.backup.backedUpSequence());
+    }
+
+    @Test
     void restartAndOtherProcessesKnowWhatIsBackedUpWhileTargetIsDown() throws IOException {
         JournalWriter original = startOriginal();
         long confirmed = original.backup.backedUpSequence();
