@@ -13,6 +13,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.Threads;
+import io.otedama.ledger.BlockBook;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.WalletAccess;
 import io.otedama.payout.PayoutTerms;
@@ -20,7 +21,6 @@ import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FundsRecord;
-import io.otedama.spi.PaymentNoteRecord;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,9 @@ final class CutRunBlocks implements AutoCloseable {
     private final @Nullable PayoutRun payouts;
     private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-restored-blocks");
     private final Set<String> uncredited = new ConcurrentSkipListSet<>();
+    /** The blocks that the backup had. The check of the coinbases adds others meanwhile, and credits nobody for them. */
+    private final Set<Hash256> restoredBlocks;
+
     private volatile @Nullable Tip tip;
     private volatile @Nullable String failure;
     private volatile boolean closed;
@@ -63,6 +67,8 @@ final class CutRunBlocks implements AutoCloseable {
         this.poolScript = poolScript;
         this.lateBlocks = lateBlocks;
         this.payouts = payouts;
+        this.restoredBlocks = gate.ask(ledger ->
+                ledger.blocks().list().stream().map(BlockBook.Entry::hash).collect(Collectors.toSet()));
     }
 
     void onTip(Hash256 hash, int height) {
@@ -79,13 +85,16 @@ final class CutRunBlocks implements AutoCloseable {
             return;
         }
         try {
-            if (walletHasLostPayments()) {
-                // Only a backup whose end was removed lacks a payment. Its blocks may have been paid out already.
-                gate.write(PaymentNoteRecord.restored(context.clock().epochMillis()));
-            } else if (poolScript != null) {
-                recordAll(gate.ask(ledger -> ledger.backupStatus().uncheckedRuns()), currentTip);
+            if (payouts != null) {
+                var unused = FutureResults.await(payouts.inspect(CutRunBlocks::checkEnd), "the wallet did not respond");
             }
-            gate.write(FundsRecord.cutRunsChecked(context.clock().epochMillis()));
+            List<CutRun> runs = gate.ask(ledger -> ledger.backupStatus().uncheckedRuns());
+            if (!runs.isEmpty()) {
+                if (poolScript != null) {
+                    recordAll(runs, currentTip);
+                }
+                gate.write(FundsRecord.cutRunsChecked(context.clock().epochMillis()));
+            }
             failure = null;
             scheduler.shutdown();
         } catch (RuntimeException | Error e) { // Either would cancel the scheduled retries.
@@ -93,14 +102,9 @@ final class CutRunBlocks implements AutoCloseable {
         }
     }
 
-    private boolean walletHasLostPayments() {
-        return payouts != null
-                && FutureResults.await(payouts.inspect(CutRunBlocks::hasLostPayments), "the wallet did not respond");
-    }
-
-    private static boolean hasLostPayments(WalletAccess wallet) {
-        wallet.requireSynced();
-        return wallet.hasLostPayments();
+    private static boolean checkEnd(WalletAccess wallet) {
+        wallet.checkRestoredEnd();
+        return true;
     }
 
     private void recordAll(List<CutRun> runs, Tip currentTip) {
@@ -110,7 +114,7 @@ final class CutRunBlocks implements AutoCloseable {
             return;
         }
         for (ChainCoinbase coinbase : search(currentTip, lastJob, oldest.boot())) {
-            if (gate.ask(ledger -> ledger.blocks().find(coinbase.block()) != null)) {
+            if (restoredBlocks.contains(coinbase.block())) {
                 continue;
             }
             Optional<CutRun> run =
@@ -119,6 +123,7 @@ final class CutRunBlocks implements AutoCloseable {
                 recordLate(coinbase, run.get());
             } else if (payouts == null && paysPool(coinbase)) {
                 uncredited.add(coinbase.block().toString());
+                LOG.warn("Nobody is credited the pool's part of block {}, which the backup lacks", coinbase.block());
             }
         }
     }
@@ -155,6 +160,9 @@ final class CutRunBlocks implements AutoCloseable {
     }
 
     private void recordLate(ChainCoinbase coinbase, CutRun run) {
+        if (gate.ask(ledger -> ledger.blocks().find(coinbase.block()) != null)) {
+            return;
+        }
         TrackedBlock block = new TrackedBlock(
                 coinbase.block(),
                 coinbase.height(),
@@ -184,12 +192,13 @@ final class CutRunBlocks implements AutoCloseable {
         return uncredited.isEmpty()
                 ? null
                 : ComponentHealth.degraded(
-                                NAME, "the ledger lacks the pool's part of block " + String.join(", ", uncredited))
+                                NAME, "nobody is credited the pool's part of block " + String.join(", ", uncredited))
                         .because(
                                 "RESTORE_BLOCK_UNCREDITED",
                                 "a block that was found after the last upload of the backup is not credited",
-                                "Once it is mature, book what it paid to the pool's address with ledger deposit, and"
-                                        + " credit what miners are owed of that with ledger correct. A restart clears this notice.");
+                                "Once it is mature, credit what miners are owed of that part with ledger correct. If the pool lists"
+                                        + " the block, the part is in pool:rounding; otherwise book it with ledger deposit first."
+                                        + " A restart clears this notice.");
     }
 
     /** Stops the search. An unfinished one is repeated at the next start. */

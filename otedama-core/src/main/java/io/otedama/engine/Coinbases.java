@@ -37,6 +37,7 @@ record Coinbases(CoinbaseSplitSource splits, @Nullable OwnerScripts ownerScripts
                         .map(split -> split.toSource(poolScript)))
                 .orElse(settings.splits);
         primary.checkCoinbases(node, poolScript);
+        primary.checkCutRuns(node, poolScript);
         if (settings.config.payoutAddress() == null && !splits.perOwner() && settings.upstreams.usesOwnNodes()) {
             throw PayoutSchemeChange.addressNeeded();
         }

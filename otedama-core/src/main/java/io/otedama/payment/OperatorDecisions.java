@@ -72,6 +72,7 @@ final class OperatorDecisions {
      *     not credited yet
      */
     int book(List<Hash256> txids, List<Charge> charges) {
+        sends.checkRestoredEnd(); // The booking removes the evidence.
         Set<Hash256> handled = correct(txids, charges);
         List<WalletSend> unrecorded = findUnrecorded();
         List<WalletSend> chosen = choose(unrecorded, txids, handled);

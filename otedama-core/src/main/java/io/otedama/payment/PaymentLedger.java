@@ -16,6 +16,7 @@ import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Input;
@@ -343,6 +344,17 @@ final class PaymentLedger {
             }
             writeDurably(PaymentNoteRecord.reconciled(clock.epochMillis()), "the end of the restore");
         }
+    }
+
+    /** Whether the ledger was restored from its continuous backup, and still counts as complete without a check. */
+    boolean hasUncheckedRuns() {
+        return query(accounting -> !accounting.backupStatus().uncheckedRuns().isEmpty());
+    }
+
+    /** Makes such a ledger an old copy. Its lost blocks may have been paid out already, so nobody searches for them. */
+    void markOldCopy() {
+        writeDurably(PaymentNoteRecord.restored(clock.epochMillis()), "the restore");
+        writeDurably(FundsRecord.cutRunsChecked(clock.epochMillis()), "the restore");
     }
 
     /** Whether the ledger state keeps decisions and has none for this id. */

@@ -9,6 +9,7 @@ import io.otedama.payment.restore.LostPayments;
 import io.otedama.payment.restore.Sighting;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.TransactionState;
+import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -156,6 +157,19 @@ final class UnbookedTransactions {
                             .toList());
         }
         return sends;
+    }
+
+    /**
+     * Makes a ledger that was restored from its continuous backup an old copy, if it lacks a transaction that a pool may have
+     * built. Only a backup whose end was removed does.
+     */
+    void checkRestoredEnd() {
+        if (ledger.hasUncheckedRuns()) {
+            context.requireWalletSynced();
+            if (find().stream().anyMatch(send -> context.wallet().origin(send.txid()) != Wallet.Origin.OTHER)) {
+                ledger.markOldCopy();
+            }
+        }
     }
 
     /** Stands for the comparison at startup in a ledger without miners, which cannot have lost a payment. */

@@ -36,9 +36,9 @@ public final class WalletAccess {
         return !sends.find().isEmpty();
     }
 
-    /** Returns whether a pool may have built one of those transactions. Reads the wallet's history. */
-    public boolean hasLostPayments() {
-        return sends.find().stream().anyMatch(send -> wallet().origin(send.txid()) != Wallet.Origin.OTHER);
+    /** After a restore from the continuous backup, makes the ledger an old copy if it lacks one of the pool's payments. */
+    public void checkRestoredEnd() {
+        sends.checkRestoredEnd();
     }
 
     /** Returns whether the wallet has made payments to known payees that the journal lacks. Reads the wallet's history. */
