@@ -8,10 +8,9 @@
 #   $cli -named createwallet wallet_name=pool load_on_startup=true
 #   $cli getnewaddress                               # ADDRESS=...
 #   docker compose up -d
-# If the volume "pool" is lost, remove the pool's container and what is left of that volume, and restore the backup. A new volume
-# already has the folder plugins, and restore needs an empty directory, so it goes through a subdirectory. Add your plug-ins first.
-#   docker compose run --rm --no-deps --entrypoint sh pool -c \
-#     '/opt/otedama/bin/otedama restore --data restored && rm -rf restored/plugins && mv restored/* . && rmdir restored'
+# If the volume "pool" is lost, remove the pool's container and what is left of that volume, and restore the backup. Add your
+# plug-ins to the new volume first.
+#   docker compose run --rm --no-deps pool restore --data /var/lib/otedama
 #   docker compose up -d
 services:
   pool:

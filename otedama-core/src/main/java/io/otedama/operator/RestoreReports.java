@@ -51,7 +51,7 @@ public final class RestoreReports {
         List<String> steps = new ArrayList<>();
         if (ledger.payouts() != null && accounting.restoreStatus().isUnreconciled()) {
             steps.add(
-                    "Run `payout ignore TXID` for each of your own withdrawals since the backup, then `payout book all`");
+                    "Run `payout ignore TXID` for each of your own withdrawals since the backup and each transfer to the pool's own wallet, then `payout book all`");
         }
         if (accounting.awaitsCoinbaseCheck()) {
             steps.add("Wait until the pool has checked the chain for coinbases that paid miners");

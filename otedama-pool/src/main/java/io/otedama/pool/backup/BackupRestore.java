@@ -150,7 +150,7 @@ public final class BackupRestore {
         Files.createDirectories(journalDirectory, WholeFile.ownerOnlyDirectory(journalDirectory));
         for (Path directory : List.of(journalDirectory, data)) {
             for (Path entry : Directories.list(directory, "*")) {
-                if (!entry.equals(journalDirectory) && !FileTree.belongsToVolume(entry)) {
+                if (!entry.equals(journalDirectory) && !RestoreDestination.isKept(entry)) {
                     Directories.delete(entry);
                 }
             }

@@ -82,7 +82,7 @@ final class BaseUpload {
             String path = StreamSupport.stream(staging.relativize(file).spliterator(), false)
                     .map(Path::toString)
                     .collect(Collectors.joining("/"));
-            if (!OUTDATED_FILES.matcher(path).matches()) {
+            if (!OUTDATED_FILES.matcher(path).matches() && !file.startsWith(DataDirectory.PLUGINS.in(staging))) {
                 uploaded.add(upload(file, path));
             }
         }

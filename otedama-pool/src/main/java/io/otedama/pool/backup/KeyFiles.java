@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param contents by file name; a file that does not exist has no entry
  */
 record KeyFiles(Map<String, ByteBuffer> contents) {
-    private static final List<String> NAMES = List.of(
+    static final List<String> NAMES = List.of(
             "region.key",
             "sv2-authority.key",
             "federation.key",

@@ -7,6 +7,7 @@ import io.otedama.pool.backup.BackupRestore;
 import io.otedama.pool.backup.BackupStore;
 import io.otedama.pool.backup.DataCopy;
 import io.otedama.pool.backup.FileTree;
+import io.otedama.pool.backup.RestoreDestination;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
 import io.otedama.pool.console.PoolCommand;
@@ -23,9 +24,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -112,7 +110,7 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
         Path directory = backup == null || BackupSettings.isS3(backup) ? null : Path.of(backup);
         if (directory != null && !hasContinuousBackup(directory)) {
             NioDisk from = BackupFolder.resolve(key.disk(directory));
-            requireEmpty(data);
+            RestoreDestination.prepare(data);
             copy(from, data);
             return false;
         }
@@ -129,7 +127,7 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
                         "there is no backup in " + store.location(),
                         "Check the name, and that its disk is mounted");
             }
-            requireEmpty(data);
+            RestoreDestination.prepare(data);
             return new ContinuousRestore(store, allowsPartial, output()).into(data);
         }
     }
@@ -137,23 +135,6 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand,
     private static boolean hasContinuousBackup(Path directory) throws IOException {
         try (BackupStore store = new BackupStore(new DirectoryTarget(directory), null)) {
             return Files.isDirectory(directory) && store.hasBackup();
-        }
-    }
-
-    private static void requireEmpty(Path data) throws IOException {
-        new NioDisk(data).makeDirectory();
-        if (Files.exists(data.resolve(BackupRestore.UNFINISHED_JOURNAL))) {
-            return;
-        }
-        try (Stream<Path> files = Files.list(data)) {
-            Optional<Path> first =
-                    files.filter(file -> !FileTree.belongsToVolume(file)).min(Comparator.naturalOrder());
-            if (first.isPresent()) {
-                throw new ConfigurationException(
-                        "--data",
-                        data + " is not empty: it contains " + first.get().getFileName(),
-                        "Name a new directory. To replace this one, stop its pool and rename it first, or move its contents away if it is a mount point");
-            }
         }
     }
 

@@ -50,6 +50,8 @@ public enum DataDirectory {
     FOUNDS_GROUP("replica/founds"),
     /** Marks a node that was removed from its cluster, until the operator lets it rejoin. */
     LEFT_GROUP("replica/removed"),
+    /** The container image keeps the plug-ins here. They must be in place before a restore replays the ledger. */
+    PLUGINS("plugins"),
     /** The chain of the demo. */
     CHAIN("chain"),
     /** The demo's merge-mined chain. */

@@ -290,6 +290,27 @@ class BackupCommandTest {
     }
 
     @Test
+    void restoreKeepsPluginsAndReplacesWhatRejectedStartHasLeft() throws IOException {
+        Path data = appendToPool("pool", 10);
+        assertThat(backup(data).exitCode()).isZero();
+        Path fresh = appendToPool("fresh", 0);
+        Path plugin = Files.writeString(
+                Files.createDirectory(fresh.resolve("plugins")).resolve("own.jar"), "code");
+        Path newKey = Files.writeString(fresh.resolve("sv2-authority.key"), "generated");
+        Files.createFile(fresh.resolve("sessions.dat.lock"));
+        Path settings = Files.writeString(fresh.resolve("pool.yaml"), "");
+
+        assertThat(restore(fresh).err()).contains("is not empty: it contains pool.yaml");
+        assertThat(newKey).exists();
+
+        Files.delete(settings);
+        assertThat(restore(fresh).exitCode()).isZero();
+        assertThat(records(fresh)).isEqualTo(records(data));
+        assertThat(plugin).hasContent("code");
+        assertThat(newKey).doesNotExist();
+    }
+
+    @Test
     void lostAndFoundOfAVolumeIsIgnored() throws IOException {
         Path data = appendToPool("pool", 10);
         Path fresh = directory.resolve("fresh");
