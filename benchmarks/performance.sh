@@ -295,7 +295,8 @@ step_backup() { # with | without
     settings+=("backup: {to: '$work/target', key: $(printf 'ab%.0s' {1..32})}")
   fi
   transactions=3000 start_plain_pool standard 600 "${settings[@]}"
-  load "backup-$1" --connections 2000 --rate 1000 --warmup "$(seconds 120)" --seconds "$(seconds 180)"
+  load "backup-$1" --user "$address.rig{n}" --connections 2000 --rate 1000 \
+    --warmup "$(seconds 120)" --seconds "$(seconds 180)"
 }
 
 step_memory() { # NAME POOL

@@ -1,6 +1,5 @@
 package io.otedama.pool.data;
 
-import io.otedama.pool.backup.FileTree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Address;
@@ -11,6 +10,7 @@ import io.otedama.node.regtest.TxOutput;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
+import io.otedama.pool.backup.FileTree;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;

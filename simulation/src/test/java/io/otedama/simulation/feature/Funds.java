@@ -7,6 +7,7 @@ import io.otedama.RewardSharing;
 import io.otedama.RewardSharing.Method;
 import io.otedama.Treasury;
 import io.otedama.chain.Hash256;
+import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Excuses;
@@ -81,6 +82,31 @@ public final class Funds implements Feature {
         Path unmounted = world.directory().resolve("unmounted");
         world.host().stop();
         move(data, unmounted);
+        if (world.choices().isChosen("continuousBackup")) {
+            requireRejectedStart();
+        } else {
+            requireDegradedStart();
+        }
+        CrashImage.delete(data);
+        move(unmounted, data);
+        world.note("the operator mounts the data volume");
+        world.supervise();
+    }
+
+    /** On a busy host, the pool notices only after it has started, and then stops itself. */
+    private void requireRejectedStart() {
+        try {
+            world.host().start();
+            assertThat(SimulatedTime.waitFor(() -> !world.host().health().live(), SimulatedTime.PATIENCE))
+                    .as("a pool without its ledger has stopped")
+                    .isTrue();
+        } catch (AssertionError e) {
+            assertThat(e).hasMessageContaining("Run restore");
+        }
+        world.host().stop();
+    }
+
+    private void requireDegradedStart() {
         world.host().start();
         world.time()
                 .runWithTimers(() -> world.poolCoin(world.coin())
@@ -90,14 +116,10 @@ public final class Funds implements Feature {
                         .join());
         List<Issue> issues = Issue.of(world.host().health());
         world.host().stop();
-        CrashImage.delete(data);
-        move(unmounted, data);
         assertThat(issues)
                 .extracting(Issue::code)
                 .as("the health of a pool without its ledger")
                 .contains("LEDGER_NEW_BESIDE_USED_WALLET");
-        world.note("the operator mounts the data volume");
-        world.supervise();
     }
 
     private static void move(Path from, Path to) {
