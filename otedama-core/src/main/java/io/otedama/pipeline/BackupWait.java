@@ -16,7 +16,8 @@ public final class BackupWait {
     /** The outcome of a request that has taken effect. */
     public static final String RECORDED = "recorded, but not yet backed up";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /** How long a request waits. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private BackupWait() {}
 

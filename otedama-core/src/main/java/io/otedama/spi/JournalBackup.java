@@ -37,7 +37,7 @@ public interface JournalBackup {
     /**
      * Backs up the durable records and the key files at once. Concurrent callers share an upload.
      *
-     * @return a future that fails with the cause if the attempt does
+     * @return a future that fails with the cause if the attempt does, or at once if an earlier one hangs
      */
     default CompletableFuture<?> backUp() {
         return CompletableFuture.completedFuture(null);

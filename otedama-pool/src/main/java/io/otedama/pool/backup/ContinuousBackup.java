@@ -5,6 +5,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
+import io.otedama.pipeline.BackupWait;
 import io.otedama.pool.backup.LogWriter.SupersededException;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.RepeatLog;
@@ -74,7 +75,8 @@ public final class ContinuousBackup implements JournalBackup {
     /** Completes with the log's end when the next iteration has uploaded everything. */
     private volatile CompletableFuture<@Nullable LogLink> nextUpload = new CompletableFuture<>();
 
-    private volatile CompletableFuture<@Nullable LogLink> currentUpload = new CompletableFuture<>();
+    private volatile CompletableFuture<@Nullable LogLink> currentUpload = CompletableFuture.completedFuture(null);
+    private volatile long uploadStartNs;
     private final AtomicBoolean isMaintenanceQueued = new AtomicBoolean();
     private final AtomicBoolean isStopping = new AtomicBoolean();
     private volatile boolean isKnown;
@@ -150,6 +152,7 @@ public final class ContinuousBackup implements JournalBackup {
         try (log) {
             while (ending == null) {
                 wakeUps.drainPermits();
+                uploadStartNs = PoolClock.system().nanoTime();
                 currentUpload = nextUpload;
                 nextUpload = new CompletableFuture<>(); // Whoever got the old one has written before this upload reads.
                 uploadOnce(currentUpload);
@@ -170,13 +173,12 @@ public final class ContinuousBackup implements JournalBackup {
     }
 
     private void uploadOnce(CompletableFuture<@Nullable LogLink> waiting) {
-        long startNs = PoolClock.system().nanoTime();
         try {
             if (!claimed.isDone()) {
                 claim();
             }
             LogLink end = log.upload(confirmed -> progress.onLogged(confirmed.last()));
-            progress.onCaughtUp(startNs);
+            progress.onCaughtUp(uploadStartNs);
             updateMark();
             waiting.complete(end);
             if (end != null && !progress.hasBase()) {
@@ -292,7 +294,15 @@ public final class ContinuousBackup implements JournalBackup {
 
     @Override
     public CompletableFuture<?> backUp() {
-        return requestUpload().thenCompose(end -> progress.base()).thenRun(this::updateMark);
+        CompletableFuture<?> upload = requestUpload();
+        return isStalled()
+                ? CompletableFuture.failedFuture(new PoolException(location() + " is slow or does not respond"))
+                : upload.thenCompose(end -> progress.base()).thenRun(this::updateMark);
+    }
+
+    /** Requests share a few threads, so while the target hangs, a hold would otherwise queue behind each one's whole wait. */
+    private boolean isStalled() {
+        return !currentUpload.isDone() && PoolClock.system().nanoTime() - uploadStartNs > BackupWait.TIMEOUT.toNanos();
     }
 
     private CompletableFuture<@Nullable LogLink> requestUpload() {

@@ -10,6 +10,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Directories;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.storage.journal.JournalReader;
+import io.otedama.testkit.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -382,6 +384,25 @@ class ContinuousBackupTest {
 
         assertThat(waiting).isCompletedExceptionally();
         returns.complete(null);
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void nobodyWaitsBehindUploadThatHasOutlastedTheLimitOfRequests() {
+        JournalWriter original = startOriginal();
+        CompletableFuture<Void> returns = new CompletableFuture<>();
+        original.target.before = request -> returns.join();
+        long last = original.append(1);
+        CompletableFuture<?> first = original.backup.backUp();
+
+        try {
+            await().until(() -> original.backup.backUp().isCompletedExceptionally());
+        } finally {
+            returns.complete(null);
+        }
+
+        first.join();
+        assertThat(original.backup.backedUpSequence()).isEqualTo(last);
     }
 
     @Test
