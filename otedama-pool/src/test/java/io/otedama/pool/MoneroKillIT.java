@@ -3,6 +3,7 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.internal.Directories;
 import io.otedama.monero.testkit.MoneroSamples;
 import io.otedama.monero.testkit.MoneroWalletRpc;
 import io.otedama.monero.testkit.Monerod;
@@ -94,7 +95,11 @@ class MoneroKillIT {
 
     /** Returns the settings of a stopped pool whose ledger has a reserve. */
     private String newPool() throws Exception {
-        String config = settings("a", "");
+        return newPool("");
+    }
+
+    private String newPool(String extraSettings) throws Exception {
+        String config = settings("a", extraSettings);
         try (CommandThread pool = CommandThread.start("run", "--config", config)) {
             pool.awaitPort();
             pool.terminate();
@@ -163,6 +168,27 @@ class MoneroKillIT {
         assertThat(summary)
                 .anyMatch(row -> row.startsWith("wallet funds")
                         && row.endsWith(BigDecimal.valueOf(funds, 12).toPlainString()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JOURNALED", "RELAYED"})
+    void continuousBackupCompletesPaymentOfPoolThatLostItsDisk(Step step) throws Exception {
+        String config = newPool(BackupHost.backupTo(directory.resolve("backup")));
+        String payee = owe(config);
+        trap.cut(true);
+        try (PoolProcess pool = PoolProcess.start(PoolMain.class, "run", "--config", config)) {
+            killAt(step, pool);
+        }
+        Directories.delete(directory.resolve("a"));
+
+        command("restore", "--config", config);
+        try (CommandThread pool = CommandThread.start("run", "--config", config)) {
+            await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> {
+                daemon.generate(5, MoneroSamples.ALICE);
+                assertThat(pool.err()).contains("payment 1 is CONFIRMED");
+            });
+        }
+        assertPaidOnce(config, payee);
     }
 
     @ParameterizedTest

@@ -21,19 +21,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** A Stratum connection that solves scrypt shares on request, with a few hashes each. Not thread-safe. */
-final class ShareMiner implements AutoCloseable {
+public final class ShareMiner implements AutoCloseable {
     private final PowHasher hasher = new ScryptProofOfWork().newHasher();
     private final AtomicInteger disconnects = new AtomicInteger();
     private final StratumClient client;
     private final Consumer<Hash256> acknowledged;
     private long extranonce2;
 
+    public ShareMiner(int port, String account) {
+        this(port, account, "x", hash -> {});
+    }
+
     ShareMiner(Site site, Customer customer, Consumer<Hash256> acknowledged) {
+        this(site.port(), customer.account(), customer.password(), acknowledged);
+    }
+
+    private ShareMiner(int port, String account, String password, Consumer<Hash256> acknowledged) {
         this.acknowledged = acknowledged;
         this.client = StratumClient.builder()
-                .server("127.0.0.1", site.port())
-                .user(customer.account() + ".rig")
-                .password(customer.password())
+                .server("127.0.0.1", port)
+                .user(account + ".rig")
+                .password(password)
                 .proofOfWork(new ScryptProofOfWork())
                 .listener(new ClientListener() {
                     @Override
@@ -83,7 +91,7 @@ final class ShareMiner implements AutoCloseable {
     }
 
     /** Mines one share that must be accepted, and returns its hash. */
-    Hash256 mine(String tip, boolean isBlock) {
+    public Hash256 mine(String tip, boolean isBlock) {
         while (true) {
             StratumJob job = awaitJob(tip);
             WorkUnit unit = solve(job, isBlock);
