@@ -30,6 +30,7 @@ import io.otedama.operator.AcceptRegionLossAction;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
+import io.otedama.operator.BackUpAction;
 import io.otedama.operator.BookSendsAction;
 import io.otedama.operator.CancelPaymentAction;
 import io.otedama.operator.CloseRestoreAction;
@@ -147,6 +148,8 @@ class RequestCodecTest {
             new ConfirmNewLedgerAction.Report(true, 7L),
             new CloseRestoreAction(),
             new CloseRestoreAction.Report(new OpenRestore(1, 2, 3, 4, 5, 6, 7, List.of("Wait")), 8L),
+            new BackUpAction(),
+            7L,
             new PayoutHoldAction(true, "restore"),
             true);
 
