@@ -30,6 +30,9 @@ final class BaseWriter {
         /** Uploads the journal's durable records, and returns the log's end once they are confirmed. */
         LogLink sync() throws IOException;
 
+        /** See {@link LogWriter#repeatKeyFiles}. */
+        void repeatKeyFiles();
+
         /** See {@link LogWriter#requireHighestClaim}. */
         Claim requireHighestClaim() throws IOException;
 
@@ -125,6 +128,7 @@ final class BaseWriter {
     private void write() throws IOException {
         Base base = new BaseUpload(store, data, newest == null ? List.of() : newest.files())
                 .run(clock.epochMillis(), log.sync(), journal.firstSequence() > 1);
+        log.repeatKeyFiles(); // The base may have copied a credential that was created and revoked between two uploads.
         requireComplete(base, log.sync()); // Until its last record is confirmed, a successor might continue without it.
         store.put(base.objectName(), base.encode());
         var unusedBase = store.base(base.objectName());

@@ -17,12 +17,13 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Claims a target and appends the journal's records to its log. The journal is the only queue, so after any failure the next
- * call continues where this one stopped. Confined to the backup's thread, except for {@link #requireHighestClaim}.
+ * call continues where this one stopped. Confined to the backup's thread, unless a method says otherwise.
  */
 final class LogWriter implements AutoCloseable {
     /** Another writer has claimed the target, so this one must stop. */
@@ -46,6 +47,7 @@ final class LogWriter implements AutoCloseable {
     private @Nullable LogLink head;
 
     private @Nullable KeyFiles uploadedKeyFiles;
+    private final AtomicBoolean areKeyFilesDue = new AtomicBoolean();
     private @Nullable Upload pending;
     private @Nullable JournalCursor cursor;
 
@@ -132,12 +134,15 @@ final class LogWriter implements AutoCloseable {
      */
     @Nullable
     LogLink upload(Consumer<LogLink> onConfirmed) throws IOException {
-        long end = journal.durableSequence();
-        KeyFiles keyFiles = KeyFiles.in(data);
         if (pending != null) {
             requireHighestClaim(); // Otherwise a retry would write to the mount point of a missing disk.
             onConfirmed.accept(send(pending));
         }
+        if (areKeyFilesDue.getAndSet(false)) {
+            uploadedKeyFiles = null;
+        }
+        long end = journal.durableSequence();
+        KeyFiles keyFiles = KeyFiles.in(data);
         while (end > 0 && (head == null || head.last().sequence() < end || !keyFiles.equals(uploadedKeyFiles))) {
             journal.force(); // A power loss must not leave the backup ahead of the disk.
             Upload next = prepare(end, keyFiles);
@@ -145,6 +150,11 @@ final class LogWriter implements AutoCloseable {
             onConfirmed.accept(send(next));
         }
         return head;
+    }
+
+    /** Has the next upload include the key files, even if they are unchanged. Thread-safe. */
+    void repeatKeyFiles() {
+        areKeyFilesDue.set(true);
     }
 
     private LogLink send(Upload upload) throws IOException {

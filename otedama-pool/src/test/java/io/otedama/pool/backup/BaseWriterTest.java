@@ -48,6 +48,9 @@ class BaseWriterTest {
             }
 
             @Override
+            public void repeatKeyFiles() {}
+
+            @Override
             public Claim requireHighestClaim() throws IOException {
                 return log.requireHighestClaim();
             }
