@@ -8,6 +8,7 @@ import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.RecordType;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -16,6 +17,9 @@ import java.util.Map;
  * journal knows every payment that the wallet has made. Confined to the payment thread.
  */
 final class WriteAhead {
+    /** Covers the upload under way and the next one, for any target that health does not report as behind. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
     private final JournalSource journal;
 
     /** The sequences of the intents that were not backed up when they were read, by txid. */
@@ -34,7 +38,7 @@ final class WriteAhead {
      */
     static void awaitJournal(JournalSource journal) {
         try {
-            BackupWait.await(journal, "payments are waiting for the backup");
+            BackupWait.await(journal, "payments are waiting for the backup", TIMEOUT);
         } catch (BackupPendingException e) {
             throw new PaymentsWaitException(Obstacle.BACKUP, String.valueOf(e.getMessage()));
         }

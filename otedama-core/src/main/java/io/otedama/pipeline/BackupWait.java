@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.error.BackupPendingException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Timeouts;
+import io.otedama.spi.JournalBackup;
 import io.otedama.spi.JournalSource;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -22,14 +23,25 @@ public final class BackupWait {
     private BackupWait() {}
 
     /**
-     * Starts an upload.
+     * Starts an upload for a request.
      *
      * @param outcome what a failure means for the caller; it begins the message
      * @return a future that fails with a {@link BackupPendingException}, and may complete on the backup's thread
      */
     public static CompletableFuture<?> request(JournalSource journal, String outcome) {
-        CompletableFuture<Boolean> upload = journal.backup().backUp().thenApply(done -> true);
-        return Timeouts.orElse(upload, TIMEOUT.toMillis(), false).handle((isDone, failure) -> {
+        return request(journal.backup(), outcome, TIMEOUT);
+    }
+
+    private static CompletableFuture<?> request(JournalBackup backup, String outcome, Duration timeout) {
+        // Callers share a few threads, so while the target hangs, a hold would otherwise queue behind each one's whole
+        // wait.
+        if (backup.uploadAge().compareTo(timeout) > 0) {
+            var unused = backup.backUp();
+            return CompletableFuture.failedFuture(new BackupPendingException(
+                    outcome + ": " + backup.location() + " is slow or does not respond", null));
+        }
+        CompletableFuture<Boolean> upload = backup.backUp().thenApply(done -> true);
+        return Timeouts.orElse(upload, timeout.toMillis(), false).handle((isDone, failure) -> {
             if (failure != null) {
                 Throwable cause = failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
@@ -38,7 +50,7 @@ public final class BackupWait {
             }
             if (!isDone) {
                 throw new BackupPendingException(
-                        outcome + ": the backup did not finish within " + TIMEOUT.toSeconds() + " seconds", null);
+                        outcome + ": the backup did not finish within " + timeout.toSeconds() + " seconds", null);
             }
             return true;
         });
@@ -50,8 +62,13 @@ public final class BackupWait {
      * @throws BackupPendingException if the upload fails or takes too long
      */
     public static void await(JournalSource journal, String outcome) {
+        await(journal, outcome, TIMEOUT);
+    }
+
+    /** Like {@link #await(JournalSource, String)}, for a caller that can wait longer than a request. */
+    public static void await(JournalSource journal, String outcome, Duration timeout) {
         try {
-            request(journal, outcome).get();
+            request(journal.backup(), outcome, timeout).get();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof PoolException pending ? pending : new BackupPendingException(outcome, e);
         } catch (InterruptedException e) {

@@ -37,10 +37,15 @@ public interface JournalBackup {
     /**
      * Backs up the durable records and the key files at once. Concurrent callers share an upload.
      *
-     * @return a future that fails with the cause if the attempt does, or at once if an earlier one hangs
+     * @return a future that fails with the cause if the attempt does
      */
     default CompletableFuture<?> backUp() {
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Returns how long the upload that is under way has taken so far; zero if there is none. */
+    default Duration uploadAge() {
+        return Duration.ZERO;
     }
 
     /** Returns the longest time for which a record may have been waiting for the backup. */

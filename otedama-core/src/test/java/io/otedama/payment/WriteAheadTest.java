@@ -80,6 +80,18 @@ class WriteAheadTest {
     }
 
     @Test
+    void paymentsOutwaitUploadThatIsTooSlowForRequests() throws Exception {
+        rig.bootWithNewestRules();
+        backup.uploadAge = Duration.ofSeconds(61);
+        assertThat(rig.dueRound().reason()).contains("waiting for the backup", "slow or does not respond");
+
+        backup.uploadAge = Duration.ofSeconds(25);
+        assertThatThrownBy(() -> rig.run.release()).hasMessageContaining("slow or does not respond");
+
+        rig.settle(1);
+    }
+
+    @Test
     void versionThatIsBackedUpIsRebroadcastDuringOutage() throws Exception {
         rig.dueRound();
         backup.isReachable = () -> false;

@@ -3,6 +3,7 @@ package io.otedama.testkit;
 import io.otedama.error.PoolException;
 import io.otedama.spi.JournalBackup;
 import io.otedama.spi.ShareJournal;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -13,6 +14,8 @@ public final class FakeBackup implements JournalBackup {
 
     public volatile String location = "/backup";
     public volatile boolean isCurrent = true;
+
+    public volatile Duration uploadAge = Duration.ZERO;
 
     private final ShareJournal journal;
     private volatile long backedUp;
@@ -38,6 +41,11 @@ public final class FakeBackup implements JournalBackup {
         }
         backedUp = journal.durableSequence();
         return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public Duration uploadAge() {
+        return uploadAge;
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
-import io.otedama.pipeline.BackupWait;
 import io.otedama.pool.backup.LogWriter.SupersededException;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.RepeatLog;
@@ -294,15 +293,14 @@ public final class ContinuousBackup implements JournalBackup {
 
     @Override
     public CompletableFuture<?> backUp() {
-        CompletableFuture<?> upload = requestUpload();
-        return isStalled()
-                ? CompletableFuture.failedFuture(new PoolException(location() + " is slow or does not respond"))
-                : upload.thenCompose(end -> progress.base()).thenRun(this::updateMark);
+        return requestUpload().thenCompose(end -> progress.base()).thenRun(this::updateMark);
     }
 
-    /** Requests share a few threads, so while the target hangs, a hold would otherwise queue behind each one's whole wait. */
-    private boolean isStalled() {
-        return !currentUpload.isDone() && PoolClock.system().nanoTime() - uploadStartNs > BackupWait.TIMEOUT.toNanos();
+    @Override
+    public Duration uploadAge() {
+        return currentUpload.isDone()
+                ? Duration.ZERO
+                : Duration.ofNanos(PoolClock.system().nanoTime() - uploadStartNs);
     }
 
     private CompletableFuture<@Nullable LogLink> requestUpload() {
@@ -373,6 +371,11 @@ public final class ContinuousBackup implements JournalBackup {
             } catch (InterruptedException e) {
                 throw new InterruptedIOException("the pool has stopped");
             }
+        }
+
+        @Override
+        public void repeatKeyFiles() {
+            log.repeatKeyFiles();
         }
 
         @Override
