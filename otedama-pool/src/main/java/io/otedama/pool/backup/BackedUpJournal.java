@@ -1,5 +1,6 @@
 package io.otedama.pool.backup;
 
+import io.otedama.error.ErrorHandler;
 import io.otedama.error.JournalException;
 import io.otedama.internal.SafeClose;
 import io.otedama.pool.backup.ContinuousBackup.Writer;
@@ -15,56 +16,59 @@ import io.otedama.storage.journal.NioDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /** A journal together with its continuous backup. Closing it closes both. */
 public final class BackedUpJournal implements ShareJournal {
-    private static final JournalBackup DECLINED = new JournalBackup() {
-        @Override
-        public String location() {
-            return NONE;
-        }
-    };
-
     private final ShareJournal journal;
     private final JournalBackup backup;
-    private final AutoCloseable afterStop;
 
-    private BackedUpJournal(ShareJournal journal, JournalBackup backup, AutoCloseable afterStop) {
+    private BackedUpJournal(ShareJournal journal, JournalBackup backup) {
         this.journal = journal;
         this.backup = backup;
-        this.afterStop = afterStop;
     }
 
     /** Returns the journal with the backup that the settings ask for. It does not contact the target yet. */
     public static ShareJournal of(ShareJournal journal, BackupSettings settings, Path data, Writer writer) {
-        if (settings.hasTarget()) {
-            return of(
-                    journal,
-                    new BackupStore(settings.openTarget(), settings.keyBytes()),
-                    settings.interval(),
-                    data,
-                    writer);
-        }
-        if (settings.isSet()) {
-            forgetProgress(data);
-            return new BackedUpJournal(journal, DECLINED, () -> {});
-        }
-        return journal;
+        return settings.hasTarget()
+                ? of(
+                        journal,
+                        new BackupStore(settings.openTarget(), settings.keyBytes()),
+                        settings.interval(),
+                        data,
+                        writer)
+                : new BackedUpJournal(journal, new NoTarget(settings.location(), DataDirectory.JOURNAL.in(data)));
     }
 
     static ShareJournal of(ShareJournal journal, BackupStore store, Duration interval, Path data, Writer writer) {
         return new BackedUpJournal(
                 journal,
-                SafeClose.onFailure(store, () -> new ContinuousBackup(store, journal, data, interval, writer)),
-                writer == Writer.LEADER ? () -> forgetProgress(data) : () -> {});
+                SafeClose.onFailure(store, () -> new ContinuousBackup(store, journal, data, interval, writer)));
     }
 
-    /** Lets other processes read the whole journal again. Nobody updates the mark without a target, or on a follower. */
-    public static void forgetProgress(Path data) {
-        try {
-            BackedUpMark.delete(new NioDisk(DataDirectory.JOURNAL.in(data)));
-        } catch (IOException e) {
-            throw new JournalException("cannot write to journal " + DataDirectory.JOURNAL.in(data) + ": " + e, e);
+    private static final class NoTarget implements JournalBackup {
+        private final String location;
+        private final Path journalDirectory;
+
+        NoTarget(String location, Path journalDirectory) {
+            this.location = location;
+            this.journalDirectory = journalDirectory;
+        }
+
+        @Override
+        public String location() {
+            return location;
+        }
+
+        /** Lets other processes read the whole journal again, because nobody updates the mark any more. */
+        @Override
+        public CompletableFuture<?> start(boolean isKnown, ErrorHandler errors) {
+            try {
+                BackedUpMark.delete(new NioDisk(journalDirectory));
+                return CompletableFuture.completedFuture(null);
+            } catch (IOException e) {
+                throw new JournalException("cannot write to journal " + journalDirectory + ": " + e, e);
+            }
         }
     }
 
@@ -142,7 +146,6 @@ public final class BackedUpJournal implements ShareJournal {
     @Override
     public void close() {
         SafeClose.close(backup::stop);
-        SafeClose.close(afterStop);
         journal.close();
     }
 }

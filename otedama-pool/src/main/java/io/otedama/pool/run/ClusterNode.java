@@ -2,7 +2,6 @@ package io.otedama.pool.run;
 
 import io.otedama.PoolHealth;
 import io.otedama.error.PoolException;
-import io.otedama.pool.backup.BackedUpJournal;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.ThreadBreak;
@@ -11,6 +10,7 @@ import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ReplicaSettings;
+import io.otedama.storage.journal.BackedUpMark;
 import io.otedama.storage.journal.Durability;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.replica.MemberRemovedException;
@@ -55,7 +55,9 @@ public final class ClusterNode implements AutoCloseable {
         this.journal = PoolAssembly.openJournal(settings, data, Durability.OPERATING_SYSTEM);
         Replica started = null;
         try {
-            BackedUpJournal.forgetProgress(data);
+            if (settings.backup().hasTarget()) {
+                BackedUpMark.createIfMissing(journal.disk());
+            }
             Path founderMarker = DataDirectory.FOUNDS_GROUP.in(data);
             started = Replica.isMember(config)
                     ? Replica.start(config, journal)

@@ -46,6 +46,7 @@ final class MoneySettings {
             addWallet(values, prefix, coin.wallet());
         }
         addRegions(values, settings);
+        values.put("backup.to", settings.backup().location());
         return values;
     }
 

@@ -7,6 +7,7 @@ import io.otedama.pool.input.Section;
 import io.otedama.s3.S3Config;
 import io.otedama.s3.S3Target;
 import io.otedama.spi.BackupTarget;
+import io.otedama.spi.JournalBackup;
 import io.otedama.storage.backup.DirectoryTarget;
 import io.otedama.storage.backup.KeySource;
 import java.net.URI;
@@ -171,6 +172,16 @@ public record BackupSettings(
 
     public boolean hasTarget() {
         return target != null;
+    }
+
+    /** Returns the {@linkplain JournalBackup#location location}, without contacting the target. */
+    public String location() {
+        if (!hasTarget()) {
+            return isSet ? JournalBackup.NONE : "";
+        }
+        try (BackupTarget opened = openTarget()) {
+            return opened.location();
+        }
     }
 
     /** Opens the target, which the caller closes. */

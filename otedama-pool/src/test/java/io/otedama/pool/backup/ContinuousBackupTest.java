@@ -8,7 +8,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Directories;
+import io.otedama.pipeline.BackupWait;
+import io.otedama.pool.backup.ContinuousBackup.Writer;
+import io.otedama.pool.settings.BackupSettings;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.ShareJournal;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.testkit.Tags;
 import java.io.IOException;
@@ -94,6 +100,62 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void keyThatExistedOnlyWhileBaseWasCopiedDoesNotReturn() throws IOException {
+        Path keys = Files.createDirectories(directory.resolve("original")).resolve("gateway-keys.json");
+        Files.writeString(keys, "without it");
+        JournalWriter original = open("original").boot();
+        AtomicBoolean isCreated = new AtomicBoolean();
+        original.target.before = request -> {
+            if (request.startsWith("put chunks/")) {
+                Files.writeString(keys, "without it");
+            }
+        };
+        original.target.after = request -> {
+            // An upload reads the key files before it stores its object, and the base is copied after that.
+            if (request.startsWith("list chunks/") && isCreated.compareAndSet(false, true)) {
+                original.append(1);
+                original.target.after = next -> {
+                    if (next.startsWith("put log/")) {
+                        Files.writeString(keys, "with a stolen key");
+                        original.target.after = later -> {};
+                    }
+                };
+            }
+        };
+
+        original.backup.start(false, (where, error, fatal) -> {}).join();
+        await().until(() -> original.backup.backedUpSequence() > 0);
+        restore("copy");
+
+        assertThat(directory.resolve("copy/gateway-keys.json")).hasContent("without it");
+    }
+
+    @Test
+    void markOfTargetThatWasNeverUsedIsRemovedWithItsSettings() {
+        JournalWriter writer = open("original").boot();
+        writer.target.before = request -> {
+            throw new IOException("down");
+        };
+        var unused = writer.backup.start(false, (where, error, fatal) -> {});
+        writer.close();
+        Path records = DataDirectory.JOURNAL.in(writer.data);
+
+        try (ShareJournal journal = BackedUpJournal.of(
+                        FileJournal.open(records, JournalConfig.defaults()),
+                        BackupSettings.UNSET,
+                        writer.data,
+                        Writer.POOL);
+                JournalReader reader = JournalReader.open(records)) {
+            assertThat(reader.backup().backedUpSequence())
+                    .as("while the start may be rejected")
+                    .isZero();
+            journal.backup().start(false, (where, error, fatal) -> {}).join();
+
+            assertThat(reader.backup().backedUpSequence()).isEqualTo(Long.MAX_VALUE);
+        }
+    }
+
+    @Test
     void whatIsConfirmedSurvivesDeathBeforeAndAfterEveryRequest() throws IOException {
         for (int fatal = 0; ; fatal++) {
             target = Files.createDirectory(directory.resolve("target-" + fatal));
@@ -166,8 +228,9 @@ class ContinuousBackupTest {
     private static void assertOutOfDate(JournalWriter writer) {
         Throwable failure;
         try {
-            var unused = writer.backup.start(true, (where, error, fatal) -> writer.fatalError.complete(error));
-            failure = writer.fatalError.join(); // On a busy host, the start does not wait for the check.
+            var unused = writer.backup.start(true, (where, error, fatal) -> {});
+            // On a busy host, the start does not wait for the check.
+            failure = writer.backup.backUp().handle((done, error) -> error).join();
         } catch (ConfigurationException e) {
             failure = e;
         }
@@ -396,7 +459,7 @@ class ContinuousBackupTest {
         CompletableFuture<?> first = original.backup.backUp();
 
         try {
-            await().until(() -> original.backup.backUp().isCompletedExceptionally());
+            await().until(() -> BackupWait.request(original.journal, "late").isCompletedExceptionally());
         } finally {
             returns.complete(null);
         }

@@ -85,6 +85,13 @@ class MoneySettingsTest {
     }
 
     @Test
+    void backupTargetsAreCompared() throws IOException {
+        assertThat(differences(SETTINGS + "backup: none\n")).containsExactly("backup.to");
+        assertThat(read(SETTINGS + "backup: {to: " + directory.resolve("target") + "}\n"))
+                .containsEntry("backup.to", directory.resolve("target").toString());
+    }
+
+    @Test
     void omittedCoinOrWalletIsOneDifference() throws IOException {
         assertThat(differences(SETTINGS.substring(0, SETTINGS.indexOf("merged:"))))
                 .containsExactly("merged");

@@ -105,7 +105,7 @@ final class ClusterHealth {
         Occurrence problem = localProblem == null && isBehind
                 ? ClusterProblem.BEHIND.withDetail(self + " is catching up with the leader")
                 : localProblem;
-        return new ReplicaReport(self, applied, problem == null ? cannotLeadProblem : problem, settings);
+        return new ReplicaReport(self, applied, problem == null ? cannotLeadProblem : problem, settings, null);
     }
 
     void onFollowerReport(ReplicaReport follower, long applied) {

@@ -2,6 +2,7 @@ package io.otedama.storage.replica;
 
 import io.otedama.error.JournalException;
 import io.otedama.internal.Threads;
+import io.otedama.storage.journal.BackedUpMark;
 import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -114,7 +115,8 @@ final class JournalStateMachine extends BaseStateMachine {
     }
 
     ReplicaReport report() {
-        return health.report(applied.index(), problem());
+        ReplicaReport report = health.report(applied.index(), problem());
+        return journal == null ? report : report.withBackedUpMark(BackedUpMark.export(journal.disk()));
     }
 
     /** Describes the data from other nodes that this version cannot read; empty if there is none. */

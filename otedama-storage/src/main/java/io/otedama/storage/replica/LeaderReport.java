@@ -2,6 +2,7 @@ package io.otedama.storage.replica;
 
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
+import io.otedama.storage.journal.BackedUpMark;
 import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
 import java.util.HashSet;
@@ -116,6 +117,15 @@ final class LeaderReport implements AutoCloseable {
         ReplicaReport leaderReport = leaderClient.exchangeReports(leader, server.report());
         server.clusterHealth()
                 .onLeaderReport(leaderReport, server.division().getInfo().getLastAppliedIndex());
+        adoptBackedUpMark(leaderReport);
+    }
+
+    /** Readers of this journal, and a pool that takes over here, need to know how far the continuous backup is. */
+    private void adoptBackedUpMark(ReplicaReport leader) throws IOException {
+        String mark = leader.backedUpMark();
+        if (journal != null && mark != null && !server.division().getInfo().isLeader()) {
+            BackedUpMark.adopt(journal.disk(), mark);
+        }
     }
 
     /**

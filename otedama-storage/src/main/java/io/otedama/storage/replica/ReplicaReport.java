@@ -17,9 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param applied index of the last applied Raft entry
  * @param problem the node's problem, null if it has none
  * @param settings the settings that must match on all nodes; empty on a witness
+ * @param backedUpMark see {@link io.otedama.storage.journal.BackedUpMark#export}; null from a witness or an earlier version
  */
 record ReplicaReport(
-        String name, long applied, ClusterProblem.@Nullable Occurrence problem, Map<String, String> settings) {
+        String name,
+        long applied,
+        ClusterProblem.@Nullable Occurrence problem,
+        Map<String, String> settings,
+        @Nullable String backedUpMark) {
     private static final String SETTING_PREFIX = "setting.";
     private static final String UNSET = "not set";
 
@@ -38,7 +43,12 @@ record ReplicaReport(
                         .map(candidate -> candidate.withDetail(properties.getProperty("detail", "")))
                         .findFirst()
                         .orElse(null),
-                settings);
+                settings,
+                properties.getProperty("backedUp"));
+    }
+
+    ReplicaReport withBackedUpMark(String mark) {
+        return new ReplicaReport(name, applied, problem, settings, mark);
     }
 
     String toText() throws IOException {
@@ -48,6 +58,9 @@ record ReplicaReport(
         if (problem != null) {
             properties.setProperty("trouble", problem.problem().name());
             properties.setProperty("detail", problem.detail());
+        }
+        if (backedUpMark != null) {
+            properties.setProperty("backedUp", backedUpMark);
         }
         settings.forEach((key, value) -> properties.setProperty(SETTING_PREFIX + key, value));
         StringWriter text = new StringWriter();

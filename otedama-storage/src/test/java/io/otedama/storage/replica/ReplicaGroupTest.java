@@ -9,16 +9,20 @@ import io.otedama.ShareFeed;
 import io.otedama.ShareFeed.Position;
 import io.otedama.ShareFeed.Share;
 import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
 import io.otedama.internal.LittleEndian;
 import io.otedama.security.TlsFiles;
 import io.otedama.spi.ShareRecord;
+import io.otedama.spi.StorePosition;
 import io.otedama.spi.WorkerRecord;
+import io.otedama.storage.journal.BackedUpMark;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.journal.NioDisk;
 import io.otedama.storage.replica.Membership.MemberState;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
@@ -189,6 +193,29 @@ class ReplicaGroupTest {
                         .map(Share::worker)
                         .contains("w0");
             }
+        }
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void followerKnowsHowFarTheLeadersBackupIs() throws Exception {
+        FileJournal a = journal("a");
+        Replica first = Replica.found(config("a", 1), a);
+        resources.add(0, first);
+        write(first.awaitLeadership(), 5);
+        Replica.copyJournal(config("b", 2), directory.resolve("b").resolve("journal"), sequence -> {});
+        resources.add(0, Replica.join(config("b", 2), journal("b")));
+
+        try (JournalReader follower = JournalReader.open(directory.resolve("b/journal"))) {
+            for (long sequence : List.of(0L, 3L)) {
+                new BackedUpMark(new StorePosition(sequence, Hash256.ZERO), "s3://bücket").write(a.disk());
+                await().until(() -> follower.backup().backedUpSequence() == sequence);
+            }
+            assertThat(BackedUpMark.read(new NioDisk(directory.resolve("b/journal"))))
+                    .isEqualTo(BackedUpMark.read(a.disk()));
+
+            BackedUpMark.delete(a.disk());
+            await().until(() -> follower.backup().backedUpSequence() == Long.MAX_VALUE);
         }
     }
 

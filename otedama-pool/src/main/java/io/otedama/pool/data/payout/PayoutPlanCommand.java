@@ -95,8 +95,9 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
                 || new RequestSender(data())
                         .send(primary, new BackUpAction(), Long.class)
                         .isEmpty()) {
-            throw new PoolException("the balances are not backed up yet, and no pool is running that could upload them."
-                    + " Start the pool, then try again");
+            throw new PoolException(
+                    "the balances are not backed up yet, and no pool is running here that could upload them."
+                            + " Start the pool, then try again. In a cluster, run this on the leader's host");
         }
     }
 
