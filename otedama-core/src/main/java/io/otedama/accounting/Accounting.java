@@ -252,6 +252,9 @@ public final class Accounting implements AutoCloseable {
             case PAYEE_REFUSED, SEND_IGNORED, PAYOUTS_HELD, PAYOUTS_RELEASED -> state.payments.onNote(note);
             case TRANSFERS_RESUMED, UTXO_LOCKS -> {}
         }
+        if (note.isLogCut()) { // Its lost blocks may have been paid out already, so nobody searches for them.
+            state.backupStatus.onChecked();
+        }
         if (state.rules.supportsAccounts()) {
             state.transfers.onNote(note);
         }

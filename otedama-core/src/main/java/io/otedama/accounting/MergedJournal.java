@@ -1,10 +1,12 @@
 package io.otedama.accounting;
 
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalBackup;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MergedRecord;
+import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
@@ -17,6 +19,7 @@ import io.otedama.spi.WorkerRecord;
  * <pre>
  *   BOOT, JOB        unchanged, so a payout window is as long as the pool's own
  *   ACCOUNT          unchanged, because an account spans all coins
+ *   FUNDS, notes     unchanged if {@linkplain #concernsAllCoins they concern all coins}
  *   SHARE            unchanged, but never marked as a block
  *   WORKER           with its registered name, or else the address that it named for this chain, if any
  *   MERGED           the wrapped record, if it belongs to this chain
@@ -37,7 +40,16 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
                 MergedRecord merged = MergedRecord.of(record);
                 yield merged.chain().equals(chain) ? merged.record() : record;
             }
-            default -> foreign(record);
+            default -> concernsAllCoins(record) ? record : foreign(record);
+        };
+    }
+
+    /** Returns whether a record is about the continuous backup's end, and so belongs to no single coin. */
+    public static boolean concernsAllCoins(RecordView record) {
+        return switch (record.type()) {
+            case FUNDS -> FundsRecord.of(record).kind() == FundsRecord.Kind.RUN_CUT;
+            case PAYMENT_NOTE -> PaymentNoteRecord.of(record).isLogCut();
+            default -> false;
         };
     }
 

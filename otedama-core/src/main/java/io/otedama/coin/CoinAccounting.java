@@ -226,6 +226,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             }
             payouts.start();
         }
+        if (cutRunBlocks == null && hasUncheckedRuns()) { // Without a search of the chain, only the wallet is checked.
+            cutRunBlocks = new CutRunBlocks(context, null, lateBlocks, payouts);
+        }
         if (cutRunBlocks != null) {
             cutRunBlocks.start();
         }
@@ -421,15 +424,17 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     /** After a restore from the continuous backup, prepares the search for its lost blocks; {@link #startPayments} starts it. */
     public void checkCutRuns(CoinNode node, byte[] poolScript) {
-        if (gate.ask(state -> !state.backupStatus().uncheckedRuns().isEmpty())) {
-            boolean hasBitcoinCoinbases = FamilyTraits.of(coin.chain()).supports(Feature.COINBASE_PAYOUTS);
-            CutRunBlocks search =
-                    new CutRunBlocks(context, hasBitcoinCoinbases ? poolScript : null, lateBlocks, payouts);
+        if (hasUncheckedRuns() && FamilyTraits.of(coin.chain()).supports(Feature.COINBASE_PAYOUTS)) {
+            CutRunBlocks search = new CutRunBlocks(context, poolScript, lateBlocks, payouts);
             node.templates()
                     .subscribe(update -> search.onTip(
                             update.template().previousBlock(), update.template().height() - 1));
             cutRunBlocks = search;
         }
+    }
+
+    private boolean hasUncheckedRuns() {
+        return gate.ask(state -> !state.backupStatus().uncheckedRuns().isEmpty());
     }
 
     /** Returns whether {@link #splits} has returned a source, so that coinbases pay miners directly. */
@@ -464,7 +469,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
         health.accept(() -> coin.labelled(tracker.health(this::isLossResolved)));
         health.accept(this::lateBlocksHealth);
-        health.accept(() -> cutRunBlocks == null ? null : cutRunBlocks.health());
+        health.accept(() -> cutRunBlocks == null ? null : coin.labelled(cutRunBlocks.health()));
         health.accept(() -> coin.labelled(NewLedgerCheck.health(accounting.origin())));
         health.accept(() -> coin.labelled(remoteCoinbases.health()));
         health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());

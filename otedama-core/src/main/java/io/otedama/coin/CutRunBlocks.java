@@ -59,7 +59,7 @@ final class CutRunBlocks implements AutoCloseable {
     private volatile @Nullable String failure;
     private volatile boolean closed;
 
-    /** @param poolScript null if the coin's blocks have no Bitcoin coinbase, and so cannot be searched */
+    /** @param poolScript null if the coin's blocks cannot be searched; only its wallet is checked then, and no tip is needed */
     CutRunBlocks(
             CoinContext context, byte @Nullable [] poolScript, LateBlocks lateBlocks, @Nullable PayoutRun payouts) {
         this.context = context;
@@ -81,7 +81,7 @@ final class CutRunBlocks implements AutoCloseable {
 
     private void attempt() {
         Tip currentTip = tip;
-        if (currentTip == null) {
+        if (currentTip == null && poolScript != null) {
             return;
         }
         try {
@@ -90,7 +90,7 @@ final class CutRunBlocks implements AutoCloseable {
             }
             List<CutRun> runs = gate.ask(ledger -> ledger.backupStatus().uncheckedRuns());
             if (!runs.isEmpty()) {
-                if (poolScript != null) {
+                if (currentTip != null) {
                     recordAll(runs, currentTip);
                 }
                 gate.write(FundsRecord.cutRunsChecked(context.clock().epochMillis()));

@@ -16,7 +16,6 @@ import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.CorrectionRecord;
-import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Input;
@@ -351,10 +350,9 @@ final class PaymentLedger {
         return query(accounting -> !accounting.backupStatus().uncheckedRuns().isEmpty());
     }
 
-    /** Makes such a ledger an old copy. Its lost blocks may have been paid out already, so nobody searches for them. */
+    /** Makes the ledgers of all coins old copies. */
     void markOldCopy() {
-        writeDurably(PaymentNoteRecord.restored(clock.epochMillis()), "the restore");
-        writeDurably(FundsRecord.cutRunsChecked(clock.epochMillis()), "the restore");
+        writeDurably(PaymentNoteRecord.logCut(clock.epochMillis()), "the restore");
     }
 
     /** Whether the ledger state keeps decisions and has none for this id. */

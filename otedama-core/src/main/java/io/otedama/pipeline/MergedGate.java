@@ -2,6 +2,7 @@ package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
+import io.otedama.accounting.MergedJournal;
 import io.otedama.annotation.Internal;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.MergedRecord;
@@ -29,7 +30,8 @@ public final class MergedGate implements BooksGate {
 
     @Override
     public CompletableFuture<Long> publish(RecordView record) {
-        return pipeline.publish(MergedRecord.of(merged.chain(), record));
+        return pipeline.publish(
+                MergedJournal.concernsAllCoins(record) ? record : MergedRecord.of(merged.chain(), record));
     }
 
     @Override

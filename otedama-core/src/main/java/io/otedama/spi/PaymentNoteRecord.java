@@ -26,6 +26,7 @@ public final class PaymentNoteRecord extends RecordView {
     public static final int MAX_TEXT_CHARS = 500;
 
     private static final int TEXT_OFFSET = 64;
+    private static final String LOG_CUT = "log cut";
 
     /** The most bytes that UTF-8 needs for one {@code char}. */
     private static final int MAX_CHAR_BYTES = 3;
@@ -99,6 +100,22 @@ public final class PaymentNoteRecord extends RecordView {
     @Internal
     public static PaymentNoteRecord restored(long epochMillis) {
         return of(epochMillis, Kind.RESTORED);
+    }
+
+    /**
+     * Creates a {@link Kind#RESTORED} note for the ledgers of all coins, after one coin's wallet has shown that the continuous
+     * backup had lost its end. It may follow a BOOT record of format 9.
+     */
+    @Internal
+    public static PaymentNoteRecord logCut(long epochMillis) {
+        return new PaymentNoteRecord()
+                .encode(LittleEndian.bytes(maxBytes()), epochMillis, Kind.RESTORED, 0, Hash256.ZERO, LOG_CUT);
+    }
+
+    /** Returns whether this note is from {@link #logCut}. */
+    @Internal
+    public boolean isLogCut() {
+        return kind() == Kind.RESTORED && text().equals(LOG_CUT);
     }
 
     /** Creates a {@link Kind#RECONCILED} note in a buffer of its own. */

@@ -19,6 +19,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.ShareTarget;
 import io.otedama.coin.OfflineReplay;
+import io.otedama.coin.restore.SuspendedTransfers;
 import io.otedama.ledger.Bucket;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.operator.AccountScope;
@@ -36,6 +37,7 @@ import io.otedama.share.DuplicateFilter;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.FundsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentNoteRecord;
@@ -162,6 +164,24 @@ class MergedNamedPayoutsTest {
         assertReceived(0, 81_000, 9_000);
     }
 
+    @Test
+    void paymentThatIsCutFromTheContinuousBackupSuspendsTheTransfersOfEveryCoin() {
+        long backup = journal.durableSequence();
+        put(alice().withPayout(NMC, to(4)));
+        clock.advance(DELAY);
+        pay();
+
+        cutJournal(backup);
+        journal.append(FundsRecord.runCut(now()));
+        journal.flush();
+        start();
+        assertThat(dueRound()).isEqualTo(State.HELD);
+        book(List.of(new Charge(address(4), "alice")));
+
+        assertThat(gate.ask(SuspendedTransfers::isSuspended)).isTrue();
+        assertThat(pipeline.ask(SuspendedTransfers::isSuspended)).isTrue();
+    }
+
     private void start() {
         Accounting primary = new Accounting(journal);
         MergedBooks merged = new MergedBooks(journal, MERGED.name(), NMC);
@@ -194,6 +214,13 @@ class MergedNamedPayoutsTest {
     }
 
     private void restore(long backup) {
+        cutJournal(backup);
+        journal.restoredSequence = backup;
+        start();
+        gate.write(PaymentNoteRecord.restored(now()));
+    }
+
+    private void cutJournal(long backup) {
         pipeline.close();
         clock.advance(Duration.ofMinutes(1));
         FaultyJournal copy = new FaultyJournal();
@@ -203,10 +230,7 @@ class MergedNamedPayoutsTest {
             }
         }
         copy.flush();
-        copy.restoredSequence = backup;
         journal = copy;
-        start();
-        gate.write(PaymentNoteRecord.restored(now()));
     }
 
     private long now() {

@@ -27,7 +27,7 @@ public final class RestoreStatus {
         }
         // A command can reconcile the wallet before any start has recorded the restore.
         boolean isNewRestore = note.kind() == PaymentNoteRecord.Kind.RESTORED || !isNotedAsRestored;
-        if (isNewRestore) {
+        if (isNewRestore && !note.isLogCut()) { // A cut run has already asked for that check.
             onCoinbasesUnchecked(note.sequence());
         }
         lastNoteSequence = note.sequence();
