@@ -226,6 +226,19 @@ class FundsOutcomeTest {
     }
 
     @Test
+    void unassignedRewardDoesNotHideSmallerShortfall() {
+        start("pplns");
+        reward(5, boot(), 101);
+        check();
+        rig.credit(ALICE, COIN);
+
+        check();
+
+        assertThat(code()).isEqualTo("FUNDS_SHORTFALL");
+        assertThat(rig.check("funds").detail()).contains("lacks 1.00000000 BTC", "pool:unassigned");
+    }
+
+    @Test
     void rewardOfRegionalBlockThatNeverArrivedIsRecovered() {
         start("pplns");
         Hash256 block = reward(5, RunIds.of(-1), 101);

@@ -62,21 +62,21 @@ final class FundsCheck {
         }
     }
 
+    /** Only the first finding degrades health, so that the most urgent one gives the code, whatever the amounts. */
     private List<Finding> judge(FundsReading reading) {
         List<Finding> found = new ArrayList<>();
         if (previous != null && shortfall(previous) > 0 && shortfall(reading) > 0) {
             found.add(new Finding(Problem.SHORTFALL, describeShortfall(reading), shortfall(reading), Map.of(), true));
         }
         if (!reading.unassigned().isEmpty()) {
-            found.add(ofRewards(Problem.REWARDS_UNASSIGNED, reading.unassigned(), "waits in pool:unassigned"));
+            found.add(ofRewards(
+                    Problem.REWARDS_UNASSIGNED, reading.unassigned(), "waits in pool:unassigned", found.isEmpty()));
         }
         Map<Hash256, Long> unbooked = new HashMap<>(reading.unbooked());
         unbooked.keySet()
                 .retainAll(previous == null ? List.of() : previous.unbooked().keySet());
         if (!unbooked.isEmpty()) {
-            // Its remedy is to wait, so it must not hide one that the operator can act on.
-            Finding waiting = ofRewards(Problem.REWARDS_UNBOOKED, unbooked, "is not booked yet");
-            found.add(new Finding(waiting.problem(), waiting.detail(), waiting.atStake(), Map.of(), found.isEmpty()));
+            found.add(ofRewards(Problem.REWARDS_UNBOOKED, unbooked, "is not booked yet", found.isEmpty()));
         }
         return found;
     }
@@ -105,7 +105,7 @@ final class FundsCheck {
                         : "");
     }
 
-    private Finding ofRewards(Problem problem, Map<Hash256, Long> rewards, String state) {
+    private Finding ofRewards(Problem problem, Map<Hash256, Long> rewards, String state, boolean degrades) {
         String blocks = rewards.keySet().stream()
                 .map(Hash256::toString)
                 .sorted()
@@ -114,7 +114,7 @@ final class FundsCheck {
         long total = Finding.total(rewards);
         String detail = coin.format(total) + " from " + rewards.size() + " block(s) that the ledger lacks " + state
                 + ": " + blocks + (rewards.size() > Finding.MAX_NAMED ? " and more" : "");
-        return new Finding(problem, detail, total, Map.of(), true);
+        return new Finding(problem, detail, total, Map.of(), degrades);
     }
 
     private String summarize(FundsReading reading) {
