@@ -1,8 +1,11 @@
 package io.otedama.node.wallet;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.chain.ChainRules.Landmark;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.node.DaemonAge;
@@ -99,6 +102,18 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     /** Returns a builder, which needs at least an endpoint and a network. */
     public static CoreWalletBuilder builder() {
         return new CoreWalletBuilder();
+    }
+
+    /** Trusts a daemon that does not report whether its wallet has private keys. */
+    @Override
+    public void checkCanSign() {
+        JsonNode info =
+                execute(() -> WalletRpc.withFallback(() -> rpc.call("getwalletinfo"), MissingNode.getInstance()));
+        if (!info.path("private_keys_enabled").asBoolean(true)
+                && !info.path("external_signer").asBoolean()) {
+            throw new ConfigurationException(
+                    NAME, "is watch-only and cannot sign payments", "Name a wallet that has private keys");
+        }
     }
 
     @Override
