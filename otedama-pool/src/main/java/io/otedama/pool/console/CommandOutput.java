@@ -21,6 +21,8 @@ public final class CommandOutput {
     /** Matches characters that end a line or control a terminal. JSON output has them only inside strings. */
     private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f\\u2028\\u2029]");
 
+    private static final Pattern CONTROL_IN_MESSAGE = Pattern.compile("(?!\\t|\\r?\\n)" + CONTROL.pattern());
+
     private static final Path STDERR = Path.of("/proc/self/fd/2");
 
     private static final String OVERWRITE = "\r";
@@ -91,10 +93,15 @@ public final class CommandOutput {
      */
     public void printResult(String line) {
         endStatusLine();
-        out.println(CONTROL.matcher(line)
-                .replaceAll(match -> String.format(
-                        Locale.ROOT, "\\\\u%04x", (int) match.group().charAt(0))));
+        out.println(escape(CONTROL, line));
         out.flush();
+    }
+
+    private static String escape(Pattern characters, String text) {
+        return characters
+                .matcher(text)
+                .replaceAll(match -> String.format(
+                        Locale.ROOT, "\\\\u%04x", (int) match.group().charAt(0)));
     }
 
     /** Prints a table on standard output, line by line through {@link #printResult}. */
@@ -132,10 +139,10 @@ public final class CommandOutput {
         }
     }
 
-    /** Prints a line on standard error. */
+    /** Prints one or more lines on standard error. They may quote user input, so other control characters are escaped. */
     public void note(String line) {
         endStatusLine();
-        err.println(prefix + line);
+        err.println(prefix + escape(CONTROL_IN_MESSAGE, line));
         err.flush();
     }
 }
