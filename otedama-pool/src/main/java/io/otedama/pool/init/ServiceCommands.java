@@ -82,6 +82,16 @@ public final class ServiceCommands extends CommandGroup {
             }
         }
 
+        private void printBackupSteps(Path directory) {
+            output().printResult("Give the continuous backup to the service:");
+            output().printResult("    sudo chown -R otedama: '"
+                    + directory.toString().replace("'", "'\\''") + "'");
+            if (!directory.startsWith(ServiceSettings.BACKUP_DIRECTORY)) {
+                output().printResult("Run sudo systemctl edit otedama, and add this line under [Service]:");
+                output().printResult("    ReadWritePaths=\"-" + directory + "\"");
+            }
+        }
+
         private void printNextSteps(ServiceSettings settings, Path target) {
             if (!settings.cookieNodes().isEmpty()) {
                 output().printResult("The service cannot read the cookie of "
@@ -94,6 +104,7 @@ public final class ServiceCommands extends CommandGroup {
                 output().printResult("Add these variables to " + target.resolveSibling("secrets") + ":");
                 settings.variables().forEach(name -> output().printResult("    " + name + "=..."));
             }
+            settings.backupDirectory().ifPresent(this::printBackupSteps);
             output().printResult("Then check and start the service:");
             output().printResult("    sudo -u otedama otedama-pool check");
             output().printResult("    sudo systemctl enable --now otedama");

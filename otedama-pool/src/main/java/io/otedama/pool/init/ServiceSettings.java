@@ -6,6 +6,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.YamlFile;
+import io.otedama.pool.settings.BackupSettings;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PluginChoice;
 import java.io.File;
@@ -48,6 +49,9 @@ final class ServiceSettings {
     /** The directories that {@code ProtectHome} and {@code PrivateTmp} hide from the service. */
     private static final List<String> HIDDEN_DIRECTORIES = List.of("/home", "/root", "/run/user", "/tmp", "/var/tmp");
 
+    /** The directory in the unit's {@code ReadWritePaths}. */
+    static final Path BACKUP_DIRECTORY = Path.of("/mnt/backup/otedama");
+
     private static final Pattern PATH_START = Pattern.compile("(~|\\.\\.?)?/");
     private static final Pattern DATA_LINE = Pattern.compile("(?m)^data:.*$");
     private static final Pattern COOKIE_LINE = Pattern.compile("(?m)^( *(?:- +)?)cookie:.*$");
@@ -61,6 +65,7 @@ final class ServiceSettings {
     private final Set<String> cookieNodes = new LinkedHashSet<>();
     private final Set<String> variables = new TreeSet<>();
     private final Problems problems = new Problems(key -> key);
+    private @Nullable Path backupDirectory;
 
     /** @throws ConfigurationException if the file cannot be read, or names files that the service could not see */
     ServiceSettings(Path source, Path serviceData) {
@@ -180,8 +185,28 @@ final class ServiceSettings {
             if (FILE_KEYS.contains(key) && !isVisibleToService(text)) {
                 reportHidden(key, "is " + text);
             }
+            if (key.equals("backup.to") && !BackupSettings.isS3(text)) {
+                checkBackupDirectory(key, text);
+            }
         }
         return value;
+    }
+
+    private void checkBackupDirectory(String key, String path) {
+        if (!isVisibleToService(path)) {
+            problems.add(
+                    key,
+                    "is " + path + ", which the service cannot reach",
+                    "Name an empty directory on another disk in " + source + ", such as " + BACKUP_DIRECTORY
+                            + "; the service begins a new backup there");
+        } else if (EnvironmentText.variablesIn(path).isEmpty()) {
+            backupDirectory = Path.of(path).normalize();
+        }
+    }
+
+    /** Returns the directory of the continuous backup; empty if there is none, or a variable names it. */
+    Optional<Path> backupDirectory() {
+        return Optional.ofNullable(backupDirectory);
     }
 
     /**

@@ -119,6 +119,8 @@ class ServiceImportTest {
             data: DATA;login: "u:n=1,file=/run/user" |                       | login.u.file
             data: DATA;listeners: [a, 'b:x=./list']  |                       | listeners.b.x
             data: DATA;metrics: m:url=file:/run/user |                       | metrics.m.url
+            data: DATA;backup: {to: backups}         |                       | backup.to
+            data: DATA;backup: {to: /home/me/copy}   |                       | /mnt/backup/otedama
             data: DATA;metrics: m:file=pom.xml       |                       | metrics.m.file
             data: ~/pool-that-is-elsewhere           |                       | might be left behind
             data: ${POOL_DATA}                       |                       | might be left behind
@@ -147,6 +149,20 @@ class ServiceImportTest {
 
         assertThat(importPool().exitCode()).isEqualTo(ExitCode.OK);
         assertThat(serviceFile).content().contains(login);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/mnt/backup/otedama/main, true, false", "/srv/copy, true, true", "s3://bucket/pool, false, false"})
+    void namesWhatTheServiceNeedsForItsBackup(String target, boolean needsOwner, boolean needsSandboxRule)
+            throws IOException {
+        Files.writeString(file, "data: " + data + "\nbackup: {to: '" + target + "'}");
+
+        CommandRun run = importPool();
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.out().contains("    sudo chown -R otedama: '" + target + "'"))
+                .isEqualTo(needsOwner);
+        assertThat(run.out().contains("    ReadWritePaths=\"-" + target + "\"")).isEqualTo(needsSandboxRule);
     }
 
     @Test
