@@ -31,7 +31,6 @@ public final class Funds implements Feature {
     private static final int MARGINS_PER_SUBSIDY = 100;
 
     private World world;
-    private boolean hasRebookedBlock;
 
     @Override
     public void install(World newWorld) {
@@ -47,9 +46,7 @@ public final class Funds implements Feature {
         world.excuses().allowAfter("FUNDS_REWARDS", "FUNDS_REWARDS");
         world.excuses().allowAfter("REGION_(LAGGING|JOURNAL_REPLACED|GAP)", "FUNDS_REWARDS");
         world.on(World.Hook.RESTORED, () -> world.excuses().allow("FUNDS_REWARDS", World.STEPS_PER_DAY));
-        world.on(
-                World.Hook.BLOCK_REBOOKED,
-                () -> hasRebookedBlock |= world.choices().isChosen("backups"));
+
         world.excuses().allowIf("FUNDS_SHORTFALL", this::isExplained);
         if (world.coin() instanceof RegtestCoin coin) {
             world.addFault("emptied-wallet", fault -> emptyWallet(coin));
@@ -130,10 +127,11 @@ public final class Funds implements Feature {
         }
     }
 
-    /** Whether a restore has overdrawn the pool, or at least that much has left the wallet without a booking. */
+    /** Whether at least that much has left the wallet without a booking, or was lost by dividing blocks again after an old copy. */
     private boolean isExplained(Issue shortfall) {
-        return (hasRebookedBlock && shortfall.detail().contains("overdrawn"))
-                || amountOf(shortfall) <= -world.outsideFunds(world.coinOf(shortfall));
+        Coin coin = world.coinOf(shortfall);
+        long redivided = world.choices().isChosen("backups") ? world.oracle().costOfDividingAgain(coin) : 0;
+        return amountOf(shortfall) <= Math.max(redivided, -world.outsideFunds(coin));
     }
 
     private long amountOf(Issue issue) {

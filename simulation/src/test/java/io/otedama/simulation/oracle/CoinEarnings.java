@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What miners have earned from the pool's blocks on one chain. */
@@ -186,6 +187,27 @@ final class CoinEarnings {
                         byBlock.put(output.block, new Bounds(output.amount - ROUNDING, output.amount + ROUNDING)));
         return Stream.concat(byBlock.values().stream(), losses.stream().map(loss -> loss.earned(miner)))
                 .reduce(Bounds.ZERO, Bounds::plus);
+    }
+
+    /** See {@link Oracle#costOfDividingAgain}. */
+    long costOfDividingAgain() {
+        long cost = 0;
+        for (List<Block> bookings : blocks.stream()
+                .collect(Collectors.groupingBy(block -> block.id))
+                .values()) {
+            Block latest = bookings.get(bookings.size() - 1);
+            Map<String, Long> paid = new HashMap<>();
+            for (Block earlier : bookings.subList(0, bookings.size() - 1)) {
+                if (earlier.hasMatured) {
+                    earlier.finalParts.forEach((miner, part) -> paid.merge(miner, part.most() + ROUNDING, Math::max));
+                }
+            }
+            for (Map.Entry<String, Long> part : paid.entrySet()) {
+                cost += Math.max(
+                        0, part.getValue() - earned(latest, part.getKey()).least());
+            }
+        }
+        return cost;
     }
 
     private Bounds earned(Block block, String miner) {

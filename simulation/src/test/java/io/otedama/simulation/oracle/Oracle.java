@@ -192,6 +192,11 @@ public final class Oracle implements ShareLog {
         coins.get(chain).onRecovered(block);
     }
 
+    /** Returns the most that the pool can have paid beyond its new division of the regional blocks that it has booked again. */
+    public long costOfDividingAgain(ObservedChain chain) {
+        return coins.get(chain).costOfDividingAgain();
+    }
+
     /** Returns all that a miner has earned in one coin. */
     public Bounds earned(ObservedChain chain, String miner) {
         Bounds earned = earnedByMining(chain, miner);

@@ -82,7 +82,6 @@ final class Exchange {
         }
         if (server.shares().hasBlockToRebook()) {
             world.note("blocks of " + server.name() + " are booked again");
-            world.fire(World.Hook.BLOCK_REBOOKED);
         }
         server.onContact();
     }

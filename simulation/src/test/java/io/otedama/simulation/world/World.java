@@ -100,8 +100,6 @@ public final class World implements AutoCloseable {
         BEFORE_RESTORE(true),
         /** The data directory has been replaced by the newest backup. */
         RESTORED(false),
-        /** A restored pool has divided a regional block again, and bears whatever it had paid differently. */
-        BLOCK_REBOOKED(true),
         /** Every miner has been paid, and the pool is about to stop for good. */
         FINISHED(true);
 
