@@ -30,6 +30,10 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates curl git openjdk-17-jdk-headless procps unzip
+      - name: Install micromamba, with which the tests get their S3 server
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - uses: actions/checkout@v4
       - uses: actions/cache@v4
         with:
