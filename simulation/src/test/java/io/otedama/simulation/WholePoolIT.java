@@ -65,6 +65,15 @@ class WholePoolIT {
     }
 
     @Test
+    void blockThatIsLostBeforeItsUploadNeedsNoRemedy() {
+        Result result = simulate(
+                1, "scheme=prop,continuousBackup=true", "14:lost-disk-with-block,30:lost-disk-with-block,31:kill");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("the backup lacks block"));
+        assertThat(result.notes()).noneMatch(note -> note.matches(".*health: (restore|payments|outcomes).*"));
+    }
+
+    @Test
     void outageOfBackupTargetOnlyDelaysPayments() {
         Result result = simulate(
                 1,

@@ -1,5 +1,6 @@
 package io.otedama.simulation.feature;
 
+import io.otedama.simulation.oracle.Terms;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Coin.PaymentStage;
 import io.otedama.simulation.world.Feature;
@@ -9,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * A continuous backup to a directory. The loss of the pool's disk excuses nothing, and has no remedy but a restore. An outage of
@@ -46,6 +48,9 @@ public final class ContinuousBackups implements Feature {
         world.addFault("lost-disk", fault -> loseDisk());
         if (!world.choices().isChosen("cluster")) {
             world.addFault("lost-disk-while-paying", this::loseDiskWhilePaying);
+        }
+        if (Stream.of("cluster", "regions", "upstreams", "merged", "family").noneMatch(world.choices()::isChosen)) {
+            world.addFault("lost-disk-with-block", fault -> loseDiskWithBlock());
         }
         if (!world.choices().isChosen("cluster") && !hasRoutineRequests()) {
             world.addFault("backup-outage", fault -> beginOutage());
@@ -119,6 +124,33 @@ public final class ContinuousBackups implements Feature {
         isDiskLost = true;
         restoreIfLost();
         rollback.run();
+    }
+
+    /** The restored pool must find the block in the chain, and divide it as if the backup's last share had found it. */
+    private void loseDiskWithBlock() {
+        Terms terms = world.oracle().terms();
+        if (terms.direct()
+                || terms.scheme() == Terms.Scheme.SOLO
+                || !world.isReachable(world.coin())
+                || !world.fleet().awaitWork()
+                || !world.fleet().submitOne(false)) {
+            world.note("skipped because the reward depends on the lost finder, or nobody can mine");
+            return;
+        }
+        backUp();
+        Runnable rollback = world.oracle().backup();
+        String parent = world.coin().tip();
+        setDetached(true);
+        world.fleet().submitOne(true);
+        String block = world.coin().tip();
+        world.host().kill();
+        isDiskLost = true;
+        restoreIfLost();
+        rollback.run();
+        if (!block.equals(parent)) {
+            world.oracle().found(world.coin(), block);
+            world.note("the backup lacks block " + block);
+        }
     }
 
     private void loseDiskWhilePaying(SplittableRandom fault) {

@@ -226,6 +226,20 @@ public final class Fleet {
         }
     }
 
+    /** Has one miner submit a share that is a block, or one that is not. Returns whether the pool accepted such a share. */
+    public boolean submitOne(boolean isBlock) {
+        int before = submissions.size();
+        long blockWork = world.coin().blockWork();
+        for (Miner miner : active()) {
+            long proven = job(miner).map(job -> provenWork(miner, job)).orElse(blockWork);
+            if (proven < blockWork && hasCurrentWork(miner)) {
+                submit(miner, isBlock ? (double) blockWork / proven : 1);
+                break;
+            }
+        }
+        return submissions.size() > before && submissions.get(before).rejection() == null;
+    }
+
     /** Returns the time until a miner's next share, in steps. */
     private double gap(Miner miner, SplittableRandom random) {
         double hashes = -Math.log(1 - random.nextDouble())
