@@ -1,7 +1,9 @@
 package io.otedama.node.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.chain.ChainRules;
+import io.otedama.chain.Hash256;
 import io.otedama.node.rpc.RpcException;
 import java.util.Optional;
 
@@ -54,6 +56,23 @@ final class FeeRules {
     /** Returns the incremental relay fee: the rate by which a replacement must outbid the original (BIP 125). */
     long incrementalFee() {
         return rate("getnetworkinfo", "incrementalfee", DEFAULT_INCREMENTAL_FEE);
+    }
+
+    /**
+     * Returns the fees of a mempool transaction and of all that spend it, in base units. A replacement evicts them all, and
+     * must outbid their sum (BIP 125). It is 0 if the node does not have the transaction, or does not say.
+     */
+    long feesWithDescendants(Hash256 txid) {
+        String method = "getmempoolentry";
+        try {
+            JsonNode entry = WalletRpc.withFallback(() -> rpc.call(method, txid.toString()), MissingNode.getInstance());
+            JsonNode coins = entry.path("fees").path("descendant");
+            return coins.isNumber()
+                    ? rpc.units(method, coins)
+                    : entry.path("descendantfees").asLong();
+        } catch (RpcException e) {
+            return 0;
+        }
     }
 
     private long rate(String method, String field, long fallback) {

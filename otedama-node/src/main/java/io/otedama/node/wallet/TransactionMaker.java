@@ -211,6 +211,7 @@ final class TransactionMaker {
         long relayRate = fees.relayRate();
         long rate = Math.max(feeRate(plan.feeRate()), relayRate);
         long incrementalFee = fees.incrementalFee();
+        long evictedFees = Math.max(fee, fees.feesWithDescendants(original.txid()));
         long minChange = fees.minOutput();
         int originalBytes = original.virtualBytes();
         int bytes = originalBytes + (change.isEmpty() ? OUTPUT_BYTES : 0);
@@ -218,16 +219,18 @@ final class TransactionMaker {
         CoinSelection extraCoins = null;
         List<TxOutPoint> added = List.of();
         while (true) {
-            long minReplacementFee = Math.max(fee, fee * bytes / originalBytes) + incrementalFee * bytes / 1_000 + 1;
+            long minReplacementFee =
+                    Math.max(evictedFees, fee * bytes / originalBytes) + incrementalFee * bytes / 1_000 + 1;
             long minFee = Math.max(minReplacementFee, relayRate * bytes / 1_000);
             long targetFee = Math.max(Math.max(minFee, fee + fee / 4), rate * bytes / 1_000);
             long limit =
                     plan.maxFeeRate() == 0 ? plan.maxFee() : Math.min(plan.maxFee(), feeAt(plan.maxFeeRate(), bytes));
             long newFee = Math.min(targetFee, limit);
             if (newFee < minFee) {
-                throw new PaymentTooDearException(
-                        "the replacement needs a fee of " + minFee + " base units, more than the " + limit
-                                + " allowed; raise " + (limit == plan.maxFee() ? "maxFee" : "maxFeeRate"));
+                throw new PaymentTooDearException("the replacement needs a fee of " + minFee + " base units"
+                        + (evictedFees > fee ? " to outbid the transactions that spend the payment too" : "")
+                        + ", more than the " + limit
+                        + " allowed; raise " + (limit == plan.maxFee() ? "maxFee" : "maxFeeRate"));
             }
             long changeAmount = value - plan.total() - newFee;
             if (changeAmount >= minChange || (changeAmount >= 0 && newFee + changeAmount <= plan.maxFee())) {

@@ -28,6 +28,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests fee-bumped versions of a transaction, transactions that others sent from the same wallet, and two programs
@@ -100,6 +102,26 @@ class CoreWalletVersionsIT {
             daemon.mine(1);
             assertThat(wallet.state(last.txid(), last.inputs()).status()).isEqualTo(Status.CONFIRMED);
             assertThat(daemon.received(outputs.get(0).script())).isEqualTo(coin - 6_000);
+        }
+    }
+
+    /** Older daemons report the sum in base units, and newer ones in coins. */
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"fees\":{\"descendant\":0.00050000}}", "{\"descendantfees\":50000}"})
+    void feeBumpOutbidsTransactionsThatSpendThePayment(String mempoolEntry) {
+        try (RegtestDaemon daemon = new RegtestDaemon(directory, "", true)) {
+            Wallet wallet = daemon.wallet();
+            TransactionPlan plan = plan(daemon, 700_000);
+            PreparedTransaction first = send(wallet, plan);
+            daemon.server().fakeAnswers("getmempoolentry", 3, mempoolEntry);
+
+            assertThat(wallet.replacementFee(plan, first.raw(), first.fee()).orElseThrow())
+                    .isBetween(50_001L, 55_000L);
+            assertThat(wallet.raise(plan, first.raw(), first.fee()).fee()).isBetween(50_001L, 55_000L);
+            TransactionPlan limited = new TransactionPlan(plan.outputs(), plan.feeRate(), plan.feePayer(), 50_000);
+            assertThatThrownBy(() -> wallet.raise(limited, first.raw(), first.fee()))
+                    .hasMessageContaining("transactions that spend the payment")
+                    .hasMessageContaining("raise maxFee");
         }
     }
 
