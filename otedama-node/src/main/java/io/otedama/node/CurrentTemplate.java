@@ -33,6 +33,7 @@ final class CurrentTemplate {
 
     private @Nullable BlockTemplate template;
 
+    private boolean isDerived;
     private long sinceNs;
     // a stale template offered in place of the current one; null if there is none
     private @Nullable BlockTemplate staleOffer;
@@ -60,6 +61,11 @@ final class CurrentTemplate {
         return verdict;
     }
 
+    /** Returns whether the current template is a coinbase-only one that no node has supplied. */
+    boolean isDerived() {
+        return isDerived;
+    }
+
     /** Returns whether the latest template offered was ignored as stale. */
     boolean isContested() {
         return staleOffer != null;
@@ -81,6 +87,7 @@ final class CurrentTemplate {
     boolean isWorthReplacing(BlockTemplate candidate) {
         BlockTemplate old = template;
         return old == null
+                || isDerived
                 || clock.nanoTime() - sinceNs >= timing.refresh().toNanos()
                 || candidate.coinbaseValue() != old.coinbaseValue()
                 || !candidate.paysAs(old)
@@ -97,6 +104,7 @@ final class CurrentTemplate {
     /** Records the template that is now sent to miners. */
     void replace(BlockTemplate next, CoinDaemon source) {
         template = next;
+        isDerived = false;
         tip.moveTo(source, WorkTip.Offer.of(next));
         sinceNs = clock.nanoTime();
     }
@@ -135,6 +143,7 @@ final class CurrentTemplate {
         }
         BlockTemplate empty = coinbaseOnly(current, offer, header, bits.getAsInt(), chain);
         replace(empty, daemon);
+        isDerived = true;
         tip.moveTo(daemon, offer, header);
         return empty;
     }

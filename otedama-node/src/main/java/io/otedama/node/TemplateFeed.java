@@ -183,12 +183,23 @@ final class TemplateFeed implements TemplateSource {
      */
     private boolean deliverCoinbaseOnly(CoinDaemon daemon, @Nullable TipHint hint) {
         Hash256 announcedTip = hint == null ? null : hint.tip();
-        if (!emptyBlocks || tryCoinbaseOnlyFrom(daemon, announcedTip) || announcedTip == null) {
+        if (!emptyBlocks
+                || !isLastTemplateCurrent()
+                || tryCoinbaseOnlyFrom(daemon, announcedTip)
+                || announcedTip == null) {
             return true;
         }
         return daemons.all().stream()
                 .filter(other -> other != daemon && other.probe().isUsable())
                 .noneMatch(other -> tryCoinbaseOnlyFrom(other, announcedTip));
+    }
+
+    /**
+     * Returns whether a node has supplied a template on the current tip, and nothing has failed since. Otherwise derived jobs
+     * would keep miners on a pool that has no templates, and may not know the next block's rules.
+     */
+    private boolean isLastTemplateCurrent() {
+        return !outageActive && !current.isDerived();
     }
 
     private boolean tryCoinbaseOnlyFrom(CoinDaemon daemon, @Nullable Hash256 announcedTip) {

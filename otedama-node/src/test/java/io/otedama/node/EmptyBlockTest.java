@@ -69,6 +69,28 @@ class EmptyBlockTest {
     }
 
     @Test
+    void nodeThatRefusesTemplatesGetsNoFurtherDerivedJobs() {
+        try (FakeNode fake = fakeNodeAt(Network.BITCOIN_REGTEST, 200);
+                CoreNode node = TestNodes.builder(fake).network(REGTEST).build()) {
+            node.templates().subscribe(recorder);
+            node.start();
+            await().atMost(SOON).until(() -> !recorder.isEmpty());
+            fake.fault(
+                    "getblocktemplate", FakeNode.error(-8, "Support for 'new' rule requires explicit client support"));
+
+            for (int block = 0; block < 3; block++) {
+                fake.chain().mine(1);
+                int attempts = fake.calls("getblocktemplate");
+                await().atMost(SOON).until(() -> fake.calls("getblocktemplate") > attempts + 1);
+            }
+
+            assertThat(recorder.lastHeight()).isLessThanOrEqualTo(202);
+            fake.clearFaults();
+            await().atMost(SOON).until(() -> recorder.lastHeight() == 204);
+        }
+    }
+
+    @Test
     void noEmptyBlockAtRetargetHeightUnlessNodeReportsDifficulty() {
         try (FakeNode fake = fakeNodeAt(Network.BITCOIN_REGTEST, 286);
                 CoreNode node = TestNodes.builder(fake).network(REGTEST).build()) {
