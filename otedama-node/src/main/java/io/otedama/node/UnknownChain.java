@@ -16,7 +16,7 @@ public final class UnknownChain {
     private static final int SAMPLE_BLOCKS = 100;
 
     /** Every rule that a daemon may require in a {@code getblocktemplate} request. */
-    private static final List<String> RULES = List.of("segwit", "mweb", "signet");
+    private static final List<String> RULES = List.of("segwit", "mweb", "signet", "consensuscleanup");
 
     private UnknownChain() {}
 

@@ -58,6 +58,7 @@ final class TemplateParser {
             "previousblockhash",
             "rules",
             "sigchecklimit",
+            "signet_challenge",
             "sigoplimit",
             "sizelimit",
             "submitold",
@@ -70,6 +71,7 @@ final class TemplateParser {
             "version",
             "weightlimit");
 
+    private static final String OP_TRUE = "51";
     private static final long MAX_UINT32 = 0xffff_ffffL;
     private static final long MAX_WEIGHT = 1L << 32;
     private static final long DEFAULT_WEIGHT_LIMIT = 4_000_000;
@@ -163,6 +165,7 @@ final class TemplateParser {
 
     private BlockTemplate template() {
         checkRules();
+        checkSignetChallenge();
         demands.rejectUnmet();
         demands.requireAwaitedFields();
         List<BlockTemplate.Payment> payments = demands.payments();
@@ -212,6 +215,15 @@ final class TemplateParser {
                         "requires the consensus rule " + RpcMessage.excerpt(name)
                                 + ", which this pool does not support");
             }
+        }
+    }
+
+    /** A block proposal would not reveal the missing signature, because nodes check it together with the proof of work. */
+    private void checkSignetChallenge() {
+        String name = "signet_challenge";
+        if (fields.has(name) && !fields.text(name).equals(OP_TRUE)) {
+            throw fields.invalid(
+                    name, "is not OP_TRUE (51), so this signet's blocks must be signed, which the pool cannot do");
         }
     }
 

@@ -222,6 +222,9 @@ class TemplateParserTest {
                 broken("invalid block template", j -> j.put("curtime", 5)),
                 broken(".mintime is missing", j -> j.remove("mintime")),
                 broken("requires the consensus rule !signet", j -> ((ArrayNode) j.path("rules")).add("!signet")),
+                broken(
+                        "must be signed",
+                        j -> j.put("signet_challenge", "512103ad5e0edad18cb1f0fc0d28a3d4f1f3e44564033751ae")),
                 broken(".transactions is not a list", j -> j.put("transactions", "none")),
                 broken(
                         "transactions[0] is not an object",

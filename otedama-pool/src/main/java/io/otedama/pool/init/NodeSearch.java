@@ -226,7 +226,7 @@ final class NodeSearch {
         UnsupportedChain(NodeEndpoint node) {
             super(
                     "the node at " + node.name() + " is on a chain that is not built in",
-                    "Describe the chain as in docs/chains.md; signet cannot be mined",
+                    "Describe the chain as in docs/chains.md",
                     null);
         }
     }
