@@ -15,6 +15,7 @@ import io.otedama.internal.LittleEndian;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.Job;
 import io.otedama.job.JobPublisher;
+import io.otedama.job.JobRetention;
 import io.otedama.job.JobTable;
 import io.otedama.job.Solution;
 import io.otedama.job.UpstreamWork;
@@ -23,6 +24,7 @@ import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MetricsSink;
@@ -45,6 +47,7 @@ final class JobPublishing implements JobPublisher {
     private final SharePipeline pipeline;
     private final CoinAccounting primary;
     private final JobTable jobs;
+    private final JobRetention retention;
     private final EventBus events;
     private final PoolClock clock;
     private final MetricsSink.Counter jobsIssued;
@@ -74,6 +77,7 @@ final class JobPublishing implements JobPublisher {
         this.primary = accounting.primary();
         accounting.coins().get(0).trackFees();
         this.jobs = jobs;
+        this.retention = new JobRetention(jobs, Runtime.getRuntime().maxMemory() / 4, settings.clock);
         this.events = events;
         this.splitsFromLedger = splits instanceof DirectSplits && !splits.perOwner();
         this.clock = settings.clock;
@@ -125,10 +129,17 @@ final class JobPublishing implements JobPublisher {
             announceLatency.record(clock.nanoTime() - builtNs);
         }
         job.solutions().onJob(unsolved(job));
+        retention.onJob(job);
         warnWhenClamped(job);
         jobsIssued.increment();
         LOG.debug("{}", job);
         events.publish(new PoolEvent.JobIssued(clock.epochMillis(), job.id(), job.height(), newBlock));
+    }
+
+    /** See {@link JobRetention#health}. Thread-safe. */
+    @Nullable
+    ComponentHealth health() {
+        return retention.health();
     }
 
     /** Receives every template of the pool's own nodes, by which upstream work is valued. Thread-safe. */

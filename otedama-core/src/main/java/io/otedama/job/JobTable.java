@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * tips are kept only because a stale share may still solve a block. The job thread writes, and any thread may read.
  *
  * <p>The table covers the current tip and the three before it. Each tip has at most 256 jobs, so with 4 * 256 slots a
- * job that is still needed is never overwritten.
+ * job that is still needed is never overwritten. {@link JobRetention} drops the oldest earlier if memory is short.
  *
  * <p>Jobs from upstream pools use the same slots but do not count towards the limit per tip, so they may overwrite the
  * oldest jobs. Whether such a job still earns credit is recorded in the job itself rather than in this table.
@@ -91,6 +91,11 @@ public final class JobTable {
                 slots.set(i, null);
             }
         }
+    }
+
+    /** Drops a job that {@link #find} has just returned, to free its transactions. Job thread only. */
+    void release(long number) {
+        slots.set(slot(number), null);
     }
 
     /** Stops crediting the pool's own jobs until it issues another on their tip. Job thread only. */
