@@ -427,6 +427,15 @@ public final class PoolBuilder {
         return this;
     }
 
+    /**
+     * Sets whether the start waits beyond {@link #startTimeout} while a node downloads the chain, which is the default. Turn it
+     * off if another host takes over when the start fails.
+     */
+    public PoolBuilder awaitNodeSync(boolean awaits) {
+        setup.awaitsNodeSync = awaits;
+        return this;
+    }
+
     /** Makes this pool book the shares and blocks of regional servers. */
     @Internal
     public PoolBuilder regions(MainConfig regions) {

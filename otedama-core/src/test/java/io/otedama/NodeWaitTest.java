@@ -3,16 +3,22 @@ package io.otedama;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
+import io.otedama.job.Job;
 import io.otedama.job.JobTable;
+import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinNode;
+import io.otedama.spi.JobVariant;
 import io.otedama.testkit.FakeNode;
 import io.otedama.watch.NodeWait;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -54,6 +60,36 @@ class NodeWaitTest {
     }
 
     @Test
+    void waitsForNodeThatDownloadsTheChainUnlessAnotherHostCanTakeOver() {
+        JobTable jobs = new JobTable();
+        AtomicLong height = new AtomicLong();
+        CoinNode syncing = (CoinNode) Proxy.newProxyInstance(
+                CoinNode.class.getClassLoader(), new Class<?>[] {CoinNode.class}, (p, method, args) -> {
+                    if (!method.getName().equals("syncProgress")) {
+                        return method.invoke(new FakeNode(FakeNode.HARD_BITS), args);
+                    }
+                    if (height.incrementAndGet() == 5) {
+                        jobs.add(anyJob());
+                    }
+                    return height.get();
+                });
+
+        assertThatThrownBy(() -> new NodeWait(syncing, Duration.ofNanos(1)).awaitFirstJob(jobs, false))
+                .hasMessageContaining("no block template");
+        new NodeWait(syncing, Duration.ofNanos(1)).awaitFirstJob(jobs, true);
+
+        assertThat(height).hasValue(5);
+    }
+
+    private static Job anyJob() {
+        return Job.builder()
+                .header(0x20000000, Hash256.ZERO, 0x1d00ffff, 100)
+                .variants(List.of(new JobVariant(ClientClass.STANDARD, "", 0, new byte[1], new byte[1])))
+                .solutions(solution -> {})
+                .build();
+    }
+
+    @Test
     void acceptsInfiniteTimeout() {
         NodeWait endless = new NodeWait(node, ChronoUnit.FOREVER.getDuration());
         assertThat(endless.awaitNetwork()).isEqualTo(Network.BITCOIN_REGTEST);
@@ -61,7 +97,8 @@ class NodeWaitTest {
 
     @Test
     void firstJobTimeoutBeginsAfterNodeHasStarted() {
-        assertThatThrownBy(() -> nodeWait.awaitFirstJob(new JobTable())).hasMessageContaining("no block template");
+        assertThatThrownBy(() -> nodeWait.awaitFirstJob(new JobTable(), true))
+                .hasMessageContaining("no block template");
         assertThat(networkCalls).hasValue(STARTING_RESPONSES + 1);
     }
 }

@@ -283,6 +283,7 @@ final class EngineAssembly {
                 new JobPublishing(settings, mining.pow(), accounting, jobs, coinbases.splits(), meters.sink(), events);
         TemplateFollower follower =
                 new TemplateFollower(mining.factory(), jobs, publishing, settings.follower, settings.clock, errors);
+        health.add(publishing::health);
         shutdown.add(Phase.STOP_ISSUING_WORK, follower);
         shutdown.add(Phase.WRITE_FINAL_SNAPSHOT, accounting::finish);
         SessionTerms terms = sessionTerms(mining, coinbases, follower);
@@ -404,7 +405,7 @@ final class EngineAssembly {
     private void awaitFirstJob() {
         SourceSwitch upstreams = sources;
         if (upstreams == null) {
-            nodeWait.awaitFirstJob(jobs);
+            nodeWait.awaitFirstJob(jobs, settings.awaitsNodeSync);
         } else {
             nodeWait.awaitFirstJob(jobs, () -> upstreams.health().detail());
         }

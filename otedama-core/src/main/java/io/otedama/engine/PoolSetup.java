@@ -111,6 +111,8 @@ public final class PoolSetup implements Cloneable {
     /** Set in a regional server. */
     public @Nullable MainPoolLink mainPool;
 
+    public boolean awaitsNodeSync = true;
+
     /** Set in a main pool. */
     public @Nullable MainConfig regions;
 

@@ -17,6 +17,14 @@ public interface CoinNode extends PoolComponent {
      */
     Network network();
 
+    /**
+     * Returns a number that grows while a daemon downloads the chain, such as its height; 0 if none does. A starting pool keeps
+     * waiting for its first template as long as this grows. Must not block.
+     */
+    default long syncProgress() {
+        return 0;
+    }
+
     /** Returns the source of block templates. */
     TemplateSource templates();
 

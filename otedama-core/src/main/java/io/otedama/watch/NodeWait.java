@@ -15,17 +15,25 @@ import org.slf4j.LoggerFactory;
 /**
  * Waits during startup for the node to report its network and supply the first template. Each wait has its own timeout,
  * so a long journal replay in between does not count. Closing the pool aborts it. The timeout is suspended while the
- * node reports that it is starting up, which can take minutes after a power failure.
+ * node reports that it is starting up, which can take minutes after a power failure, and while it makes progress in downloading
+ * the chain, which takes days.
  */
 public final class NodeWait {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWait.class);
     private static final long NETWORK_RETRY_MS = 300;
     private static final long JOB_POLL_MS = 10;
 
+    /** A daemon on a slow disk neither advances nor responds for minutes while it writes its cache. */
+    private static final Duration SYNC_STALL_TIME = Duration.ofMinutes(15);
+
+    private static final Duration SYNC_LOG_INTERVAL = Duration.ofMinutes(1);
+
     private final CoinNode node;
     private final Duration timeout;
     private long deadlineNs; // accessed only by the thread that starts the pool
     private boolean waitLogged; // accessed only by the thread that starts the pool
+    private long syncProgress; // accessed only by the thread that starts the pool
+    private long nextSyncLogNs = System.nanoTime(); // accessed only by the thread that starts the pool
     private volatile boolean abandoned;
 
     public NodeWait(CoinNode node, Duration timeout) {
@@ -64,11 +72,15 @@ public final class NodeWait {
     /**
      * Waits for the first job.
      *
+     * @param awaitsSync whether to keep waiting while the node downloads the chain
      * @throws NodeException if the node supplies no template in time; the message includes the node's health detail
      */
-    public void awaitFirstJob(JobTable jobs) {
+    public void awaitFirstJob(JobTable jobs, boolean awaitsSync) {
         deadlineNs = deadline();
         while (jobs.newest() == null) {
+            if (awaitsSync) {
+                followSync();
+            }
             if (isPastDeadline() && !isStarting()) {
                 throw new NodeException("no block template within " + timeout.toSeconds() + " s: "
                         + node.health().detail());
@@ -91,6 +103,20 @@ public final class NodeWait {
                         + sourceStates.get());
             }
             pause(JOB_POLL_MS);
+        }
+    }
+
+    private void followSync() {
+        long progress = node.syncProgress();
+        if (progress <= syncProgress) {
+            return;
+        }
+        syncProgress = progress;
+        long now = System.nanoTime();
+        deadlineNs = timeout.compareTo(SYNC_STALL_TIME) > 0 ? deadline() : now + SYNC_STALL_TIME.toNanos();
+        if (now - nextSyncLogNs >= 0) {
+            nextSyncLogNs = now + SYNC_LOG_INTERVAL.toNanos();
+            LOG.info("Waiting for the node to synchronise: {}", node.health().detail());
         }
     }
 

@@ -111,6 +111,13 @@ public final class CoreNode implements CoinNode {
     }
 
     @Override
+    public long syncProgress() {
+        return daemons.all().stream()
+                .mapToLong(daemon -> daemon.probe().syncProgress())
+                .sum();
+    }
+
+    @Override
     public TemplateSource templates() {
         return feed;
     }

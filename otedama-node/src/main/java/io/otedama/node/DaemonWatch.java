@@ -120,7 +120,7 @@ final class DaemonWatch {
                 daemon.probe(Probe.failed(
                         state,
                         daemon.name() + " is still downloading the block chain, height " + state.height()
-                                + (hasAllKnownBlocks(state) ? STALLED_CHAIN_HINT : "")));
+                                + (hasAllKnownBlocks(state) ? STALLED_CHAIN_HINT : " of " + state.headers())));
             } else {
                 daemon.probe(previous.withState(state, clock.nanoTime(), checkVersion(daemon, previous, state)));
             }

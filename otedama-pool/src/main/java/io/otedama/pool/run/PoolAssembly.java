@@ -152,6 +152,7 @@ public record PoolAssembly(
             builder.relay(opened.add(federation.federation()));
         }
         Optional.ofNullable(mainPool).ifPresent(builder::region);
+        builder.awaitNodeSync(!(journal instanceof ReplicatedJournal)); // Another cluster node may be ready.
         Pool pool = builder.build();
         plugins.attachTo(pool);
         JournalBackup backup = backedUp == null ? JournalBackup.UNSET : backedUp.backup();
