@@ -87,7 +87,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 
 # Payout scheme: solo, prop, pplns, tides, pps, fpps or a plug-in. With a scheme, miners must log in with an address of the mined
 # network. Default: all rewards go to address.
-# payout: "pplns:window=2,fee=100"
+# payout: "pplns:window=2,fee=100,underfull=scale"
 
 # The node's wallet from which miners are paid. Default: no payments are sent.
 # wallet: "http://otedama:${OTEDAMA_RPC_PASSWORD}@127.0.0.1:8332/wallet/pool"

@@ -18,7 +18,7 @@ services:
     environment:
       OTEDAMA_NODES: http://otedama:${RPC_PASSWORD:?set it in .env}@node:9332
       OTEDAMA_ADDRESS: ${ADDRESS:-}
-      OTEDAMA_PAYOUT: pplns:fee=1%
+      OTEDAMA_PAYOUT: pplns:fee=1%,underfull=scale
       OTEDAMA_WALLET: http://otedama:${RPC_PASSWORD}@node:9332/wallet/pool
       OTEDAMA_BACKUP_TO: /mnt/backup/otedama
       OTEDAMA_BACKUP_KEY: ${BACKUP_KEY:?set it in .env}

@@ -70,7 +70,7 @@ spec:
             - {name: OTEDAMA_NODES_FILE, value: /run/secrets/otedama/nodes}
             - {name: OTEDAMA_WALLET_FILE, value: /run/secrets/otedama/wallet}
             - {name: OTEDAMA_ADDRESS_FILE, value: /run/secrets/otedama/address}
-            - {name: OTEDAMA_PAYOUT, value: "pplns:fee=1%"}
+            - {name: OTEDAMA_PAYOUT, value: "pplns:fee=1%,underfull=scale"}
             - {name: OTEDAMA_PROXIES, value: "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16"} # the cluster's pods, for HAProxy
             - {name: OTEDAMA_HTTPPROXIES, value: "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16"}
           envFrom:

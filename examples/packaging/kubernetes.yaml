@@ -37,7 +37,7 @@ spec:
             - {name: OTEDAMA_NODES_FILE, value: /run/secrets/otedama/nodes}
             - {name: OTEDAMA_ADDRESS_FILE, value: /run/secrets/otedama/address}
             - {name: OTEDAMA_WALLET_FILE, value: /run/secrets/otedama/wallet}
-            - {name: OTEDAMA_PAYOUT, value: "pplns:fee=1%"}
+            - {name: OTEDAMA_PAYOUT, value: "pplns:fee=1%,underfull=scale"}
           envFrom:
             - secretRef: {name: otedama-backup}
           ports:

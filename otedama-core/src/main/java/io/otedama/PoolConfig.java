@@ -9,6 +9,7 @@ import io.otedama.internal.ConfigChecks;
 import io.otedama.job.JobFactory;
 import io.otedama.merged.MergedChains;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.payout.SchemeWarnings;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.security.GuardConfig;
@@ -310,6 +311,9 @@ public record PoolConfig(
                     "accounts.logins",
                     "accepts named accounts, but they earn nothing because no payout scheme is set",
                     "Set payout to a payout scheme, or to none if every reward is to stay with the pool's address"));
+        }
+        if (payout != null && payout.problems().isEmpty()) {
+            warnings.addAll(SchemeWarnings.of(payout, chain));
         }
         return List.copyOf(warnings);
     }

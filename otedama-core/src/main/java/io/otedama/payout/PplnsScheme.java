@@ -53,6 +53,11 @@ public final class PplnsScheme implements PayoutScheme {
                 && NAMED.equals(terms.parameters().get(UNDERFULL));
     }
 
+    /** Returns whether these are settings of this scheme that leave {@code underfull} unset. */
+    static boolean keepsUnearnedByDefault(PayoutTerms terms) {
+        return terms.scheme().equals(NAME) && !terms.parameters().containsKey(UNDERFULL);
+    }
+
     @Override
     public String name() {
         return NAME;

@@ -10,7 +10,7 @@ public final class CompletePool {
                 .node(args[0]) // http://user:password@127.0.0.1:8332
                 .wallet(args[1]) // http://user:password@127.0.0.1:8332/wallet/pool
                 .address(args[2]) // an address of that wallet
-                .payout("pplns:fee=1%")
+                .payout("pplns:fee=1%,underfull=scale")
                 .data(Path.of("pool"))
                 .stratum(3333)
                 .start(); // the dashboard is at http://127.0.0.1:8080/

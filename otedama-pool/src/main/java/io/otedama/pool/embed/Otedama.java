@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  *         .address("bc1q…")
  *         .stratum(3333)
  *         .data(Path.of("pool"))
- *         .payout("pplns:fee=1%")
+ *         .payout("pplns:fee=1%,underfull=scale")
  *         .wallet("http://user:password@127.0.0.1:8332/wallet/pool")
  *         .dashboard(8080)
  *         .on(PoolEvent.BlockFound.class, block -> log.info("Found {}", block.hash()))

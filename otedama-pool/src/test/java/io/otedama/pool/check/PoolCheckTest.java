@@ -161,6 +161,24 @@ class PoolCheckTest {
     }
 
     @Test
+    void warnsOfPaymentPerShareWhereDifficultyCanFallToItsMinimum() {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            assertThat(check(node, "--payout", "fpps").err()).doesNotContain("minimum difficulty");
+            node.fakeAnswers(
+                    "getblockhash",
+                    100,
+                    '"' + Network.BITCOIN_TESTNET4.genesis().toString() + '"');
+
+            assertThat(check(node, "--address", TEST_ADDRESS, "--payout", "fpps")
+                            .err())
+                    .contains("minimum difficulty");
+            assertThat(check(node, "--address", TEST_ADDRESS, "--payout", "pplns")
+                            .err())
+                    .doesNotContain("minimum difficulty", "underfull");
+        }
+    }
+
+    @Test
     void warnsAboutInsufficientPpsReserve() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             CommandRun check = check(node, "--payout", "pps:fee=200");

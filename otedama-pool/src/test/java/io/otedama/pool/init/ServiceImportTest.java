@@ -120,7 +120,7 @@ class ServiceImportTest {
             data: DATA;listeners: [a, 'b:x=./list']  |                       | listeners.b.x
             data: DATA;metrics: m:url=file:/run/user |                       | metrics.m.url
             data: DATA;backup: {to: backups}         |                       | backup.to
-            data: DATA;backup: {to: /home/me/copy}   |                       | /mnt/backup/otedama
+            data: DATA;backup: {to: /run/user/copy}  |                       | /mnt/backup/otedama
             data: DATA;metrics: m:file=pom.xml       |                       | metrics.m.file
             data: ~/pool-that-is-elsewhere           |                       | might be left behind
             data: ${POOL_DATA}                       |                       | might be left behind
