@@ -16,6 +16,7 @@ import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.AccountRecord;
 import io.otedama.spi.AssignmentRecord;
+import io.otedama.spi.BanDecisionRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
@@ -157,6 +158,7 @@ public final class Accounting implements AutoCloseable {
             case REGION_NOTE -> state.regions.onNote(RegionNoteRecord.of(record));
             case FUNDS -> applyFunds(FundsRecord.of(record));
             case DIFFICULTY_PIN -> state.difficultyPins.apply(DifficultyPinRecord.of(record));
+            case BAN_DECISION -> state.banDecisions.apply(BanDecisionRecord.of(record));
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
         if (record.type() != RecordType.SHARE) { // Shares cause no postings.
@@ -600,6 +602,10 @@ public final class Accounting implements AutoCloseable {
 
     public DifficultyPins difficultyPins() {
         return state.difficultyPins;
+    }
+
+    public BanDecisions banDecisions() {
+        return state.banDecisions;
     }
 
     /** Returns the state of the current payout scheme, or null if the pool keeps all rewards. */

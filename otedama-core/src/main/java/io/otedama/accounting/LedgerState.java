@@ -26,6 +26,7 @@ final class LedgerState {
     final CoinbaseSplits splits = new CoinbaseSplits();
     final PayoutScripts scripts = new PayoutScripts();
     final DifficultyPins difficultyPins = new DifficultyPins();
+    final BanDecisions banDecisions = new BanDecisions();
     final LedgerOrigin origin = new LedgerOrigin();
     final BackupStatus backupStatus = new BackupStatus();
     final RestoreHistory restores = new RestoreHistory();
@@ -121,6 +122,7 @@ final class LedgerState {
             recovered.write(out);
             overpayments.doubledCredits().write(out);
             difficultyPins.write(out);
+            banDecisions.write(out);
         }
         if (!earnings.isEmpty()) {
             earnings.write(out);
@@ -170,6 +172,7 @@ final class LedgerState {
             recovered.read(in);
             overpayments.doubledCredits().read(in);
             difficultyPins.read(in);
+            banDecisions.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

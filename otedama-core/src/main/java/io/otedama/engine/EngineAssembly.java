@@ -155,6 +155,7 @@ final class EngineAssembly {
         accounting.start(health);
         CoinAccounting primary = accounting.primary();
         WorkerPins pins = new WorkerPins(workers, primary.gate(), settings.clock);
+        OperatorBans bans = new OperatorBans(guard, saveBans, primary.gate(), settings.clock);
         Coinbases coinbases = Coinbases.of(settings, primary, node, poolScript, workers.accounts());
 
         PoolEarnings upstreamEarnings = new PoolEarnings(primary, settings.upstreams, attacks, settings.clock);
@@ -195,7 +196,7 @@ final class EngineAssembly {
         return new RunningPool(
                 accounting.coins(),
                 new PoolStatistics(pow, accounting, mergedBlocks, jobs, workers, meters, health, role),
-                new LiveControl(pins, settings.frontEnds, guard, saveBans, attacks),
+                new LiveControl(pins, settings.frontEnds, guard, bans, attacks),
                 guard,
                 outcomes,
                 accounts);

@@ -15,12 +15,12 @@ final class LiveControl implements PoolControl {
     private final WorkerPins pins;
     private final List<FrontEnd> frontEnds;
     private final Guard guard;
-    private final Runnable saveBans;
+    private final OperatorBans bans;
     private final AttackWatch attacks;
 
-    LiveControl(WorkerPins pins, List<FrontEnd> frontEnds, Guard guard, Runnable saveBans, AttackWatch attacks) {
+    LiveControl(WorkerPins pins, List<FrontEnd> frontEnds, Guard guard, OperatorBans bans, AttackWatch attacks) {
         this.pins = pins;
-        this.saveBans = saveBans;
+        this.bans = bans;
         this.frontEnds = frontEnds;
         this.guard = guard;
         this.attacks = attacks;
@@ -33,18 +33,12 @@ final class LiveControl implements PoolControl {
 
     @Override
     public Ban ban(String network, Duration duration, String reason) {
-        Ban ban = guard.ban(network, duration, reason);
-        saveBans.run();
-        return ban;
+        return bans.ban(network, duration, reason);
     }
 
     @Override
     public boolean unban(String network) {
-        boolean wasBanned = guard.unban(network);
-        if (wasBanned) {
-            saveBans.run();
-        }
-        return wasBanned;
+        return bans.unban(network);
     }
 
     @Override

@@ -9,6 +9,10 @@ import io.otedama.spi.PoolControl.Ban;
  * @param times how often the subject has been banned, including this ban
  */
 record BanRecord(Subject subject, long sinceMillis, long untilMillis, int times, String reason) {
+    static BanRecord of(Subject subject, Ban ban) {
+        return new BanRecord(subject, ban.sinceMillis(), ban.untilMillis(), ban.times(), ban.reason());
+    }
+
     /** A ban that a wrong clock has dated in the future is void, unless that error is less than the ban's own length. */
     boolean isActive(long nowMillis) {
         return nowMillis < untilMillis && !StoredTimes.isInFuture(sinceMillis, nowMillis + (untilMillis - sinceMillis));

@@ -2,6 +2,7 @@ package io.otedama.security;
 
 import static io.otedama.internal.ConfigChecks.require;
 
+import io.otedama.annotation.Internal;
 import io.otedama.event.PoolEvent;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.MetricsSink;
@@ -259,6 +260,23 @@ public final class Guard {
      */
     List<GuardRecord> records(int limit) {
         return archive.records(limit);
+    }
+
+    /** Returns the journal sequence of the last {@linkplain #applyDecision decision} that the bans include, or 0. */
+    @Internal
+    public long lastDecision() {
+        return archive.lastDecision();
+    }
+
+    /**
+     * Applies an operator's decision from the journal, without publishing an event. Its sequence is stored with the bans, so
+     * that a restart does not apply it over a later change.
+     *
+     * @param ban null to lift the network's ban
+     */
+    @Internal
+    public void applyDecision(long sequence, String network, @Nullable Ban ban) {
+        archive.applyDecision(sequence, network, ban);
     }
 
     /** Restores the bans and scores loaded from a {@code GuardStore}. */

@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.internal.Calls;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.PoolControl.Ban;
 import io.otedama.spi.PoolControl.Standing;
@@ -10,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +24,12 @@ final class GuardArchive {
     /** The maximum number of events in a {@code Standing}. */
     private static final int MAX_EVENTS = 100;
 
+    /** Begins the subject of the record that stores {@link #lastDecision}. Earlier versions skip that record. */
+    private static final String JOURNAL = "journal ";
+
     private final GuardJudge judge;
+
+    private final AtomicLong lastDecision = new AtomicLong();
 
     GuardArchive(GuardJudge judge) {
         this.judge = judge;
@@ -115,7 +123,33 @@ final class GuardArchive {
 
     // ---- records
 
+    long lastDecision() {
+        return lastDecision.get();
+    }
+
+    /** See {@link Guard#applyDecision}. */
+    void applyDecision(long sequence, String network, @Nullable Ban ban) {
+        Subject subject = Subject.parse(network);
+        if (subject != null && ban == null) {
+            judge.bans.lift(subject);
+        } else if (subject != null && ban != null) {
+            judge.bans.put(BanRecord.of(subject, ban), judge.clock.epochMillis());
+            judge.recordLockout(subject, ban.untilMillis());
+        }
+        lastDecision.set(sequence);
+        judge.changes.incrementAndGet();
+    }
+
     List<GuardRecord> records(int limit) {
+        long sequence = lastDecision.get(); // Read first, so that the bans below include that decision.
+        Stream<GuardRecord> position = sequence == 0
+                ? Stream.empty()
+                : Stream.of(new GuardRecord(JOURNAL + sequence, 0, 0, GuardStep.NONE.name(), 0, List.of(), null));
+        return Stream.concat(subjectRecords(sequence == 0 ? limit : limit - 1).stream(), position)
+                .toList();
+    }
+
+    private List<GuardRecord> subjectRecords(int limit) {
         Map<String, GuardRecord> all = new LinkedHashMap<>();
         long now = judge.clock.epochMillis();
         long activeSinceMillis = now - judge.config.banMemory().toMillis();
@@ -163,6 +197,12 @@ final class GuardArchive {
      * skipped.
      */
     void restore(GuardRecord record) {
+        if (record.subject().startsWith(JOURNAL)) {
+            Calls.parsed(() -> Long.parseLong(record.subject().substring(JOURNAL.length())))
+                    .ifPresent(sequence -> lastDecision.accumulateAndGet(sequence, Math::max));
+            return;
+        }
+
         Subject subject = Subject.parse(record.subject());
         if (subject == null) {
             return;
@@ -179,8 +219,7 @@ final class GuardArchive {
         }
         Ban ban = record.ban();
         if (ban != null) {
-            judge.bans.restore(
-                    new BanRecord(subject, ban.sinceMillis(), ban.untilMillis(), ban.times(), ban.reason()), now);
+            judge.bans.restore(BanRecord.of(subject, ban), now);
             judge.recordLockout(subject, ban.untilMillis());
         }
     }

@@ -19,12 +19,14 @@ public interface PoolControl {
     List<Ban> bans();
 
     /**
-     * Bans an address or network and closes its connections. The ban applies even if the {@link GuardStore} fails.
+     * Bans an address or network and closes its connections. The ban applies even if the {@link GuardStore} or the
+     * journal fails.
      *
      * @param network an address or a CIDR network, {@code 203.0.113.7} or {@code 203.0.113.0/24}
      * @param duration positive, and at most ten years
      * @param reason a note of at most 200 characters
      * @throws IllegalArgumentException if the network is malformed or exempt from bans
+     * @throws io.otedama.error.PoolException if the journal cannot store it
      */
     Ban ban(String network, Duration duration, String reason);
 

@@ -33,7 +33,8 @@ public enum RecordType {
     REGION_BATCH(30),
     REGION_NOTE(31),
     FUNDS(32),
-    DIFFICULTY_PIN(33);
+    DIFFICULTY_PIN(33),
+    BAN_DECISION(34);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

@@ -131,8 +131,8 @@ public class RecordView {
     }
 
     /**
-     * Returns the encoding of this record's texts. UTF-8 is only for records whose non-ASCII texts stay out of the
-     * ledger state, because earlier versions read every text as ASCII.
+     * Returns the encoding of this record's texts. Earlier versions read every text as ASCII, so UTF-8 is only for
+     * records that they do not read, or whose non-ASCII texts stay out of the ledger state.
      */
     Charset charset() {
         return StandardCharsets.US_ASCII;

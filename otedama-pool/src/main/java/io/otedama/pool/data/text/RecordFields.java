@@ -6,6 +6,7 @@ import io.otedama.chain.Hex;
 import io.otedama.internal.Calls;
 import io.otedama.spi.AccountRecord;
 import io.otedama.spi.AssignmentRecord;
+import io.otedama.spi.BanDecisionRecord;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BootRecord;
@@ -96,6 +97,7 @@ public final class RecordFields {
             case REGION_NOTE -> regionNote(fields, view(new RegionNoteRecord(), record));
             case FUNDS -> funds(fields, view(new FundsRecord(), record));
             case DIFFICULTY_PIN -> pin(fields, view(new DifficultyPinRecord(), record));
+            case BAN_DECISION -> ban(fields, view(new BanDecisionRecord(), record));
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -428,6 +430,15 @@ public final class RecordFields {
     private static void pin(Map<String, Object> fields, DifficultyPinRecord pin) {
         fields.put("worker", pin.worker());
         pin.difficulty().ifPresent(difficulty -> fields.put("difficulty", difficulty.toString()));
+    }
+
+    private static void ban(Map<String, Object> fields, BanDecisionRecord decision) {
+        fields.put("network", decision.network());
+        fields.put("lifted", decision.ban().isEmpty());
+        decision.ban().ifPresent(ban -> {
+            fields.put("until", ban.untilMillis());
+            fields.put("reason", ban.reason());
+        });
     }
 
     private static void join(Map<String, Object> fields, JoinRecord join) {
