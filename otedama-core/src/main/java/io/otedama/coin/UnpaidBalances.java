@@ -70,11 +70,10 @@ final class UnpaidBalances implements AutoCloseable {
         if (canGrow || health != null) {
             var unused = scheduler.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
         }
-        if (coin.wallet() != null && gate.ask(SuspendedTransfers::isSuspended)) { // Only a start suspends them.
-            pollSuspended();
-            var unused = scheduler.scheduleWithFixedDelay(this::pollSuspended, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
-        }
         if (coin.wallet() != null) {
+            pollSuspended(); // They can also be suspended later, when any coin's wallet reveals a cut backup.
+            var unusedSuspended =
+                    scheduler.scheduleWithFixedDelay(this::pollSuspended, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
             var unused = scheduler.scheduleWithFixedDelay(this::pollOffsets, 0, POLL_MS, TimeUnit.MILLISECONDS);
         }
         if (coin.terms() != null && !coin.hasAddresses()) {
