@@ -4,6 +4,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.SafeClose;
+import io.otedama.internal.Threads;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
@@ -14,18 +15,28 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Claims a target and appends the journal's records to its log. The journal is the only queue, so after any failure the next
  * call continues where this one stopped. Confined to the backup's thread, unless a method says otherwise.
  */
 final class LogWriter implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
+
+    /** How long a higher claim without an upload may take to be withdrawn, which needs three requests. */
+    private static final Duration RIVAL_WAIT = Duration.ofSeconds(5);
+
+    private static final long RIVAL_POLL_NS = 250_000_000;
+
     /** Another writer has claimed the target, so this one must stop. */
     static final class SupersededException extends PoolException {
         private static final long serialVersionUID = 1L;
@@ -84,9 +95,26 @@ final class LogWriter implements AutoCloseable {
         store.putClaim(
                 own,
                 hostName() + " at " + Instant.ofEpochMilli(PoolClock.system().epochMillis()));
-        head = checkedEnd(); // Any upload that the previous writer has confirmed is visible now.
+        try {
+            head = checkedEnd(); // Any upload that the previous writer has confirmed is visible now.
+        } catch (IOException | RuntimeException e) {
+            withdraw(own);
+            throw e;
+        }
         claim = own;
         return head;
+    }
+
+    /** Deletes a claim that will never have an upload. It would otherwise stop the writer, and leave no pool running. */
+    private void withdraw(Claim unused) {
+        try {
+            store.delete(unused.objectName());
+        } catch (IOException e) {
+            LOG.warn(
+                    "An unused claim stays in {}, and stops any pool that backs up there: {}",
+                    store.location(),
+                    BackupStore.explain(e));
+        }
     }
 
     private @Nullable LogLink checkedEnd() throws IOException {
@@ -213,6 +241,11 @@ final class LogWriter implements AutoCloseable {
     Claim requireHighestClaim() throws IOException {
         Claim own = Objects.requireNonNull(claim);
         Claim highest = store.highestClaim().orElse(null);
+        if (highest != null && highest.compareTo(own) > 0) {
+            // Its writer may still find that it is out of date, and withdraw.
+            var unused = Threads.poll(() -> isRivalDecided(own), RIVAL_WAIT, RIVAL_POLL_NS);
+            highest = store.highestClaim().orElse(null);
+        }
         if (highest == null || highest.compareTo(own) < 0) {
             throw new IOException("it no longer has this pool's claim. Check that the right disk or bucket is attached."
                     + " If it was emptied, start once with backup: none to begin a new backup there");
@@ -222,6 +255,18 @@ final class LogWriter implements AutoCloseable {
                     + describeWriter(highest) + ". Keep only that one running; to return here, run restore");
         }
         return own;
+    }
+
+    /** Returns whether a higher claim has an upload, or there is no higher claim any more. */
+    private boolean isRivalDecided(Claim own) {
+        try {
+            return store.logEnd().filter(end -> end.claim().compareTo(own) > 0).isPresent()
+                    || store.highestClaim()
+                            .filter(highest -> highest.compareTo(own) > 0)
+                            .isEmpty();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private String describeWriter(Claim other) {

@@ -20,7 +20,8 @@
  *
  * <p>Two writers need no conditional write to exclude each other. A new one stores its claim and then reads the log's end, and
  * the old one stores its object and then reads the claims. So either the new one continues after that object, or the old one
- * sees the claim and never acts on the upload.
+ * sees the claim and never acts on the upload. A new one that lacks that object withdraws its claim, and the old one waits
+ * briefly for that, so that one of the two keeps running.
  */
 @NullMarked
 package io.otedama.pool.backup;

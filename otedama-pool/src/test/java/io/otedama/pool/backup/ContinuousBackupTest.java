@@ -223,6 +223,37 @@ class ContinuousBackupTest {
         };
 
         assertOutOfDate(copy);
+        assertThat(original.appendAndBackUp(1)).isEqualTo(original.backup.backedUpSequence());
+    }
+
+    @Test
+    void writerThatSeesClaimOfSuchCopyContinuesOnceItIsWithdrawn() throws IOException {
+        JournalWriter original = startOriginal();
+        restore("copy");
+        JournalWriter copy = open("copy");
+        CompletableFuture<Void> isSeen = new CompletableFuture<>();
+        CompletableFuture<Void> isClaimed = new CompletableFuture<>();
+        copy.target.before = request -> {
+            if (request.startsWith("put claims/")) {
+                original.appendAndBackUp(1);
+            }
+        };
+        copy.target.after = request -> {
+            if (request.startsWith("put claims/")) {
+                isClaimed.complete(null);
+                isSeen.join();
+            }
+        };
+        CompletableFuture<Void> isRejected = CompletableFuture.runAsync(() -> assertOutOfDate(copy));
+        isClaimed.join();
+        original.target.after = request -> {
+            if (request.startsWith("list claims/")) {
+                isSeen.complete(null);
+                isRejected.join();
+            }
+        };
+
+        assertThat(original.appendAndBackUp(1)).isEqualTo(original.backup.backedUpSequence());
     }
 
     private static void assertOutOfDate(JournalWriter writer) {
