@@ -1,10 +1,14 @@
 package io.otedama.pool;
 
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Directories;
 import io.otedama.pool.regions.ShareMiner;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -14,6 +18,9 @@ final class BackupChain implements AutoCloseable {
     /** The fee keeps a share, which is worth half a block, affordable. */
     static final String FPPS = "payout: \"fpps:reserve=10000000000000,fee=90%\"\n";
 
+    /** The wallet covers this reserve, so the funds check passes. */
+    static final String FUNDED_FPPS = "payout: \"fpps:reserve=40000000000,fee=90%\"\n";
+
     static final String NAMED_ACCOUNTS = "accounts: {logins: both, addressDelay: 0}\n";
 
     private static final String POOL = "pool";
@@ -21,11 +28,13 @@ final class BackupChain implements AutoCloseable {
     private static final int FUNDING_BLOCKS = 110;
 
     private final RealDaemon daemon;
+    private final Path walletFile;
     private final String poolAddress;
 
     BackupChain(Path directory) throws IOException {
         daemon = new RealDaemon(RealNode.requireOrSkip(), directory.resolve("daemon"), RealCoin.LITECOIN);
         daemon.start();
+        walletFile = directory.resolve("daemon/node0/regtest/wallets/" + POOL + "/wallet.dat");
         poolAddress = daemon.newAddress();
         daemon.call("createwallet", CUSTOMERS);
         generate(FUNDING_BLOCKS);
@@ -61,6 +70,25 @@ final class BackupChain implements AutoCloseable {
         daemon.call("generatetoaddress", blocks, poolAddress);
     }
 
+    /** Returns the block, whose coinbase pays the address. */
+    Hash256 generateTo(String address) {
+        return Hash256.ofDisplay(
+                daemon.call("generatetoaddress", 1, address).get(0).asText());
+    }
+
+    JsonNode callPoolWallet(String method, Object... parameters) {
+        return daemon.node().callWallet(POOL, method, parameters);
+    }
+
+    /** Replaces the pool's wallet with a file from {@code backupwallet}, and loads that. */
+    void replacePoolWallet(Path backup) throws IOException {
+        daemon.call("unloadwallet", POOL);
+        Directories.delete(walletFile.getParent());
+        Files.createDirectory(walletFile.getParent());
+        Files.copy(backup, walletFile);
+        daemon.call("loadwallet", POOL);
+    }
+
     /** Replaces the newest block by two others. */
     void orphan(Hash256 tip) {
         daemon.call("invalidateblock", tip.toString());
@@ -82,6 +110,14 @@ final class BackupChain implements AutoCloseable {
             RestorablePool.until(() -> daemon.node().tip().equals(block.toString()));
             return block;
         }
+    }
+
+    /** Mines two shares at an {@code fpps} pool, and waits until a payment to their address is broadcast. */
+    void mineUntilPaid(BackupHost pool, String address) {
+        long before = received(address);
+        mineShares(pool, address, 2);
+        generate(1);
+        await().pollInterval(BackupHost.POLL).until(() -> received(address) > before);
     }
 
     long reward(Hash256 block) {

@@ -1,5 +1,8 @@
 package io.otedama.pool;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.HashMap;
@@ -32,6 +35,20 @@ final class BackupFeedConsumer {
             }
             position = page.required("position").asText();
         } while (page.required("more").asBoolean());
+    }
+
+    /** Waits until each address has received exactly what its shares have earned, and its payments are final. */
+    void awaitPaidOnce(BackupHost pool, BackupChain chain, String... addresses) {
+        await().pollInterval(BackupHost.POLL).untilAsserted(() -> {
+            chain.confirmPayments();
+            read(pool);
+            for (String address : addresses) {
+                assertThat(chain.received(address))
+                        .isPositive()
+                        .isEqualTo(earned(address))
+                        .isEqualTo(balance(address, "paid"));
+            }
+        });
     }
 
     long balance(String account, String bucket) {

@@ -124,6 +124,11 @@ final class BackupHost implements AutoCloseable {
         assertThat(pool.awaitExit()).as(pool.err()).isZero();
     }
 
+    /** Returns whether the pool's process has ended. */
+    boolean hasExited() {
+        return ProcessHandle.of(((PoolProcess) pool).pid()).isEmpty();
+    }
+
     /** Sends SIGKILL, and waits for the process to end. Thread-safe. */
     void kill() {
         try {
@@ -156,8 +161,9 @@ final class BackupHost implements AutoCloseable {
         return String.join("\n", run.out());
     }
 
-    long balance(String account, String bucket) throws IOException {
-        return JSON.readTree(run("ledger", "show", account, "--json"))
+    long balance(String account, String bucket, String... options) throws IOException {
+        return JSON.readTree(run(Stream.concat(Stream.of("ledger", "show", account, "--json"), Stream.of(options))
+                        .toArray(String[]::new)))
                 .required(bucket)
                 .asLong();
     }
@@ -229,6 +235,10 @@ final class BackupHost implements AutoCloseable {
 
     void awaitHealth(String... texts) {
         await().pollInterval(POLL).untilAsserted(() -> assertThat(health()).contains(texts));
+    }
+
+    void awaitHealthy() {
+        await().pollInterval(POLL).untilAsserted(() -> assertThat(health()).contains("\"troubles\":[]"));
     }
 
     Response request(String key, String method, String path, String body) throws IOException {

@@ -10,70 +10,19 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.spi.RecordType;
-import io.otedama.storage.backup.DirectoryTarget;
 import io.otedama.storage.jdbc.PostgresServer;
 import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A pool on {@code litecoind} whose continuous backup is on another disk. */
-@Tag(Tags.DAEMON)
-class BackupInDirectoryIT {
+class BackupInDirectoryIT extends BackupOnLitecoin {
     private static final long DEBT = 100_000_000;
-
-    private final List<BackupHost> hosts = new ArrayList<>();
-
-    @TempDir
-    private Path directory;
-
-    private Path target;
-    private BackupChain chain;
-    private String alice;
-    private String bob;
-
-    @BeforeEach
-    void startDaemon() throws IOException {
-        target = directory.resolve("target");
-        chain = new BackupChain(directory);
-        alice = chain.newAddress();
-        bob = chain.newAddress();
-    }
-
-    @AfterEach
-    void stopEverything() {
-        hosts.forEach(BackupHost::close);
-        if (chain != null) {
-            chain.close();
-        }
-    }
-
-    private BackupHost host(String name, String settings) throws IOException {
-        return track(new BackupHost(directory.resolve(name), settings + BackupHost.backupTo(target)));
-    }
-
-    private BackupHost track(BackupHost host) {
-        hosts.add(host);
-        return host;
-    }
-
-    private void unmountTarget() throws IOException {
-        Files.move(target, directory.resolve("unmounted"));
-    }
-
-    private void mountTarget() throws IOException {
-        Files.move(directory.resolve("unmounted"), target);
-    }
 
     @Test
     void blockThatIsLostBeforeItsUploadIsDividedByTheLastShares() throws Exception {
@@ -224,8 +173,7 @@ class BackupInDirectoryIT {
         pool.payTo("carol", alice).requireSuccess();
         earn(pool);
         pool.awaitBackup();
-        DirectoryTarget objects = new DirectoryTarget(target);
-        List<String> kept = objects.list("log/", Integer.MAX_VALUE);
+        List<String> kept = logObjects();
         pool.payTo("carol", bob).requireSuccess();
         pool.admin("POST", "payout/approve", "{}").requireSuccess();
         await().pollInterval(BackupHost.POLL).until(() -> chain.received(bob) > 0);
@@ -233,11 +181,7 @@ class BackupInDirectoryIT {
         chain.confirmPayments();
 
         Directories.delete(pool.data());
-        for (String name : objects.list("log/", Integer.MAX_VALUE)) {
-            if (!kept.contains(name)) {
-                objects.delete(name);
-            }
-        }
+        cutLog(kept);
         pool.restore();
         return pool;
     }
@@ -313,10 +257,11 @@ class BackupInDirectoryIT {
         try (CommandThread witness = CommandThread.start(
                 "replica", "witness", "w@127.0.0.1:" + FreePort.find(), "--data", witnessData, "--ask", first)) {
             witness.awaitLine("replica: w votes");
-            mineUntilPaid(a);
+            chain.mineUntilPaid(a, alice);
+            assertFollowerWaitsForBackup(a, b);
             a.loseDisk();
             b.pool().awaitPort();
-            mineUntilPaid(b);
+            chain.mineUntilPaid(b, alice);
             b.loseDisk();
         }
 
@@ -327,18 +272,39 @@ class BackupInDirectoryIT {
                         .exitCode())
                 .isZero();
         restored.launchThread().awaitPort();
-        mineUntilPaid(restored);
+        chain.mineUntilPaid(restored, alice);
         await().pollInterval(BackupHost.POLL).untilAsserted(() -> {
             chain.confirmPayments();
             assertThat(chain.received(alice)).isEqualTo(restored.balance(alice, "paid"));
         });
-        assertThat(restored.count(RecordType.SHARE)).isEqualTo(6);
+        assertThat(restored.count(RecordType.SHARE)).isEqualTo(7);
     }
 
-    private void mineUntilPaid(BackupHost pool) {
-        long received = chain.received(alice);
-        chain.mineShares(pool, alice, 2);
-        chain.generate(1);
-        await().pollInterval(BackupHost.POLL).until(() -> chain.received(alice) > received);
+    private void assertFollowerWaitsForBackup(BackupHost leader, BackupHost follower) throws Exception {
+        leader.awaitBackup();
+        awaitSameProgress(leader, follower);
+
+        unmountTarget();
+        long beforeShare = leader.lastSequence();
+        chain.mineShares(leader, alice, 1);
+        leader.pool().awaitErr("The backup failed");
+        await().pollInterval(BackupHost.POLL).until(() -> follower.count(RecordType.SHARE) == 3);
+        awaitSameProgress(leader, follower);
+        assertThat(follower.backedUpSequence()).isBetween(1L, beforeShare);
+        CommandRun plan = follower.attempt("payout", "plan");
+        assertThat(plan.exitCode()).as("%s", plan).isEqualTo(ExitCode.FAILURE);
+        assertThat(plan.err()).contains("not backed up yet", "on the leader's host");
+        assertThat(plan.out()).isEmpty();
+
+        mountTarget();
+        leader.awaitBackup();
+        awaitSameProgress(leader, follower);
+        assertThat(follower.backedUpSequence()).isGreaterThan(beforeShare);
+        await().pollInterval(BackupHost.POLL).untilAsserted(() -> follower.run("payout", "plan"));
+    }
+
+    private static void awaitSameProgress(BackupHost leader, BackupHost follower) {
+        await().pollInterval(BackupHost.POLL)
+                .untilAsserted(() -> assertThat(follower.backedUpSequence()).isEqualTo(leader.backedUpSequence()));
     }
 }

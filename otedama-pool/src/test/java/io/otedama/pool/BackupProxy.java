@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.otedama.internal.SafeClose;
 import io.otedama.s3.testkit.SeaweedServer;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -18,7 +19,27 @@ final class BackupProxy implements AutoCloseable {
     static final String KEY = "5e".repeat(32);
     static final Observer PASS = (request, isResponse) -> {};
 
-    /** It may block, and an exception closes the connection. */
+    /** An S3 error with which the proxy responds to a request, instead of forwarding it. */
+    static final class ErrorResponse extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final String response;
+
+        /** @param status the status code and its reason phrase */
+        ErrorResponse(String status, String code, String message) {
+            String body = "<Error><Code>%s</Code><Message>%s</Message></Error>".formatted(code, message);
+            response = "HTTP/1.1 " + status + "\r\nContent-Type: application/xml\r\nContent-Length: " + body.length()
+                    + "\r\nConnection: close\r\n\r\n" + body;
+        }
+
+        private void sendTo(Socket client) throws IOException {
+            client.getOutputStream().write(response.getBytes(ISO_8859_1));
+            // Closing a socket with unread input resets the connection, and the client would lose the response.
+            client.getInputStream().transferTo(OutputStream.nullOutputStream());
+        }
+    }
+
+    /** It may block. Any exception but an {@link ErrorResponse} closes the connection without a response. */
     interface Observer {
         /** @param request the request line */
         void on(String request, boolean isResponse) throws Exception;
@@ -75,7 +96,12 @@ final class BackupProxy implements AutoCloseable {
                 String line = new String(buffer, 0, length, ISO_8859_1).split("\r\n", 2)[0];
                 if (line.matches("(GET|PUT|DELETE) /.* HTTP/1.1")) {
                     request.set(line);
-                    observer.on(line, false);
+                    try {
+                        observer.on(line, false);
+                    } catch (ErrorResponse error) {
+                        error.sendTo(from);
+                        return;
+                    }
                 } else if (line.matches("HTTP/1.1 [2-5].*")) {
                     observer.on(request.get(), true);
                 }
