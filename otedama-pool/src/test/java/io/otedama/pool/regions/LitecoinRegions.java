@@ -150,6 +150,10 @@ abstract class LitecoinRegions {
         return node().tip();
     }
 
+    boolean hasUnconfirmedPayment() {
+        return !node().call("getrawmempool").isEmpty();
+    }
+
     void matureAndAssertPaid() {
         sites.awaitBooked();
         generate(100);
@@ -161,7 +165,7 @@ abstract class LitecoinRegions {
         JournalOracle oracle = sites.awaitBooked();
         assertThat(oracle.accounts()).containsAllEntriesOf(acknowledged);
         await().pollInterval(Deployment.POLL).untilAsserted(() -> {
-            if (!node().call("getrawmempool").isEmpty()) {
+            if (hasUnconfirmedPayment()) {
                 generate(1);
             }
             for (Customer customer : customers) {

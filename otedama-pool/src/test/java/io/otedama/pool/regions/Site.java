@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.internal.Directories;
 import io.otedama.pool.PoolMain;
+import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.storage.journal.JournalReader;
 import io.otedama.testkit.FreePort;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,6 +82,22 @@ final class Site {
         command("restore", backup.toString(), "--data", data.toString());
     }
 
+    /** Waits until the continuous backup has the site's current records. */
+    void awaitBackup() {
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
+            long last = journal.lastSequence();
+            await("the backup")
+                    .pollInterval(Deployment.POLL)
+                    .until(() -> journal.backup().backedUpSequence() >= last);
+        }
+    }
+
+    /** Kills the site, and deletes its data directory. */
+    void loseDisk() throws IOException, InterruptedException {
+        kill();
+        Directories.delete(data);
+    }
+
     void launch() {
         process = PoolProcess.start(PoolMain.class, "run", "--config", config.toString());
     }
@@ -121,6 +140,11 @@ final class Site {
         await().pollInterval(Deployment.POLL)
                 .untilAsserted(() ->
                         assertThat(get("/api/v1/components").orElse(cause)).doesNotContain(cause));
+    }
+
+    void awaitHealthy() {
+        await().pollInterval(Deployment.POLL)
+                .untilAsserted(() -> assertThat(get("/health/live").orElse("")).contains("\"troubles\":[]"));
     }
 
     private Optional<String> get(String path) {
