@@ -7,6 +7,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.internal.Directories;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.spi.RecordType;
@@ -16,6 +17,8 @@ import io.otedama.testkit.FreePort;
 import io.otedama.testkit.Tags;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -253,7 +256,9 @@ class BackupInDirectoryIT extends BackupOnLitecoin {
         }
 
         a.launchProcess().awaitPort();
+        Path inboxOfKilledLeader = Files.createDirectory(DataDirectory.REQUESTS.in(b.data()));
         b.launchProcess().awaitLine("replica: b follows"::equals);
+        assertThat(inboxOfKilledLeader).as("commands would wait for it").doesNotExist();
         try (CommandThread witness = CommandThread.start(
                 "replica", "witness", "w@127.0.0.1:" + FreePort.find(), "--data", witnessData, "--ask", first)) {
             witness.awaitLine("replica: w votes");

@@ -43,9 +43,7 @@ public final class RequestInbox implements AutoCloseable {
     /** Call once the pool is running. A failure is only logged, because mining does not depend on the inbox. */
     public void start() {
         try {
-            if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-                Directories.delete(directory);
-            }
+            delete(directory);
             Files.createDirectory(directory, ownerOnly());
             var unused = thread.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
         } catch (IOException | UncheckedIOException e) {
@@ -54,6 +52,21 @@ public final class RequestInbox implements AutoCloseable {
                             + " instead: {}",
                     directory,
                     e.toString());
+        }
+    }
+
+    /** Deletes the inbox that a killed pool has left, at which commands would wait in vain. A failure is only logged. */
+    public static void deleteStale(Path data) {
+        try {
+            delete(DataDirectory.REQUESTS.in(data));
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn("Cannot delete the requests to an earlier run: {}", e.toString());
+        }
+    }
+
+    private static void delete(Path directory) throws IOException {
+        if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+            Directories.delete(directory);
         }
     }
 

@@ -7,6 +7,7 @@ import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.ThreadBreak;
 import io.otedama.pool.replica.ClusterKey;
 import io.otedama.pool.replica.ReplicaEngine;
+import io.otedama.pool.request.RequestInbox;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ReplicaSettings;
@@ -55,6 +56,7 @@ public final class ClusterNode implements AutoCloseable {
         this.journal = PoolAssembly.openJournal(settings, data, Durability.OPERATING_SYSTEM);
         Replica started = null;
         try {
+            RequestInbox.deleteStale(data); // This node may have been the leader when it was killed.
             if (settings.backup().hasTarget()) {
                 BackedUpMark.createIfMissing(journal.disk());
             }
