@@ -109,10 +109,12 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     public void checkCanSign() {
         JsonNode info =
                 execute(() -> WalletRpc.withFallback(() -> rpc.call("getwalletinfo"), MissingNode.getInstance()));
-        if (!info.path("private_keys_enabled").asBoolean(true)
-                && !info.path("external_signer").asBoolean()) {
-            throw new ConfigurationException(
-                    NAME, "is watch-only and cannot sign payments", "Name a wallet that has private keys");
+        if (!info.path("private_keys_enabled").asBoolean(true)) {
+            // The daemon asks an external signer only for a PSBT, and the pool signs raw transactions.
+            String problem = info.path("external_signer").asBoolean()
+                    ? "uses an external signer, with which the pool cannot sign payments"
+                    : "is watch-only and cannot sign payments";
+            throw new ConfigurationException(NAME, problem, "Name a wallet that has private keys");
         }
     }
 

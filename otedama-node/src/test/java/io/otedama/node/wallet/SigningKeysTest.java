@@ -26,7 +26,9 @@ class SigningKeysTest {
 
             daemon.server()
                     .fakeAnswers("getwalletinfo", 1, "{\"private_keys_enabled\":false,\"external_signer\":true}");
-            assertThatCode(daemon.wallet()::checkCanSign).doesNotThrowAnyException();
+            assertThatThrownBy(daemon.wallet()::checkCanSign)
+                    .isInstanceOf(ConfigurationException.class)
+                    .hasMessageContaining("external signer");
 
             daemon.server().forbid(Set.of("getwalletinfo"));
             assertThatCode(daemon.wallet()::checkCanSign).doesNotThrowAnyException();
