@@ -249,13 +249,17 @@ public final class Accounting implements AutoCloseable {
     }
 
     private void applyNote(PaymentNoteRecord note) {
+        if (note.isLogCut()) { // Its lost blocks may have been paid out already, so nobody searches for them.
+            state.backupStatus.onChecked();
+            if (terms().isEmpty() && !state.schemes.hasModernTerms()) {
+                return; // It has never had a payout scheme, like a merged coin that is added later, and so has lost
+                        // nothing.
+            }
+        }
         switch (note.kind()) {
             case RESTORED, RECONCILED, COINBASES_CHECKED -> state.restoreStatus.onNote(note);
             case PAYEE_REFUSED, SEND_IGNORED, PAYOUTS_HELD, PAYOUTS_RELEASED -> state.payments.onNote(note);
             case TRANSFERS_RESUMED, UTXO_LOCKS -> {}
-        }
-        if (note.isLogCut()) { // Its lost blocks may have been paid out already, so nobody searches for them.
-            state.backupStatus.onChecked();
         }
         if (state.rules.supportsAccounts()) {
             state.transfers.onNote(note);

@@ -166,6 +166,7 @@ class MergedNamedPayoutsTest {
 
     @Test
     void paymentThatIsCutFromTheContinuousBackupSuspendsTheTransfersOfEveryCoin() {
+        pipeline.write(new ConfigRecord().encodeKeeping(bytes(), now(), "prop", "", 200, 0, ""));
         long backup = journal.durableSequence();
         put(alice().withPayout(NMC, to(4)));
         clock.advance(DELAY);
@@ -180,6 +181,21 @@ class MergedNamedPayoutsTest {
 
         assertThat(gate.ask(SuspendedTransfers::isSuspended)).isTrue();
         assertThat(pipeline.ask(SuspendedTransfers::isSuspended)).isTrue();
+    }
+
+    @Test
+    void coinThatIsAddedAfterCutLogIsNoOldCopy() {
+        pipeline.write(FundsRecord.runCut(now()));
+        gate.write(PaymentNoteRecord.logCut(now()));
+        apply(new ResumeTransfersAction());
+
+        try (MergedBooks added = new MergedBooks(journal, "dogecoin-regtest", "DOGE")) {
+            added.replay(journal);
+
+            assertThat(SuspendedTransfers.isSuspended(added.books())).isFalse();
+            assertThat(added.books().restoreStatus().isUnreconciled()).isFalse();
+            assertThat(added.books().backupStatus().uncheckedRuns()).isEmpty();
+        }
     }
 
     private void start() {
