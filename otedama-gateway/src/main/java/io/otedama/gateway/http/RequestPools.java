@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Separate thread pools for health probes, metrics scrapes, authenticated requests and anonymous requests, so that none can
- * starve another. Thread-safe.
+ * Separate thread pools for health probes, metrics scrapes, account changes, other authenticated requests and anonymous
+ * requests, so that none can starve another. Thread-safe.
  */
 public final class RequestPools implements AutoCloseable {
     private static final String METRICS = "/metrics";
+    private static final String ACCOUNT = "/api/v1/admin/accounts/{name}";
     private static final int MAX_WAITING_PROBES = 256;
 
     private static final long CLOSE_WAIT_MS = 5_000;
@@ -20,12 +21,16 @@ public final class RequestPools implements AutoCloseable {
     private final ExecutorService authenticated;
     private final ExecutorService anonymous;
 
+    /** Applications send these in bursts, and each waits for the continuous backup. */
+    private final ExecutorService accountChanges;
+
     /**
-     * @param maxWaiting the queue capacity for anonymous requests, and separately for authenticated ones
+     * @param maxWaiting the queue capacity of each pool, except those for health probes and metrics
      */
     public RequestPools(int maxWaiting) {
         this.authenticated = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
         this.anonymous = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
+        this.accountChanges = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
     }
 
     /**
@@ -33,10 +38,17 @@ public final class RequestPools implements AutoCloseable {
      * @return false if the queue is full or closed
      */
     boolean offer(ApiRoute route, boolean hasCredential, Runnable task) {
-        ExecutorService executor = route.permission() == Permission.OPEN
-                ? probes
-                : hasCredential ? authenticated : route.path().equals(METRICS) ? metrics : anonymous;
-        return Threads.offer(executor, task);
+        return Threads.offer(poolOf(route, hasCredential), task);
+    }
+
+    private ExecutorService poolOf(ApiRoute route, boolean hasCredential) {
+        if (route.permission() == Permission.OPEN) {
+            return probes;
+        }
+        if (!hasCredential) {
+            return route.path().equals(METRICS) ? metrics : anonymous;
+        }
+        return !route.isRead() && route.path().startsWith(ACCOUNT) ? accountChanges : authenticated;
     }
 
     /**
@@ -52,7 +64,7 @@ public final class RequestPools implements AutoCloseable {
     /** Shuts down the pools, waiting for running tasks. */
     @Override
     public void close() {
-        List.of(anonymous, authenticated, metrics, probes)
+        List.of(anonymous, accountChanges, authenticated, metrics, probes)
                 .forEach(executor -> Threads.shutdownOrInterrupt(executor, CLOSE_WAIT_MS));
     }
 }
