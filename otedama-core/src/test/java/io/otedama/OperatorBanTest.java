@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.accounting.Accounting;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.GuardStore;
-import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolControl.Ban;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.PlainPool;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ class OperatorBanTest {
 
     private final GuardStore first = new HostDisk();
     private final GuardStore second = new HostDisk();
-    private InMemoryJournal journal = new InMemoryJournal();
+    private FaultyJournal journal = new FaultyJournal();
 
     /** A store that the next pool on its host can use again. */
     private static final class HostDisk implements GuardStore {
@@ -46,6 +46,7 @@ class OperatorBanTest {
 
     /** Runs a pool on one host, and leaves the next pool what was durable when the request returned. */
     private <T> T on(GuardStore host, Function<PoolControl, T> request) {
+        journal.isReplicated = true;
         try (Pool pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), new FakeFrontEnd())
                 .journal(journal)
                 .guardStore(host)
@@ -57,8 +58,8 @@ class OperatorBanTest {
         }
     }
 
-    private InMemoryJournal durableCopy() {
-        InMemoryJournal copy = new InMemoryJournal();
+    private FaultyJournal durableCopy() {
+        FaultyJournal copy = new FaultyJournal();
         try (JournalCursor cursor = journal.readFrom(1)) {
             while (cursor.next()) {
                 copy.append(cursor.record());

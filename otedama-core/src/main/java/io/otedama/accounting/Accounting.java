@@ -253,7 +253,7 @@ public final class Accounting implements AutoCloseable {
             state.backupStatus.onChecked();
             if (terms().isEmpty() && !state.schemes.hasModernTerms()) {
                 return; // It has never had a payout scheme, like a merged coin that is added later, and so has lost
-                        // nothing.
+                // nothing.
             }
         }
         switch (note.kind()) {

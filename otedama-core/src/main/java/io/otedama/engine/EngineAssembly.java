@@ -155,7 +155,7 @@ final class EngineAssembly {
         accounting.start(health);
         CoinAccounting primary = accounting.primary();
         WorkerPins pins = new WorkerPins(workers, primary.gate(), settings.clock);
-        OperatorBans bans = new OperatorBans(guard, saveBans, primary.gate(), settings.clock);
+        OperatorBans bans = new OperatorBans(guard, saveBans, settings.journal, primary.gate(), settings.clock);
         Coinbases coinbases = Coinbases.of(settings, primary, node, poolScript, workers.accounts());
 
         PoolEarnings upstreamEarnings = new PoolEarnings(primary, settings.upstreams, attacks, settings.clock);

@@ -5,8 +5,10 @@ import io.otedama.pipeline.BackupWait;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.security.Guard;
 import io.otedama.spi.BanDecisionRecord;
+import io.otedama.spi.JournalBackup;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolControl.Ban;
+import io.otedama.spi.ShareJournal;
 import java.time.Duration;
 
 /**
@@ -19,18 +21,20 @@ final class OperatorBans {
     private final BooksGate gate;
     private final PoolClock clock;
 
-    /** False while a cluster node runs a version that cannot read the record. */
+    /** False if only this host has the journal, and while a cluster node runs a version that cannot read the record. */
     private final boolean isJournaled;
 
     /**
      * Applies the decisions that the guard's store lacks. Call after that has been loaded, and before the first miner connects.
      */
-    OperatorBans(Guard guard, Runnable saveGuard, BooksGate gate, PoolClock clock) {
+    OperatorBans(Guard guard, Runnable saveGuard, ShareJournal journal, BooksGate gate, PoolClock clock) {
         this.guard = guard;
         this.saveGuard = saveGuard;
         this.gate = gate;
         this.clock = clock;
-        this.isJournaled = gate.ask(Accounting::tracksFunds);
+        boolean isCopied = journal.isReplicated()
+                || JournalBackup.isTarget(journal.backup().location());
+        this.isJournaled = isCopied && gate.ask(Accounting::tracksFunds);
 
         long applied = guard.lastDecision();
         for (var decision : gate.ask(accounting -> accounting.banDecisions().after(applied))) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The persisted reputation and ban of one IP address, network or worker. Immutable.
  *
  * @param subject an address or network such as {@code 203.0.113.7}, or a worker at an address: {@code 203.0.113.7
- *     WORKER}. One record without a ban may have the subject {@code journal SEQUENCE}; store it like any other
+ *     WORKER}. In a cluster or with a continuous backup, one record may have the subject {@code journal SEQUENCE}; store it like any other
  * @param goodMilli the score for valid work, in thousandths of a point
  * @param badMilli the score for misbehaviour, in thousandths of a point
  * @param step the name of the last sanction applied

@@ -1,5 +1,7 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
+
 /**
  * The append-only log of everything that changes the ledger. One writer: {@code append} and {@code flush} are called on
  * the pipeline's journal thread only. Sequences start at 1 and have no gaps.
@@ -58,6 +60,12 @@ public interface ShareJournal extends JournalSource, AutoCloseable {
      */
     default int bootFormat() {
         return BootRecord.newestFormat();
+    }
+
+    /** Returns whether other hosts hold this journal too, and may continue it. */
+    @Internal
+    default boolean isReplicated() {
+        return false;
     }
 
     /** Returns whether the journal is accepting records, and if not, why. Thread-safe. */

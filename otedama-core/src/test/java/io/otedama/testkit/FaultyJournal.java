@@ -58,7 +58,15 @@ public final class FaultyJournal implements ShareJournal {
     /** The last record of the backup that it reports to be restored from; 0 for none. */
     public volatile long restoredSequence;
 
+    /** Whether it reports that other hosts hold it too. */
+    public volatile boolean isReplicated;
+
     public FaultyJournal() {}
+
+    @Override
+    public boolean isReplicated() {
+        return isReplicated;
+    }
 
     @Override
     public JournalBackup backup() {

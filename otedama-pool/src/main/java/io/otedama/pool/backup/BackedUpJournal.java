@@ -119,6 +119,11 @@ public final class BackedUpJournal implements ShareJournal {
     }
 
     @Override
+    public boolean isReplicated() {
+        return journal.isReplicated();
+    }
+
+    @Override
     public ComponentHealth health() {
         return journal.health();
     }

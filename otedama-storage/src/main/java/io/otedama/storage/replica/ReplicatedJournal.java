@@ -187,6 +187,11 @@ public final class ReplicatedJournal implements ShareJournal {
     }
 
     @Override
+    public boolean isReplicated() {
+        return true;
+    }
+
+    @Override
     public void force() {
         local.force();
     }
