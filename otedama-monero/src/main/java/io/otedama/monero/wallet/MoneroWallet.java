@@ -1,5 +1,6 @@
 package io.otedama.monero.wallet;
 
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.AddressFormat;
 import io.otedama.chain.Hash256;
@@ -108,19 +109,20 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     public long funds() {
         return execute(() -> {
             wallet.refresh();
+            long unseen = unseenChange(); // First, because listing the mempool updates the balance.
             JsonNode balance = wallet.call("get_balance", Map.of());
             long immature = wallet.lockedRewards(Math.max(0, wallet.height() - UNLOCKED_REWARD_DEPTH));
             long seen = Math.max(
                     balance.required("unlocked_balance").asLong(),
                     balance.required("balance").asLong() - immature);
-            return seen + unseenChange();
+            return seen + unseen;
         });
     }
 
     /**
      * Returns what the balance lacks because of the pool's payments in the mempool that the wallet did not relay itself,
      * as after a crash or a reorganisation. Until such a payment is mined, the wallet counts neither its frozen inputs
-     * nor its change.
+     * nor its change, unless it has taken that for an incoming transfer.
      */
     private long unseenChange() {
         Map<Hash256, Long> frozen = wallet.unspent().stream()
@@ -131,9 +133,13 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
         }
         Daemon daemon = daemons.select();
         Set<Hash256> spent = daemon.spent(List.copyOf(frozen.keySet())).keySet();
+        if (spent.isEmpty()) {
+            return 0;
+        }
+        List<Hash256> unseen = new ArrayList<>(daemon.mempool());
+        unseen.removeAll(wallet.unconfirmedIds());
         long change = 0;
-        for (Transaction spender :
-                spent.isEmpty() ? List.<Transaction>of() : daemon.spenders(spent, daemon.mempool())) {
+        for (Transaction spender : daemon.spenders(spent, unseen)) {
             long inputs = spender.keyImages().stream()
                     .mapToLong(image -> frozen.getOrDefault(image, 0L))
                     .sum();

@@ -1,5 +1,8 @@
 package io.otedama.monero.wallet;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
@@ -104,6 +107,15 @@ final class WalletRpc implements AutoCloseable {
                         && entry.path("locked").asBoolean())
                 .mapToLong(entry -> entry.required("amount").asLong())
                 .sum();
+    }
+
+    /** Returns the unconfirmed transactions whose outputs to this wallet are in its balance. */
+    Set<Hash256> unconfirmedIds() {
+        JsonNode transfers = call("get_transfers", Map.of("pending", true, "pool", true));
+        return Stream.of("pending", "pool")
+                .flatMap(kind -> transfers.path(kind).valueStream())
+                .map(entry -> Hash256.ofDisplay(entry.required("txid").asText()))
+                .collect(Collectors.toSet());
     }
 
     boolean isMultisig() {

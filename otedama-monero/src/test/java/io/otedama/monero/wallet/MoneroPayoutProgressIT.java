@@ -150,6 +150,12 @@ class MoneroPayoutProgressIT {
         ComponentHealth health = pool.payouts().health();
         assertThat(health.status()).isEqualTo(ComponentHealth.Status.DEGRADED);
         assertThat(health.cause()).as(health.detail()).contains("stuck");
+        long spent = openPayments().stream()
+                .mapToLong(payment -> XMR + payment.newest().fee())
+                .sum();
+        assertThat(pool.payouts().funds().join())
+                .as("the change of the invalid payment")
+                .isEqualTo(reward - spent);
         flushFromMempool(payments.get(1));
         String afterFlush = pool.runRound().reason();
         System.out.println("Status after the flush: " + afterFlush);

@@ -130,6 +130,10 @@ final class Chain {
         return heights.containsKey(transaction.anchor());
     }
 
+    synchronized boolean hasInputsOf(Transaction transaction) {
+        return transaction.inputs().stream().allMatch(input -> mined.containsKey(input.txid()));
+    }
+
     synchronized void addToMempool(Transaction transaction) {
         mempool.put(transaction.id(), transaction);
         waitingSince.put(transaction.id(), height());

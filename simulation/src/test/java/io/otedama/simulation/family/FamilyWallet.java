@@ -66,11 +66,12 @@ final class FamilyWallet implements Wallet {
         return ask(() -> sum(available(Set.of())));
     }
 
+    /** Like Monero's, this includes the change of a payment that a reorganisation has left invalid in the mempool. */
     @Override
     public long funds() {
         return ask(() -> sum(chain.unspent())
                 + chain.mempool().stream()
-                        .filter(transaction -> transaction.isFromWallet() && chain.isValid(transaction))
+                        .filter(transaction -> transaction.isFromWallet() && chain.hasInputsOf(transaction))
                         .mapToLong(Transaction::toWallet)
                         .sum());
     }
