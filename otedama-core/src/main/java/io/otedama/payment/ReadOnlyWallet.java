@@ -40,6 +40,7 @@ final class ReadOnlyWallet implements InvocationHandler {
             "spendable",
             "state",
             "totalOutput",
+            "whyCannotSign",
             "whyStuck");
 
     /** Changes that a command makes in passing, and on which its effect on the ledger does not depend. */

@@ -1,6 +1,8 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.WalletException;
 import java.util.List;
 import java.util.Optional;
@@ -60,9 +62,19 @@ public interface Wallet {
      * Verifies that the wallet has the keys to sign payments, without making one. Called by {@code check}, and by a
      * running pool until it succeeds.
      *
-     * @throws io.otedama.error.ConfigurationException if it lacks them
+     * @throws ConfigurationException if it lacks them
      */
-    default void checkCanSign() {}
+    default void checkCanSign() {
+        whyCannotSign().ifPresent(problem -> {
+            throw new ConfigurationException("wallet", problem, "Name a wallet that has private keys");
+        });
+    }
+
+    /** Returns the problem that the default {@link #checkCanSign} reports; empty if there is none. */
+    @Internal
+    default Optional<String> whyCannotSign() {
+        return Optional.empty();
+    }
 
     /**
      * Locks these UTXOs against use by other transactions, ignoring those already locked or spent. Locks need not

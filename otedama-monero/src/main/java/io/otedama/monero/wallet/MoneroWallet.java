@@ -1,6 +1,5 @@
 package io.otedama.monero.wallet;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.AddressFormat;
 import io.otedama.chain.Hash256;
@@ -28,6 +27,7 @@ import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

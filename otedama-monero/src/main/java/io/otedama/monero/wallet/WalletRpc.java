@@ -1,8 +1,5 @@
 package io.otedama.monero.wallet;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
@@ -14,6 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The calls that the pool makes to {@code monero-wallet-rpc}, all for account 0. Each blocks, and throws {@link

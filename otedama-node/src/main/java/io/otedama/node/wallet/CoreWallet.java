@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.chain.ChainRules.Landmark;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.error.ConfigurationException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.node.DaemonAge;
@@ -106,16 +105,17 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     /** Trusts a daemon that does not report whether its wallet has private keys. */
     @Override
-    public void checkCanSign() {
+    public Optional<String> whyCannotSign() {
         JsonNode info =
                 execute(() -> WalletRpc.withFallback(() -> rpc.call("getwalletinfo"), MissingNode.getInstance()));
-        if (!info.path("private_keys_enabled").asBoolean(true)) {
-            // The daemon asks an external signer only for a PSBT, and the pool signs raw transactions.
-            String problem = info.path("external_signer").asBoolean()
-                    ? "uses an external signer, with which the pool cannot sign payments"
-                    : "is watch-only and cannot sign payments";
-            throw new ConfigurationException(NAME, problem, "Name a wallet that has private keys");
+        if (info.path("private_keys_enabled").asBoolean(true)) {
+            return Optional.empty();
         }
+        // The daemon asks an external signer only for a PSBT, and the pool signs raw transactions.
+        return Optional.of(
+                info.path("external_signer").asBoolean()
+                        ? "uses an external signer, with which the pool cannot sign payments"
+                        : "is watch-only and cannot sign payments");
     }
 
     @Override
