@@ -14,6 +14,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.WalletReceipt;
@@ -128,6 +129,33 @@ class FundsOutcomeTest {
                 .as("the pool bore the transaction fee")
                 .isNegative();
         rig.assertPasses();
+    }
+
+    @Test
+    void rewardThatWalletCanSpendBeforeLedgerMaturesItDoesNotEndShortfall() {
+        wallet.fund(999 * COIN);
+        start("pps:reserve=" + 1_000 * COIN);
+        rig.mine(rig.miner(ALICE), 1);
+        Hash256 block = Hash256.ofDisplay("%064x".formatted(1));
+        rig.node.setPosition(block, BlockPosition.inChain(1));
+        for (BlockRecord.Status status : List.of(BlockRecord.Status.FOUND, BlockRecord.Status.IN_CHAIN)) {
+            BlockRecord record = new BlockRecord()
+                    .encode(LittleEndian.bytes(512), rig.clock.epochMillis(), status, 1, block, 1, 1, 1, REWARD, 0);
+            rig.pool.coins().get(0).accounting().gate().write(record);
+        }
+        check();
+        assertThat(code()).isEqualTo("FUNDS_SHORTFALL");
+
+        for (int i = 0; i < 102; i++) {
+            rig.nextBlock();
+        }
+        wallet.fund(REWARD);
+        check();
+        assertThat(code()).isEqualTo("FUNDS_SHORTFALL");
+
+        wallet.fund(COIN);
+        check();
+        assertThat(code()).isNotEqualTo("FUNDS_SHORTFALL");
     }
 
     @Test

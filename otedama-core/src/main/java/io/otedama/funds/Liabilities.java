@@ -7,6 +7,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
 import io.otedama.spi.BlockRecord;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What the ledger says that the wallet must hold, in base units. Payments that are under way have left both. Immutable.
@@ -16,9 +17,10 @@ import java.util.stream.IntStream;
  *     fees of a per-share pool. It is negative only as far as the pool's immature income or an unassigned
  *     reward can repay it
  * @param maturing the rewards that the ledger regards as mature, but that the wallet cannot spend yet
+ * @param early the wallet's part of the rewards that it can spend, but that the ledger still regards as immature
  * @param total the mature balances of all accounts, including the pool's fee
  */
-public record Liabilities(long balances, long reserve, long maturing, long total) {
+public record Liabilities(long balances, long reserve, long maturing, long early, long total) {
     /**
      * Reads the ledger on its thread, in one pass over the accounts.
      *
@@ -39,10 +41,15 @@ public record Liabilities(long balances, long reserve, long maturing, long total
                 .filter(block -> block.status() == BlockRecord.Status.MATURE && block.height() > spendableHeight)
                 .mapToLong(BlockBook.Entry::coinbaseValue)
                 .sum();
+        long early = accounting.blocks().list().stream()
+                .filter(block -> block.status() == BlockRecord.Status.IN_CHAIN && block.height() <= spendableHeight)
+                .flatMap(block -> Stream.ofNullable(accounting.shares(block.hash())))
+                .flatMapToLong(shares -> shares.owed().accounts().mapToLong(shares.owed()::get))
+                .sum();
         // Sharing a recovered reward returns to the pool what the wallet has already paid out of it.
         long repayable =
                 Math.max(0, ownImmature) + accounting.recoveredRewards().unassigned();
-        return new Liabilities(balances, Math.max(reserve, -repayable), maturing, balances + own);
+        return new Liabilities(balances, Math.max(reserve, -repayable), maturing, early, balances + own);
     }
 
     private static long sum(Ledger ledger, int firstAccount, int endAccount, Bucket bucket) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -65,7 +66,12 @@ final class FundsCheck {
     /** Only the first finding degrades health, so that the most urgent one gives the code, whatever the amounts. */
     private List<Finding> judge(FundsReading reading) {
         List<Finding> found = new ArrayList<>();
-        if (previous != null && shortfall(previous) > 0 && shortfall(reading) > 0) {
+        Optional<Finding> reported = findings.stream()
+                .filter(finding -> finding.problem() == Problem.SHORTFALL)
+                .findFirst();
+        if (reported.isPresent() && isHiddenByEarlyRewards(reading)) {
+            found.add(reported.get());
+        } else if (shortfall(reading) > 0 && (reported.isPresent() || (previous != null && shortfall(previous) > 0))) {
             found.add(new Finding(Problem.SHORTFALL, describeShortfall(reading), shortfall(reading), Map.of(), true));
         }
         if (!reading.unassigned().isEmpty()) {
@@ -81,10 +87,22 @@ final class FundsCheck {
         return found;
     }
 
-    /** A restored ledger still owes what the wallet has paid, until those payments are booked. */
+    /** Such rewards are about to become balances, so they must not end a shortfall that would then return. */
+    private boolean isHiddenByEarlyRewards(FundsReading reading) {
+        return shortfall(reading) == 0
+                && shortfall(reading, reading.funds() - reading.liabilities().early()) > 0;
+    }
+
     private long shortfall(FundsReading reading) {
+        return shortfall(reading, reading.funds());
+    }
+
+    /** A restored ledger still owes what the wallet has paid, until those payments are booked. */
+    private long shortfall(FundsReading reading, long funds) {
         return reading.isReconciled()
-                ? Math.max(0, uncovered(reading) - coin.policy().coldStorage())
+                ? Math.max(
+                        0,
+                        reading.liabilities().uncoveredBy(funds) - coin.policy().coldStorage())
                 : 0;
     }
 
