@@ -71,7 +71,13 @@ public final class Funds implements Feature {
                 .payouts()
                 .filter(payouts -> !payouts.lastMade().isEmpty())
                 .isPresent();
-        if (!hasPaid || !world.isReachable(world.coin()) || !world.fleet().hasWorkingSource()) {
+        // A payment that has lost an input never reaches the wallet's history.
+        boolean isPaymentInTrouble = Issue.of(world.host().health()).stream()
+                .anyMatch(issue -> issue.code().startsWith("PAYMENT_"));
+        if (!hasPaid
+                || isPaymentInTrouble
+                || !world.isReachable(world.coin())
+                || !world.fleet().hasWorkingSource()) {
             world.note("skipped because the last run paid nobody, or the pool could not start");
             return;
         }
@@ -131,7 +137,7 @@ public final class Funds implements Feature {
     private boolean isExplained(Issue shortfall) {
         Coin coin = world.coinOf(shortfall);
         long redivided = world.choices().isChosen("backups") ? world.oracle().costOfDividingAgain(coin) : 0;
-        return amountOf(shortfall) <= Math.max(redivided, -world.outsideFunds(coin));
+        return amountOf(shortfall) <= Math.max(redivided, coin.stolen() - world.outsideFunds(coin));
     }
 
     private long amountOf(Issue issue) {
