@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Difficulty;
-import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.JournalCursor;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.PlainPool;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class DifficultyPinTest {
     private static final String WORKER = PlainPool.ADDRESS + ".rig";
     private static final Difficulty PINNED = Difficulty.of("0.25");
 
-    private InMemoryJournal journal = new InMemoryJournal();
+    private FaultyJournal journal = new FaultyJournal();
     private FakeFrontEnd frontEnd;
 
     private Pool start() {
@@ -36,14 +36,7 @@ class DifficultyPinTest {
 
     /** Leaves the next pool a copy of what is durable now. */
     private void crash() {
-        InMemoryJournal copy = new InMemoryJournal();
-        try (JournalCursor cursor = journal.readFrom(1)) {
-            while (cursor.next()) {
-                copy.append(cursor.record());
-            }
-        }
-        copy.flush();
-        journal = copy;
+        journal = journal.durableCopy();
     }
 
     @Test

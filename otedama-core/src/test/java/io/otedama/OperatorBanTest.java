@@ -53,20 +53,9 @@ class OperatorBanTest {
                 .build()) {
             pool.start();
             T result = request.apply(pool.control().orElseThrow());
-            journal = durableCopy();
+            journal = journal.durableCopy();
             return result;
         }
-    }
-
-    private FaultyJournal durableCopy() {
-        FaultyJournal copy = new FaultyJournal();
-        try (JournalCursor cursor = journal.readFrom(1)) {
-            while (cursor.next()) {
-                copy.append(cursor.record());
-            }
-        }
-        copy.flush();
-        return copy;
     }
 
     private List<Ban> bansOn(GuardStore host) {

@@ -63,6 +63,18 @@ public final class FaultyJournal implements ShareJournal {
 
     public FaultyJournal() {}
 
+    /** Returns a journal with the records that a crash would leave now. */
+    public FaultyJournal durableCopy() {
+        FaultyJournal copy = new FaultyJournal();
+        try (JournalCursor cursor = readFrom(1)) {
+            while (cursor.next()) {
+                copy.append(cursor.record());
+            }
+        }
+        copy.flush();
+        return copy;
+    }
+
     @Override
     public boolean isReplicated() {
         return isReplicated;
