@@ -251,9 +251,9 @@ public final class Accounting implements AutoCloseable {
     private void applyNote(PaymentNoteRecord note) {
         if (note.isLogCut()) { // Its lost blocks may have been paid out already, so nobody searches for them.
             state.backupStatus.onChecked();
+            // A ledger that never had a payout scheme, such as that of a coin added later, has lost nothing.
             if (terms().isEmpty() && !state.schemes.hasModernTerms()) {
-                return; // It has never had a payout scheme, like a merged coin that is added later, and so has lost
-                // nothing.
+                return;
             }
         }
         switch (note.kind()) {

@@ -33,8 +33,7 @@ public final class BackupWait {
     }
 
     private static CompletableFuture<?> request(JournalBackup backup, String outcome, Duration timeout) {
-        // Callers share a few threads, so while the target hangs, a hold would otherwise queue behind each one's whole
-        // wait.
+        // Fail at once while the target hangs, or waiting callers would occupy the threads that a hold needs.
         if (backup.uploadAge().compareTo(timeout) > 0) {
             var unused = backup.backUp();
             return CompletableFuture.failedFuture(new BackupPendingException(
