@@ -48,6 +48,8 @@ module io.otedama.core {
             io.otedama.pool;
     exports io.otedama.region to
             io.otedama.pool;
+    exports io.otedama.trial to
+            io.otedama.pool;
     exports io.otedama.watch to
             io.otedama.pool;
     exports io.otedama.internal to

@@ -19,6 +19,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
+import io.otedama.spi.TrialStatus;
 import io.otedama.upstream.SourceStatus;
 import java.util.List;
 import java.util.Map;
@@ -203,6 +204,17 @@ public final class Pool implements AutoCloseable {
     @Internal
     public Map<String, List<AccountIssue>> accountIssues(String ticker) {
         return lifecycle.running().map(pool -> pool.outcomes().issuesOf(ticker)).orElse(Map.of());
+    }
+
+    /** Returns the results of the trial blocks since the start. Does not block. */
+    @Internal
+    public TrialStatus trialBlocks() {
+        return lifecycle.running().map(pool -> pool.trials().status()).orElse(TrialStatus.OFF);
+    }
+
+    /** Runs a trial block now if one is due. For tests, whose clock does not drive the pool's timers. */
+    void runTrialIfDue() {
+        lifecycle.running().orElseThrow().trials().runIfDue();
     }
 
     /** Evaluates the outcome checks now. For tests, which cannot wait a minute for each evaluation. */

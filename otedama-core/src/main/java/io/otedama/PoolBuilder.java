@@ -418,6 +418,14 @@ public final class PoolBuilder {
     }
 
     /**
+     * Sets the time between two trial blocks, in which the nodes validate a block that the pool has assembled from a
+     * share. It is at most a day; the default is 10 minutes, and zero turns them off.
+     */
+    public PoolBuilder trialBlocks(Duration interval) {
+        return set(draft -> draft.trialBlocks = interval);
+    }
+
+    /**
      * Makes this pool a regional server. The link must have the main pool's settings, which replace the addresses, the
      * payout scheme and the login rules. The pool closes it.
      */

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepsRewards confirms that {@code payout} is null on purpose, although an earlier scheme may have unpaid work
  * @param manualPayments declares that the operator pays the balances of every coin that has no wallet
  * @param accounts the settings for customer accounts
+ * @param trialBlocks the time between two trial blocks, or zero for none
  */
 public record PoolConfig(
         String name,
@@ -62,7 +63,14 @@ public record PoolConfig(
         PipelineConfig pipeline,
         boolean keepsRewards,
         boolean manualPayments,
-        AccountPolicy accounts) {
+        AccountPolicy accounts,
+        Duration trialBlocks) {
+
+    private static final Duration DEFAULT_TRIAL_INTERVAL = Duration.ofMinutes(10);
+
+    private static final Duration MIN_TRIAL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MAX_TRIAL_INTERVAL = Duration.ofDays(1);
+
     /**
      * The settings of a merge-mined coin that validation needs.
      *
@@ -79,6 +87,45 @@ public record PoolConfig(
         Objects.requireNonNull(guard, "guard");
         Objects.requireNonNull(pipeline, "pipeline");
         Objects.requireNonNull(accounts, "accounts");
+        Objects.requireNonNull(trialBlocks, "trialBlocks");
+    }
+
+    /** Creates settings with the default {@code trialBlocks}. */
+    public PoolConfig(
+            String name,
+            @Nullable String payoutAddress,
+            @Nullable ProofOfWork algorithm,
+            boolean strictAlgorithm,
+            @Nullable PayoutTerms payout,
+            String coinbaseTag,
+            Duration startTimeout,
+            Duration workTimeout,
+            @Nullable Integer maturity,
+            int versionMask,
+            int maxWorkers,
+            GuardConfig guard,
+            PipelineConfig pipeline,
+            boolean keepsRewards,
+            boolean manualPayments,
+            AccountPolicy accounts) {
+        this(
+                name,
+                payoutAddress,
+                algorithm,
+                strictAlgorithm,
+                payout,
+                coinbaseTag,
+                startTimeout,
+                workTimeout,
+                maturity,
+                versionMask,
+                maxWorkers,
+                guard,
+                pipeline,
+                keepsRewards,
+                manualPayments,
+                accounts,
+                DEFAULT_TRIAL_INTERVAL);
     }
 
     /** Creates settings with the default {@code accounts}. */
@@ -230,7 +277,8 @@ public record PoolConfig(
                 draft.pipeline,
                 draft.keepsRewards,
                 draft.manualPayments,
-                draft.accounts);
+                draft.accounts,
+                draft.trialBlocks);
     }
 
     /** A mutable copy of the components, used while one of them is changed. */
@@ -262,6 +310,7 @@ public record PoolConfig(
         boolean keepsRewards = keepsRewards();
         boolean manualPayments = manualPayments();
         AccountPolicy accounts = accounts();
+        Duration trialBlocks = trialBlocks();
     }
 
     /**
@@ -356,6 +405,13 @@ public record PoolConfig(
                 "workTimeout",
                 describeSeconds(workTimeout),
                 "Use more than 0, or 0 for never");
+        checks.require(
+                trialBlocks.isZero()
+                        || (trialBlocks.compareTo(MIN_TRIAL_INTERVAL) >= 0
+                                && trialBlocks.compareTo(MAX_TRIAL_INTERVAL) <= 0),
+                "trialBlocks",
+                describeSeconds(trialBlocks),
+                "Use 1 to " + MAX_TRIAL_INTERVAL.toSeconds() + ", or 0 for no trial blocks");
         checks.atLeast("maxWorkers", maxWorkers, 1);
         if (maturity != null) {
             checks.atLeast("maturity", maturity, 1);

@@ -68,7 +68,7 @@ class ArchitectureTest {
             Set.of("funds"),
             Set.of("coin.restore"),
             Set.of("coin"),
-            Set.of("host", "outcome"),
+            Set.of("host", "outcome", "trial"),
             Set.of(VALUES),
             Set.of("operator", "region"),
             Set.of("engine", "offline"),
@@ -172,7 +172,8 @@ class ArchitectureTest {
                         "payment.restore",
                         "history",
                         "host",
-                        "outcome")))
+                        "outcome",
+                        "trial")))
                 .check(CLASSES);
     }
 

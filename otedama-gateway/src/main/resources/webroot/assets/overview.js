@@ -4,7 +4,7 @@ import { backupsPanel } from "./backups.js";
 import { chartPanel } from "./chart.js";
 import { connectPanel, lookupPanel, regionalServerPanel } from "./connect.js";
 import { h } from "./dom.js";
-import { count, duration, hashrate, integer, NONE, percent, ratioAsPercent, sanitize, si, wait } from "./format.js";
+import { count, duration, hashrate, integer, NONE, percent, ratioAsPercent, relative, sanitize, si, wait } from "./format.js";
 import { BLOCKS, coinList, coinSources } from "./lists.js";
 import { mergedMiningPanel } from "./merged.js";
 import { figures, hero, loadOnDemand } from "./parts.js";
@@ -79,6 +79,21 @@ function priceFigures({ coins: [coin] = [], scheme }) {
   ];
 }
 
+const TRIAL_VERDICTS = { ACCEPTED: "Accepted", REJECTED: "Rejected", INCONCLUSIVE: "No verdict", UNANSWERED: "No verdict", UNSUPPORTED: "Not supported" };
+
+/** Whether the nodes would accept a block of this pool. */
+function trialFigures({ trialBlocks, coins: [coin] = [] }) {
+  if (!trialBlocks) {
+    return [];
+  }
+  const { verdict, at, accepted } = trialBlocks;
+  return [
+    ["trial", "Trial block", TRIAL_VERDICTS[verdict] ?? NONE, verdict ? relative(at) : "follows the first share"],
+    accepted && ["trial-value", "Last accepted trial", amount(accepted.value, coin),
+      "height " + integer(accepted.height) + ", weight " + si(accepted.weight) + (verdict === "ACCEPTED" ? "" : ", " + relative(accepted.at))],
+  ];
+}
+
 function networkFigures(pool) {
   const totalShares = pool.acceptedShares + pool.rejectedShares;
   return [
@@ -89,5 +104,6 @@ function networkFigures(pool) {
     ["accepted", "Accepted shares", si(pool.acceptedShares), totalShares > 0 ? percent(pool.rejectedShares * 100 / totalShares, 2) + " rejected" : "none yet"],
     ["uptime", "Uptime", duration(Date.now() - pool.startedAt), count(pool.connections, "connection")],
     ...priceFigures(pool),
+    ...trialFigures(pool),
   ];
 }

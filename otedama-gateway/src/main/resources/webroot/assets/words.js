@@ -12,6 +12,7 @@ const GLOSSARY = {
   "Unsettled value": "What your work for an upstream pool is expected to earn. It joins your balance once that pool has paid, and may turn out higher or lower.",
   Effort: "The work that a round took, relative to the expected work per block. Below 100% is lucky.",
   Luck: "Blocks found relative to blocks expected. Above 100% is lucky.",
+  "Trial block": "A block that the pool builds from an ordinary share, and that its nodes validate except for the proof of work. It earns nothing, but shows that a real block would be accepted.",
   Orphaned: "The network chose another block at the same height, so this one pays nothing.",
 };
 

@@ -296,6 +296,10 @@ public final class BlockSender implements AutoCloseable {
         return problem;
     }
 
+    boolean isSubmittingTo(BlockSubmitter submitter) {
+        return nodes.stream().anyMatch(node -> node.isSubmittingTo(submitter));
+    }
+
     boolean isClosed() {
         return followUpExecutor.isShutdown();
     }

@@ -149,6 +149,11 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         sender.forward(hash, block::toBytes);
     }
 
+    /** Returns whether a found block is on its way to this node. Thread-safe. */
+    public boolean isSubmittingTo(BlockSubmitter node) {
+        return sender.isSubmittingTo(node);
+    }
+
     /** Reports that a node now serves templates on top of this block. Thread-safe. */
     public void onTip(Hash256 previousBlock) {
         siblings.onTip(previousBlock);

@@ -54,6 +54,12 @@ public final class NodeSubmitter {
         this.executor = Threads.prestarted("otedama-submit", maxWaiting);
     }
 
+    /** Returns whether a block for this node is queued or being submitted. */
+    boolean isSubmittingTo(BlockSubmitter submitter) {
+        return node.equals(submitter)
+                && (executor.getActiveCount() > 0 || !executor.getQueue().isEmpty());
+    }
+
     String name() {
         return node.name();
     }

@@ -15,10 +15,18 @@ import org.jspecify.annotations.Nullable;
  * How the primary coin's coinbases pay miners.
  *
  * @param splits supplies the outputs beside the pool's own
+ * @param poolScript the script of the pool's own output
+ * @param areBooked whether the ledger knows those outputs, which it does not if the application chooses them
  * @param ownerScripts null unless the application authenticates miners whom the coinbase pays
  * @param customers the registered accounts, whose names no coinbase pays
  */
-record Coinbases(CoinbaseSplitSource splits, @Nullable OwnerScripts ownerScripts, AccountDirectory customers) {
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+record Coinbases(
+        CoinbaseSplitSource splits,
+        byte[] poolScript,
+        boolean areBooked,
+        @Nullable OwnerScripts ownerScripts,
+        AccountDirectory customers) {
     private static final String NAME_IN_SOLO_POOL = "this pool pays in the coinbase, so log in with an address";
 
     /**
@@ -42,7 +50,13 @@ record Coinbases(CoinbaseSplitSource splits, @Nullable OwnerScripts ownerScripts
             throw PayoutSchemeChange.addressNeeded();
         }
         boolean paysOwners = splits.perOwner() || splits instanceof DirectSplits;
-        return new Coinbases(splits, settings.authenticator != null && paysOwners ? scripts : null, customers);
+        boolean areBooked = !splits.equals(settings.splits) || splits.equals(PoolSetup.NO_SPLITS);
+        return new Coinbases(
+                splits,
+                poolScript,
+                areBooked,
+                settings.authenticator != null && paysOwners ? scripts : null,
+                customers);
     }
 
     /**

@@ -177,7 +177,9 @@ final class EngineAssembly {
                 submission,
                 role.workId(boot));
         factory.keepVersionsOf(chain);
-        startWork(new Mining(chain, pow, accounting, factory, submission), coinbases, mergedBlocks, outcomes);
+        PoolTrials trials = PoolTrials.start(settings, accounting, jobs, coinbases, submission, errors);
+        shutdown.add(Phase.STOP_MONITORING, trials);
+        startWork(new Mining(chain, pow, accounting, factory, submission, trials), coinbases, mergedBlocks, outcomes);
         relay.start(submission); // a node may supply no work until it has the peer pools' blocks
         awaitFirstJob();
         submission.resume();
@@ -187,7 +189,7 @@ final class EngineAssembly {
         ports.open(settings.frontEnds);
         submission.warmUp();
         health.start(errors);
-        outcomes.start(accounting, sources, health, meters, errors);
+        outcomes.start(accounting, sources, trials, health, meters, errors);
         startPayouts(accounting);
         PoolAccounts accounts = new PoolAccounts(
                 accounting.coins(), accounting.customers(), settings.config.accounts(), settings.clock);
@@ -199,6 +201,7 @@ final class EngineAssembly {
                 new LiveControl(pins, settings.frontEnds, guard, bans, attacks),
                 guard,
                 outcomes,
+                trials,
                 accounts);
     }
 
@@ -208,7 +211,8 @@ final class EngineAssembly {
             ProofOfWork pow,
             PoolAccounting accounting,
             JobFactory factory,
-            BlockSubmission submission) {}
+            BlockSubmission submission,
+            PoolTrials trials) {}
 
     private PoolAccounting createAccounting(Network chain, ProofOfWork pow) {
         PoolAccounting accounting = new PoolAccounting(settings, chain, pow, workers, meters.sink(), events, errors);
@@ -303,6 +307,7 @@ final class EngineAssembly {
         node.templates().subscribe(update -> {
             follower.onTemplate(update); // first, because miners are waiting for it
             outcomes.onTemplate(update);
+            mining.trials().onTemplate(update);
             publishing.onTemplate(update.template());
             mining.submission().onTip(update.template().previousBlock());
             work.onTemplate(update.template());

@@ -21,11 +21,13 @@ import io.otedama.spi.AccountIssue;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TemplateUpdate;
+import io.otedama.trial.TrialBlocks;
 import io.otedama.upstream.SourceSwitch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +68,7 @@ public final class PoolOutcomes implements AutoCloseable {
     void start(
             PoolAccounting accounting,
             @Nullable SourceSwitch upstreams,
+            PoolTrials trials,
             PoolHealthCheck health,
             PoolMeters meters,
             ErrorHandler errors) {
@@ -79,14 +82,19 @@ public final class PoolOutcomes implements AutoCloseable {
                 downtime);
         OutcomeChecks started = new OutcomeChecks(sources, clock);
         checks = started;
-        health.add(() -> started.report().health());
+        health.add(() -> started.report().healthWith(trials.health()));
         for (Check check : Check.values()) {
-            meters.gauge(
-                    "outcome." + check.label() + ".at.stake",
-                    "Base units of the primary coin that are at stake while the " + check.label() + " check fails",
-                    () -> started.report().atStake().getOrDefault(check, 0L));
+            addGauge(meters, check.label(), () -> started.report().atStake().getOrDefault(check, 0L));
         }
+        addGauge(meters, TrialBlocks.CHECK, trials::atStake);
         started.start(errors);
+    }
+
+    private static void addGauge(PoolMeters meters, String check, DoubleSupplier atStake) {
+        meters.gauge(
+                "outcome." + check + ".at.stake",
+                "Base units of the primary coin that are at stake while the " + check + " check fails",
+                atStake);
     }
 
     private static List<CheckedCoin> coinsOf(PoolAccounting accounting) {

@@ -81,6 +81,8 @@ import org.jspecify.annotations.Nullable;
  * a private copy.
  */
 public final class PoolSetup implements Cloneable {
+    static final CoinbaseSplitSource NO_SPLITS = (value, clientClass, budget) -> CoinbaseSplit.POOL_ONLY;
+
     private static final VardiffPolicy DEFAULT_VARDIFF = new PoissonVardiff(VardiffConfig.defaults());
 
     public PoolConfig config = PoolConfig.defaults();
@@ -152,7 +154,7 @@ public final class PoolSetup implements Cloneable {
 
     public @Nullable MinerPassword minerPassword;
 
-    public CoinbaseSplitSource splits = (value, clientClass, budget) -> CoinbaseSplit.POOL_ONLY;
+    public CoinbaseSplitSource splits = NO_SPLITS;
     public DetectionConfig detection = DetectionConfig.DEFAULT;
     public PoolClock clock = PoolClock.system();
     public ErrorHandler errorHandler = new LoggedErrors();

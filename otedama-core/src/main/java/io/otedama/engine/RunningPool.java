@@ -15,4 +15,5 @@ public record RunningPool(
         PoolControl control,
         Guard guard,
         PoolOutcomes outcomes,
+        PoolTrials trials,
         PoolAccounts accounts) {}

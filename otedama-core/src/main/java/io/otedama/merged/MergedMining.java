@@ -175,4 +175,10 @@ public final class MergedMining implements AutoCloseable {
         blocks.forEach(chainBlocks -> chainBlocks.sender().close());
         watches.forEach(ChildWatch::close);
     }
+
+    /** Returns a commitment of the real layout to a block that does not exist, for proposals that are never mined. */
+    public static MergedCommitment placeholderCommitment(int bits) {
+        MergedWork work = new MergedWork(Hash256.ZERO, 0, Hash256.ZERO, 1, bits, 0);
+        return new MergedJob(List.of(0), List.of(work), chain -> "", (job, solution) -> {});
+    }
 }

@@ -25,14 +25,6 @@ public record OutcomeReport(
      * reported with its own cause.
      */
     static OutcomeReport of(List<CheckResult> results) {
-        List<ComponentHealth> parts = results.stream().map(CheckResult::health).toList();
-        String failed = parts.stream()
-                .filter(part -> part.status() != ComponentHealth.Status.UP)
-                .map(ComponentHealth::component)
-                .collect(Collectors.joining(", "));
-        ComponentHealth health = failed.isEmpty()
-                ? ComponentHealth.up(COMPONENT, "no outcome check fails")
-                : ComponentHealth.degraded(COMPONENT, "failed checks: " + failed);
 
         Map<String, Map<String, List<AccountIssue>>> issues = new HashMap<>();
         Map<Check, Long> atStake = new EnumMap<>(Check.class);
@@ -49,7 +41,25 @@ public record OutcomeReport(
             }
         }
         issues.replaceAll((ticker, coinIssues) -> Collections.unmodifiableMap(coinIssues));
-        return new OutcomeReport(health.withParts(parts), Map.copyOf(issues), atStake);
+        return new OutcomeReport(
+                healthOf(results.stream().map(CheckResult::health).toList()), Map.copyOf(issues), atStake);
+    }
+
+    private static ComponentHealth healthOf(List<ComponentHealth> checks) {
+        String failed = checks.stream()
+                .filter(check -> check.status() != ComponentHealth.Status.UP)
+                .map(ComponentHealth::component)
+                .collect(Collectors.joining(", "));
+        ComponentHealth health = failed.isEmpty()
+                ? ComponentHealth.up(COMPONENT, "no outcome check fails")
+                : ComponentHealth.degraded(COMPONENT, "failed checks: " + failed);
+        return health.withParts(checks);
+    }
+
+    /** Returns the health of these checks together with one that runs on its own schedule. */
+    public ComponentHealth healthWith(ComponentHealth check) {
+        ComponentHealth combined = health.with(check);
+        return health.cause().isEmpty() ? healthOf(combined.parts()) : combined;
     }
 
     /** Returns a copy of this report, marked as outdated because a later evaluation failed. */

@@ -100,6 +100,9 @@ final class PipelineLane implements IngressLane {
                     : rejectHashed(session, submission.worker, verdict);
         } finally { // Submit a block whatever else fails, but only after its share, which the ledger has to see first.
             ValidateStage.submitSolution(scratch);
+            if (verdict.isAccepted()) {
+                pipeline.sampler().onValid(session, submission.worker, scratch);
+            }
         }
     }
 
@@ -163,6 +166,8 @@ final class PipelineLane implements IngressLane {
         candidate.extranonce2High = submission.extranonce2High;
         candidate.extranonce2Size = submission.extranonce2Size;
         candidate.fixedRoot = submission.fixedRoot;
+        candidate.hasFixedExtranonce = submission.fixedRoot != null;
+        candidate.isWholeVersion = submission.isWholeVersion;
         candidate.ntime = submission.ntime;
         candidate.nonce = submission.nonce;
         candidate.hasVersionBits = submission.hasVersionBits;

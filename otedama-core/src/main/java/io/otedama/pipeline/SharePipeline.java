@@ -96,6 +96,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     private final ValidateStage.@Nullable FastestHasher fastestHasher;
 
     private final PoolClock clock;
+    private final ShareSampler sampler = new ShareSampler();
     private volatile ShareObserver shareObserver = ShareObserver.NONE;
     private volatile boolean closed;
 
@@ -173,7 +174,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         }
         Sequence[] validated = new Sequence[count];
         for (int i = 0; i < count; i++) {
-            validated[i] = add(entry, new ValidateStage(fastestHasher, verifierLoad, clock, i, count));
+            validated[i] = add(entry, new ValidateStage(fastestHasher, verifierLoad, sampler, clock, i, count));
         }
         return ring.newBarrier(validated);
     }
@@ -194,6 +195,10 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     /** Sets the observer of all shares and their verdicts. Call before the first share. */
     public void observeShares(ShareObserver observer) {
         shareObserver = observer;
+    }
+
+    public ShareSampler sampler() {
+        return sampler;
     }
 
     ShareObserver shareObserver() {

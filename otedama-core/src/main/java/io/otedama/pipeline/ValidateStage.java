@@ -28,6 +28,7 @@ final class ValidateStage implements EventHandler<ShareEvent> {
 
     private final FastestHasher fastestHasher;
     private final VerifierLoad load;
+    private final ShareSampler sampler;
     private final PoolClock clock;
     private final int index;
     private final int validatorCount;
@@ -56,11 +57,18 @@ final class ValidateStage implements EventHandler<ShareEvent> {
         }
     }
 
-    ValidateStage(FastestHasher fastestHasher, VerifierLoad load, PoolClock clock, int index, int validatorCount) {
+    ValidateStage(
+            FastestHasher fastestHasher,
+            VerifierLoad load,
+            ShareSampler sampler,
+            PoolClock clock,
+            int index,
+            int validatorCount) {
         this.fastestHasher = fastestHasher;
         this.algorithm = fastestHasher.algorithm;
         this.validator = new ShareValidator(algorithm);
         this.load = load;
+        this.sampler = sampler;
         this.clock = clock;
         this.index = index;
         this.validatorCount = validatorCount;
@@ -86,6 +94,9 @@ final class ValidateStage implements EventHandler<ShareEvent> {
         for (int i = 0; i < shares; i++) {
             events[i].verdict = verdicts[i];
             submitSolution(candidates[i]);
+            if (verdicts[i].isAccepted()) {
+                sampler.onValid(events[i].session, events[i].worker, candidates[i]);
+            }
         }
         load.onVerified(shares, startNs, endNs);
         if (index == 0 && validated < SHARES_BEFORE_BENCHMARK) {

@@ -18,8 +18,7 @@ public record FinderSplit(int feeBasisPoints, int donationBasisPoints) {
 
             @Override
             public CoinbaseSplit split(long value, ClientClass clientClass, int budgetBytes) {
-                long poolAmount =
-                        PayoutTerms.part(value, feeBasisPoints) + PayoutTerms.part(value, donationBasisPoints);
+                long poolAmount = value - findersPart(value);
                 if (poolAmount == 0) {
                     return new CoinbaseSplit(OWNER_SPLIT, List.of());
                 }
@@ -29,5 +28,10 @@ public record FinderSplit(int feeBasisPoints, int donationBasisPoints) {
                         : new CoinbaseSplit(POOL_SPLIT, List.of(new Output(poolScript, value)));
             }
         };
+    }
+
+    /** Returns what the finder gets of a block reward, in base units. */
+    public long findersPart(long value) {
+        return value - PayoutTerms.part(value, feeBasisPoints) - PayoutTerms.part(value, donationBasisPoints);
     }
 }

@@ -10,6 +10,7 @@ import io.otedama.job.MergedCommitment.SolvedBlock;
 import io.otedama.job.Solution;
 import io.otedama.spi.JobVariant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,12 @@ public final class ShareCandidate {
     public int versionBits;
     public int versionMask;
     public boolean hasVersionBits;
+
+    /** Whether the miner sent the header's whole version, as Stratum V2 does. */
+    public boolean isWholeVersion;
+
+    /** Whether the miner never changes its extranonce, as on a Stratum V2 standard channel. */
+    public boolean hasFixedExtranonce;
 
     /**
      * The merkle root cache of a miner whose extranonce never changes, otherwise null. Used only by the validating
@@ -114,6 +121,8 @@ public final class ShareCandidate {
         versionBits = other.versionBits;
         versionMask = other.versionMask;
         hasVersionBits = other.hasVersionBits;
+        isWholeVersion = other.isWholeVersion;
+        hasFixedExtranonce = other.hasFixedExtranonce;
         if (refusal != other.refusal) {
             refusal = other.refusal;
         }
@@ -138,16 +147,19 @@ public final class ShareCandidate {
      * {@link #isSolution} is set. Allocates.
      */
     public Solution toSolution() {
-        Job solvedJob = job;
-        JobVariant solvedVariant = variant;
-        if (solvedJob == null || solvedVariant == null || !isSolution) {
+        if (job == null || variant == null || !isSolution) {
             throw new IllegalStateException(
                     "cannot build a block from this share: it is not a solved candidate, meaning one that met the network target");
         }
-        byte[] coinbase =
-                ByteArrays.concat(solvedVariant.coinbasePrefix(), extranonce(), solvedVariant.coinbaseSuffix());
-        return new Solution(
-                solvedJob, solvedVariant, Hash256.ofInternal(headerHash), header.clone(), coinbase, workerId);
+        return toUnsolvedBlock();
+    }
+
+    /** Like {@link #toSolution}, for a share whose hash need not meet any network's target. */
+    public Solution toUnsolvedBlock() {
+        Job shareJob = Objects.requireNonNull(job);
+        JobVariant shareVariant = Objects.requireNonNull(variant);
+        byte[] coinbase = ByteArrays.concat(shareVariant.coinbasePrefix(), extranonce(), shareVariant.coinbaseSuffix());
+        return new Solution(shareJob, shareVariant, Hash256.ofInternal(headerHash), header.clone(), coinbase, workerId);
     }
 
     /** Returns extranonce1 followed by extranonce2. Allocates. */

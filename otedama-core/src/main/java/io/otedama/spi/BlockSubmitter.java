@@ -42,6 +42,20 @@ public interface BlockSubmitter {
     }
 
     /**
+     * Proposes a trial block (BIP 23), which the node validates except for its proof of work, and neither stores nor
+     * relays. Unlike {@link #refusalOf}, this tells a valid block from one that was not judged. Nobody waits for the
+     * result, so the call must not delay {@link #submit} or a template, which may run at the same time.
+     *
+     * @param rawBlock the whole serialised block; must not be modified or retained
+     * @return {@code ACCEPTED} if the block is valid, {@code REJECTED} if it is not, or {@code INCONCLUSIVE}, as when the
+     *     node has another tip; empty if the node does not support proposals
+     * @throws io.otedama.error.NodeException if the node is unreachable or times out
+     */
+    default Optional<SubmitResult> propose(byte[] rawBlock) {
+        return Optional.empty();
+    }
+
+    /**
      * Returns how much of a block the node currently has.
      *
      * @return empty if this is not supported

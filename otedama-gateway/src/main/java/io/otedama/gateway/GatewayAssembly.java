@@ -157,8 +157,9 @@ final class GatewayAssembly implements AutoCloseable {
     }
 
     private List<ApiRoute> routes(GatewayConfig config, GatewayParts parts, PoolViews views) {
-        Supplier<String> metrics =
-                () -> RegionMetrics.of(pool.regions()) + parts.metrics().get();
+        Supplier<String> metrics = () -> RegionMetrics.of(pool.regions())
+                + TrialMetrics.of(pool.trialBlocks())
+                + parts.metrics().get();
         Stream<ApiRoute> routes = Stream.of(
                         new PoolRoutes(pool, views).routes(),
                         new MinerRoutes(views, history, charts).routes(),

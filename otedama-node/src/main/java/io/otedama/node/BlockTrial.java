@@ -2,6 +2,7 @@ package io.otedama.node;
 
 import io.otedama.annotation.Internal;
 import io.otedama.block.BlockProposal;
+import io.otedama.block.BlockProposal.Coinbase;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
@@ -24,6 +25,9 @@ public record BlockTrial(Outcome outcome, String said) {
     /** A pay-to-pubkey-hash script, which every chain supports, for a key that nobody holds. */
     private static final byte[] DUMMY_PAYOUT_SCRIPT = Hex.decode("76a914" + "00".repeat(20) + "88ac");
 
+    /** A coinbase that does not depend on the pool's settings. */
+    public static final Coinbase PLAIN_COINBASE = new Coinbase(DUMMY_PAYOUT_SCRIPT, "", null);
+
     public enum Outcome {
         TAKEN,
         REFUSED,
@@ -37,14 +41,16 @@ public record BlockTrial(Outcome outcome, String said) {
 
     /** Proposes a block built from the template. A time-out does not count as a rejection. */
     public static BlockTrial of(CoinRpc rpc, BlockTemplate template) {
+        return of(rpc, template, PLAIN_COINBASE);
+    }
+
+    private static BlockTrial of(CoinRpc rpc, BlockTemplate template, Coinbase coinbase) {
         try {
-            String rejectReason =
-                    rpc.proposeBlock(BlockProposal.of(template, DUMMY_PAYOUT_SCRIPT, CoinbaseSplit.POOL_ONLY));
+            String rejectReason = rpc.proposeBlock(BlockProposal.of(template, coinbase, CoinbaseSplit.POOL_ONLY));
             if (rejectReason.isEmpty()) {
                 return new BlockTrial(Outcome.TAKEN, "");
             }
-            boolean inconclusive = rejectReason.startsWith("inconclusive") || rejectReason.startsWith("duplicate");
-            return new BlockTrial(inconclusive ? Outcome.OPEN : Outcome.REFUSED, rejectReason);
+            return new BlockTrial(isInconclusive(rejectReason) ? Outcome.OPEN : Outcome.REFUSED, rejectReason);
         } catch (IllegalArgumentException e) {
             return new BlockTrial(Outcome.REFUSED, String.valueOf(e.getMessage()));
         } catch (RpcException e) {
@@ -60,7 +66,12 @@ public record BlockTrial(Outcome outcome, String said) {
      * the version only together with the proof of work, so a proposal cannot confirm it.
      */
     public static BlockTrial of(CoinRpc rpc, NodeTemplate nodeTemplate) {
-        BlockTrial trial = of(rpc, nodeTemplate.template());
+        return of(rpc, nodeTemplate, PLAIN_COINBASE);
+    }
+
+    /** Like {@link #of(CoinRpc, NodeTemplate)}, with the coinbase of a pool's settings. */
+    public static BlockTrial of(CoinRpc rpc, NodeTemplate nodeTemplate, Coinbase coinbase) {
+        BlockTrial trial = of(rpc, nodeTemplate.template(), coinbase);
         if (trial.outcome != Outcome.TAKEN || nodeTemplate.unknownBits() == 0) {
             return trial;
         }
@@ -68,6 +79,11 @@ public record BlockTrial(Outcome outcome, String said) {
                 Outcome.OPEN,
                 "if those bits are the chain ID, mined blocks will be rejected. In that case set chainId, and"
                         + " no versionMask, in the chain definition");
+    }
+
+    /** Returns whether a daemon's response to a proposal says nothing about the block's validity (BIP 22). */
+    static boolean isInconclusive(String response) {
+        return response.startsWith("inconclusive") || response.startsWith("duplicate");
     }
 
     /** Describes the result for the operator, without the daemon's name; empty if there is no problem. */

@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.node.rpc.CoinRpc;
+import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.spi.BlockHolding;
@@ -93,6 +94,32 @@ final class RpcBlockSubmitter implements BlockSubmitter {
             LOG.info("{} cannot validate block proposals: {}", daemon, e.getMessage());
             return Optional.empty();
         }
+    }
+
+    @Override
+    public Optional<SubmitResult> propose(byte[] rawBlock) {
+        try {
+            return Optional.of(toVerdict(daemon.call(rpc -> rpc.proposeInBackground(rawBlock)), rawBlock));
+        } catch (ForbiddenException e) {
+            return Optional.empty(); // a node that may only receive blocks
+        } catch (RpcException e) {
+            return switch (e.code()) {
+                case RpcException.DECODE_FAILED -> Optional.of(new SubmitResult(Outcome.REJECTED, e.nodeMessage()));
+                case RpcException.UNKNOWN_METHOD, RpcException.BAD_PARAMETER -> Optional.empty();
+                default -> throw e;
+            };
+        }
+    }
+
+    private SubmitResult toVerdict(String response, byte[] rawBlock) {
+        if (response.isEmpty()) {
+            return SubmitResult.ACCEPTED;
+        }
+        // Daemons have several names for a block that does not build on their tip, so the tip decides.
+        boolean isOpen = BlockTrial.isInconclusive(response)
+                || response.equals(TIME_TOO_NEW)
+                || !daemon.call(CoinRpc::bestBlock).equals(parentOf(rawBlock));
+        return new SubmitResult(isOpen ? Outcome.INCONCLUSIVE : Outcome.REJECTED, response);
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.otedama.spi.BackupPool;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
+import io.otedama.spi.TrialStatus;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -87,15 +88,16 @@ record PoolReport(
 
     /**
      * The lists in a pool snapshot. They grow with the number of miners, so they are published less often than the
-     * pool-wide figures. {@code forecasts} and {@code issues} are by ticker, and null in a report from an older version.
+     * pool-wide figures. {@code forecasts} and {@code issues} are by ticker. They and {@code trials} are null in a report from an older version.
      */
     record Lists(
             List<WorkerSnapshot> workers,
             List<BlockBook.Entry> blocks,
             List<MergedCoinStatus> merged,
             @Nullable Map<String, BlockForecast> forecasts,
-            @Nullable Map<String, Map<String, List<AccountIssue>>> issues) {
-        static final Lists NONE = new Lists(List.of(), List.of(), List.of(), null, null);
+            @Nullable Map<String, Map<String, List<AccountIssue>>> issues,
+            @Nullable TrialStatus trials) {
+        static final Lists NONE = new Lists(List.of(), List.of(), List.of(), null, null, null);
     }
 
     RecentEvents.Tail eventTail() {

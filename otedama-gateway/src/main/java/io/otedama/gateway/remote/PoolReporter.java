@@ -121,7 +121,8 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
                         snapshot.blocks(),
                         List.copyOf(pool.merged()),
                         forecasts(),
-                        accountIssues());
+                        accountIssues(),
+                        pool.trialBlocks());
         PoolReport state = buildReport(snapshot);
         // The accounts are read last and written first, so that no gateway learns a name before it knows it is private.
         accounts.publish(pool.knownAccounts());

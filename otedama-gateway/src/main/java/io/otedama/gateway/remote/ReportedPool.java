@@ -24,6 +24,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ReportStore;
+import io.otedama.spi.TrialStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -255,6 +256,11 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     @Override
     public Map<String, List<AccountIssue>> accountIssues(String ticker) {
         return Optional.ofNullable(lists.issues()).map(all -> all.get(ticker)).orElse(Map.of());
+    }
+
+    @Override
+    public TrialStatus trialBlocks() {
+        return Optional.ofNullable(lists.trials()).orElse(TrialStatus.OFF);
     }
 
     @Override

@@ -26,6 +26,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredRound;
+import io.otedama.spi.TrialStatus;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,6 +106,17 @@ public final class CoinViews {
 
     public RegionalRole role() {
         return role;
+    }
+
+    TrialStatus trialBlocks() {
+        return pool.trialBlocks();
+    }
+
+    /** A merge-mined coin may have the same address, but its blocks are not tried. */
+    private TrialView.@Nullable OfMiner trialOf(String account, PoolPicture picture) {
+        return name().chain().equals(picture.snapshot().network())
+                ? TrialView.OfMiner.of(trialBlocks(), account)
+                : null;
     }
 
     List<RegionStatus> regions() {
@@ -219,6 +231,7 @@ public final class CoinViews {
                 picture.countDropped(totals.workers()),
                 settings(account),
                 terms(account),
+                trialOf(account, picture),
                 clock.epochMillis()));
     }
 

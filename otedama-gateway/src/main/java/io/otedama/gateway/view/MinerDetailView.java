@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param droppedCount how many of its workers have a {@link HashrateDrop}
  * @param settings null unless the account is registered and the caller has a credential for it
  * @param terms null unless it is an address with a raised fee or a hold
+ * @param trialBlock null unless it is a solo miner, one of whose shares was recently tried as a block
  */
 public record MinerDetailView(
         @JsonUnwrapped MinerView miner,
@@ -24,7 +25,8 @@ public record MinerDetailView(
         List<AccountNotice> notices,
         int droppedCount,
         AccountView.@Nullable Settings settings,
-        AccountView.@Nullable Terms terms) {
+        AccountView.@Nullable Terms terms,
+        TrialView.@Nullable OfMiner trialBlock) {
 
     private static final int MAX_INACTIVE_WORKERS = 100;
 
@@ -36,6 +38,7 @@ public record MinerDetailView(
             int droppedCount,
             AccountView.@Nullable Settings settings,
             AccountView.@Nullable Terms terms,
+            TrialView.@Nullable OfMiner trialBlock,
             long nowMillis) {
         List<InactiveWorker> silent = workers.stream()
                 .map(worker -> InactiveWorker.of(worker, nowMillis))
@@ -51,11 +54,13 @@ public record MinerDetailView(
                 notices,
                 droppedCount,
                 settings,
-                terms);
+                terms,
+                trialBlock);
     }
 
     public MinerDetailView withoutSettings() {
-        return new MinerDetailView(miner, prospects, silent, silentCount, notices, droppedCount, null, terms);
+        return new MinerDetailView(
+                miner, prospects, silent, silentCount, notices, droppedCount, null, terms, trialBlock);
     }
 
     /**

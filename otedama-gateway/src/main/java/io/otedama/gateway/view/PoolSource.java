@@ -20,6 +20,7 @@ import io.otedama.spi.AccountIssue;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
+import io.otedama.spi.TrialStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,6 +123,12 @@ public interface PoolSource {
     @Internal
     default Map<String, List<AccountIssue>> accountIssues(String ticker) {
         return engine().map(pool -> pool.accountIssues(ticker)).orElse(Map.of());
+    }
+
+    /** Returns the results of the pool's trial blocks. Does not block. */
+    @Internal
+    default TrialStatus trialBlocks() {
+        return engine().map(Pool::trialBlocks).orElse(TrialStatus.OFF);
     }
 
     /**

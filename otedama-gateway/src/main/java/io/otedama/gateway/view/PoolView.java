@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param coins the pool's own coin, followed by the merge-mined ones
  * @param logins what miners log in with: "addresses", "names" or "both"
  * @param regionalServer the name of this regional server; null in any other pool
+ * @param trialBlocks null if the pool runs none
  */
 public record PoolView(
         String name,
@@ -58,7 +59,8 @@ public record PoolView(
         Site site,
         String logins,
         List<RegionAddress> regions,
-        @Nullable String regionalServer) {
+        @Nullable String regionalServer,
+        @Nullable TrialView trialBlocks) {
 
     /** Where miners reach a regional server. {@code stratum} is {@code HOST:PORT}, or empty if none is configured. */
     public record RegionAddress(String name, String stratum) {}

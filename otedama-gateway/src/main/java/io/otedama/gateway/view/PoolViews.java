@@ -106,7 +106,8 @@ public final class PoolViews {
                 coin.regions().stream()
                         .map(region -> new PoolView.RegionAddress(region.name(), region.stratum()))
                         .toList(),
-                regionalServer);
+                regionalServer,
+                TrialView.of(coin.trialBlocks()));
     }
 
     private static @Nullable Long workAgeSeconds(PoolHealth health) {

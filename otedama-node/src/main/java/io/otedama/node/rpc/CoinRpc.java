@@ -428,8 +428,33 @@ public final class CoinRpc {
      * as {@code bad-cb-amount}.
      */
     public String proposeBlock(byte[] rawBlock) {
-        Map<String, Object> proposal = Map.of("mode", "proposal", "data", Hex.encode(rawBlock));
-        return RpcMessage.excerpt(client.call(GET_BLOCK_TEMPLATE, proposal).asText(""));
+        return propose(rawBlock, false);
+    }
+
+    /**
+     * Like {@link #proposeBlock}, for a caller that is in no hurry: templates go first. A reverse proxy that rejects the
+     * block for its size would reject a found one too, so that is returned as the reason.
+     */
+    @Internal
+    public String proposeInBackground(byte[] rawBlock) {
+        try {
+            return propose(rawBlock, true);
+        } catch (RpcMessage.TooLongException e) {
+            return e.problem();
+        }
+    }
+
+    private String propose(byte[] rawBlock, boolean inBackground) {
+        JsonNode verdict = client.propose(GET_BLOCK_TEMPLATE, rawBlock, inBackground);
+        if (verdict.isObject()) {
+            // A daemon that predates proposals ignores the mode, which must not pass for acceptance.
+            throw new RpcException(
+                    client.name(),
+                    GET_BLOCK_TEMPLATE,
+                    RpcException.BAD_PARAMETER,
+                    "it returns a template instead of judging the block");
+        }
+        return RpcMessage.excerpt(verdict.asText(""));
     }
 
     private Hash256 hash(String method, JsonNode value) {

@@ -176,6 +176,18 @@ public final class JsonRpcClient implements AutoCloseable {
         return send(new Call(warmConnections, Kind.URGENT, responseTimeout, method, body, true));
     }
 
+    /**
+     * Proposes a block.
+     *
+     * @param inBackground whether nobody waits for the result. The call then takes the slot of wallets and tools, and
+     *     its time-out does not count against the circuit breaker, so that it never costs the pool a template
+     */
+    JsonNode propose(String method, byte[] block, boolean inBackground) {
+        LongFunction<HttpEntity> body = id -> RpcMessage.proposalRequest(id, method, block);
+        Call call = new Call(connections, Kind.USUAL, limits.responseTimeout(), method, body, true);
+        return inBackground ? send(call, Kind.PATIENT, true) : send(call);
+    }
+
     private JsonNode callJson(HttpConnections connections, Kind kind, Duration timeout, String method, List<?> params) {
         return send(new Call(connections, kind, timeout, method, id -> RpcMessage.request(id, method, params), true));
     }
@@ -207,28 +219,32 @@ public final class JsonRpcClient implements AutoCloseable {
     }
 
     private JsonNode send(Call call) {
+        return send(call, call.kind, lowPriority);
+    }
+
+    private JsonNode send(Call call, Kind kindAtGate, boolean hasLowPriority) {
         Credentials credentials = endpoint.credentials();
-        return gate.pass(call.kind, () -> {
+        return gate.pass(kindAtGate, () -> {
             String authorization = credentials.authorization();
             try {
-                return attempt(call, authorization);
+                return attempt(call, authorization, hasLowPriority);
             } catch (UnauthorizedException e) {
                 // A call is retried only if the node has written a new cookie.
                 if (!credentials.refresh(authorization)) {
                     throw e;
                 }
-                return attempt(call, credentials.authorization());
+                return attempt(call, credentials.authorization(), hasLowPriority);
             }
         });
     }
 
-    private JsonNode attempt(Call call, String authorization) {
+    private JsonNode attempt(Call call, String authorization, boolean hasLowPriority) {
         long id = nextId.getAndIncrement();
         HttpEntity body = call.body.apply(id);
         RpcResponse response;
         retries.onCall();
-        Duration slotTimeout = lowPriority ? call.timeout : limits.connectTimeout();
-        Runnable release = slots.take(call.kind, lowPriority, slotTimeout.toNanos(), () -> closed);
+        Duration slotTimeout = hasLowPriority ? call.timeout : limits.connectTimeout();
+        Runnable release = slots.take(call.kind, hasLowPriority, slotTimeout.toNanos(), () -> closed);
         if (release == null) {
             throw new BrokenOffException(name() + " has too many calls in progress to accept " + call.method);
         }

@@ -40,6 +40,7 @@ final class RpcMessage {
     private static final int WARM_UP_BYTES = 256 * 1024;
     private static final int MAX_NESTING = 64;
     private static final byte[] HEX_TAIL = "\"]}".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] PROPOSAL_TAIL = "\"}]}".getBytes(StandardCharsets.US_ASCII);
 
     static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
@@ -71,9 +72,22 @@ final class RpcMessage {
      * @param beforeEnd runs on each attempt, when all but the end has been sent
      */
     static HttpEntity hexRequest(long id, String method, byte[] bytes, Runnable beforeEnd) {
-        String start = "{\"jsonrpc\":\"1.0\",\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":[\"";
+        return streamed(requestStart(id, method) + "\"", bytes, HEX_TAIL, beforeEnd);
+    }
+
+    /** Creates the proposal of a block (BIP 23). It is encoded like a {@link #hexRequest}, which needs no heap. */
+    static HttpEntity proposalRequest(long id, String method, byte[] block) {
+        return streamed(
+                requestStart(id, method) + "{\"mode\":\"proposal\",\"data\":\"", block, PROPOSAL_TAIL, () -> {});
+    }
+
+    private static String requestStart(long id, String method) {
+        return "{\"jsonrpc\":\"1.0\",\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":[";
+    }
+
+    private static HttpEntity streamed(String start, byte[] bytes, byte[] tail, Runnable beforeEnd) {
         byte[] head = start.getBytes(StandardCharsets.US_ASCII);
-        long length = head.length + 2L * bytes.length + HEX_TAIL.length;
+        long length = head.length + 2L * bytes.length + tail.length;
         return new EntityTemplate(length, ContentType.APPLICATION_JSON, null, out -> {
             out.write(head);
             out.flush(); // Lets the node wake up while the first chunk is encoded.
@@ -85,7 +99,7 @@ final class RpcMessage {
             }
             out.flush();
             beforeEnd.run();
-            out.write(HEX_TAIL);
+            out.write(tail);
         });
     }
 

@@ -69,7 +69,8 @@ final class BitcoinCheck implements CoinCheck {
     }
 
     private List<NodeReport> askNodes() {
-        List<NodeReport> reports = NodeReport.queryAll(coin.nodes(), settings.algorithmName());
+        List<NodeReport> reports =
+                NodeReport.queryAll(coin.nodes(), settings.algorithmName(), ProposedCoinbase.of(settings));
         NodeReport.lines(reports).forEach(lines);
         reportedVersions =
                 reports.stream().map(NodeReport::age).filter(Objects::nonNull).toList();

@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
             "Prints 'check: node …' for each node that responds, 'check: upstream …' for each usable upstream"
                     + " pool, 'check: payout: …' if starting would"
                     + " change the payout scheme recorded in the data directory, 'check: pool …' for each peer "
-                    + "pool and 'check: algorithm=…' for scrypt. The last line is 'check: ok' or 'check: "
+                    + "pool and 'check: algorithm=…' for scrypt. On a mainnet, 'check: missing …' names each precaution that the pool lacks. The last line is 'check: ok' or 'check: "
                     + "problems=N'. 'check: ok portsTaken=N' means that other programs are using N of the "
                     + "pool's ports."
         })

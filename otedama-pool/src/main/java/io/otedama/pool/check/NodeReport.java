@@ -77,17 +77,17 @@ record NodeReport(
      *
      * @param algorithm the configured algorithm; null for the chain's default
      */
-    static List<NodeReport> queryAll(List<NodeEndpoint> nodes, @Nullable String algorithm) {
-        return nodes.stream().map(node -> query(node, algorithm)).toList();
+    static List<NodeReport> queryAll(List<NodeEndpoint> nodes, @Nullable String algorithm, ProposedCoinbase coinbase) {
+        return nodes.stream().map(node -> query(node, algorithm, coinbase)).toList();
     }
 
-    private static NodeReport query(NodeEndpoint endpoint, @Nullable String algorithm) {
+    private static NodeReport query(NodeEndpoint endpoint, @Nullable String algorithm, ProposedCoinbase coinbase) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
             List<String> forbidden = new RpcRights(client).forbiddenMethods();
             if (!forbidden.isEmpty()) {
                 throw missingPermissions(forbidden, RpcRights.neededMethods());
             }
-            return query(endpoint.name(), client, algorithm);
+            return query(endpoint.name(), client, algorithm, coinbase);
         } catch (NodeException e) {
             NodeException failure = e instanceof UnauthorizedException
                     ? new NodeException("the node rejects the user and password or cookie", e.remedy(), e)
@@ -96,7 +96,8 @@ record NodeReport(
         }
     }
 
-    private static NodeReport query(String name, JsonRpcClient client, @Nullable String algorithm) {
+    private static NodeReport query(
+            String name, JsonRpcClient client, @Nullable String algorithm, ProposedCoinbase coinbase) {
         CoinRpc rpc = new CoinRpc(client);
         Hash256 genesis = rpc.genesis();
         Network network = new ChainSearch(rpc)
@@ -112,10 +113,11 @@ record NodeReport(
         Work work = Work.UNKNOWN;
         NodeException failure = null;
         try {
-            work = requestTemplate(rpc, network);
-            if (work.block() == BlockTrial.Outcome.REFUSED) {
-                failure = new NodeException(
-                        work.note(), "Use another node: this one would reject every block that the pool finds", null);
+            NodeTemplate template = rpc.template(network);
+            BlockTrial trial = BlockTrial.of(rpc, template, coinbase.on(network, template.template()));
+            work = new Work(template.rules(), null, trial.outcome(), trial.about(template));
+            if (trial.outcome() == BlockTrial.Outcome.REFUSED) {
+                failure = new NodeException(work.note(), remedyForRejection(rpc, template), null);
             }
         } catch (NodeException e) {
             if (e.isTransient()) {
@@ -137,11 +139,11 @@ record NodeReport(
                 DaemonAge.doubt(rpc, network));
     }
 
-    /** Requests and parses a block template as the pool does, and tests a block proposal built from it. */
-    private static Work requestTemplate(CoinRpc rpc, Network network) {
-        NodeTemplate template = rpc.template(network);
-        BlockTrial trial = BlockTrial.of(rpc, template);
-        return new Work(template.rules(), null, trial.outcome(), trial.about(template));
+    /** Finds out whether the pool's settings are the reason why the node has rejected its block. */
+    private static String remedyForRejection(CoinRpc rpc, NodeTemplate template) {
+        return BlockTrial.of(rpc, template.template()).outcome() == BlockTrial.Outcome.TAKEN
+                ? "It accepts a block with a plain coinbase, so use another type of address or a shorter coinbaseTag"
+                : "Use another node: this one would reject every block that the pool finds";
     }
 
     private static boolean isIsolated(NodeException failure, ChainState state) {

@@ -84,6 +84,9 @@ public final class PoolCheck {
                         Objects.requireNonNullElseGet(settings.engine().algorithm(), () -> ProofOfWorks.of(network)));
             }
             problems.throwIfAny();
+            if (network != null) {
+                new LaunchChecklist(settings, network).missing().forEach(item -> print("missing " + item));
+            }
         } catch (ConfigurationException e) {
             output.printResult("check: problems=" + e.problems().size());
             throw e;
@@ -109,7 +112,7 @@ public final class PoolCheck {
             String address = options.written("address");
             if (e.problems().stream().allMatch(problem -> problem.key().equals(address))) {
                 Problems ofNodes = new Problems(options::written);
-                List<NodeReport> reports = NodeReport.queryAll(options.nodes(), null);
+                List<NodeReport> reports = NodeReport.queryAll(options.nodes(), null, ProposedCoinbase.PLAIN);
                 NodeReport.lines(reports).forEach(this::print);
                 NodeReport.addFailures(reports, ofNodes, new Problems(options::written));
                 throw new ConfigurationException(Stream.concat(e.problems().stream(), ofNodes.list().stream())

@@ -173,6 +173,14 @@ public final class OtedamaBuilder implements PoolLauncher {
         return set("workTimeout", timeout);
     }
 
+    /**
+     * Sets the time between two trial blocks, in which the nodes validate a block that the pool has assembled from a
+     * share. It is at most a day; the default is 10 minutes, and zero turns them off.
+     */
+    public OtedamaBuilder trialBlocks(Duration interval) {
+        return set("trialBlocks", interval);
+    }
+
     /** Adds a merge-mined chain by name or ticker, such as {@code dogecoin}. */
     public OtedamaBuilder merged(String chain, Consumer<MergedOptions> options) {
         return addEntry(MergedSettings.ENTRIES, chain, new MergedOptions(), options);

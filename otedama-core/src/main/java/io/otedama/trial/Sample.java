@@ -1,0 +1,19 @@
+package io.otedama.trial;
+
+import io.otedama.job.Job;
+import io.otedama.job.Solution;
+import io.otedama.spi.ClientClass;
+import io.otedama.spi.Owner;
+
+/**
+ * A header and coinbase that are assembled into a trial block.
+ *
+ * @param clientClass the firmware class of the miner that sent the share
+ * @param owner who would be credited with the block
+ */
+record Sample(Solution solution, TrialKind kind, ClientClass clientClass, Owner owner) {
+
+    Job job() {
+        return solution.job();
+    }
+}

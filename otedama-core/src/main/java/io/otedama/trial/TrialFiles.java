@@ -1,0 +1,89 @@
+package io.otedama.trial;
+
+import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Directories;
+import io.otedama.internal.WholeFile;
+import io.otedama.spi.FoundBlock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What trials leave in the directory of found blocks. The pool never reads these files back, and a disk error is only
+ * reported. Not thread-safe.
+ *
+ * <ul>
+ *   <li>{@code trials/HEIGHT-HASH.trial}: a serialised block that was rejected. The newest three are kept.
+ *   <li>{@code trial-accepted}: exists if the last run that had a verdict ended with its trial blocks accepted.
+ * </ul>
+ */
+public final class TrialFiles {
+
+    private static final int MAX_REJECTED = 3;
+    private static final String REJECTED = "trials";
+    private static final String SUFFIX = ".trial";
+    private static final String ACCEPTED = "trial-accepted";
+
+    private final @Nullable Path directory;
+    private final ErrorHandler errors;
+
+    /** @param directory the directory of found blocks, or null to save nothing */
+    public TrialFiles(@Nullable Path directory, ErrorHandler errors) {
+        this.directory = directory;
+        this.errors = errors;
+    }
+
+    /** Returns whether the pool with this directory of found blocks has had a trial block accepted, and none fail since. */
+    public static boolean hasAcceptedTrial(Path directory) {
+        return Files.exists(directory.resolve(ACCEPTED));
+    }
+
+    void markAccepted() {
+        if (directory == null || hasAcceptedTrial(directory)) {
+            return;
+        }
+        try {
+            WholeFile.makeDirectory(directory);
+            WholeFile.write(directory.resolve(ACCEPTED), new byte[0]);
+        } catch (IOException e) {
+            report(e);
+        }
+    }
+
+    void saveRejected(FoundBlock block, byte[] rawBlock) {
+        if (directory == null) {
+            return;
+        }
+        Path rejected = directory.resolve(REJECTED);
+        try {
+            Files.deleteIfExists(directory.resolve(ACCEPTED));
+            WholeFile.makeDirectory(rejected);
+            deleteAllBut(MAX_REJECTED - 1, rejected);
+            WholeFile.write(rejected.resolve(block.height() + "-" + block.hash() + SUFFIX), rawBlock);
+        } catch (IOException e) {
+            report(e);
+        }
+    }
+
+    private static void deleteAllBut(int newest, Path rejected) throws IOException {
+        List<Path> files = Directories.list(rejected, "*" + SUFFIX + "*"); // includes what a crash left half written
+        Map<Path, FileTime> times = new HashMap<>();
+        for (Path file : files) {
+            times.put(file, Files.getLastModifiedTime(file));
+        }
+        files.sort(Comparator.comparing(times::get));
+        for (Path file : files.subList(0, Math.max(0, files.size() - newest))) {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private void report(IOException e) {
+        errors.onError("trial blocks in " + directory, e, false);
+    }
+}
