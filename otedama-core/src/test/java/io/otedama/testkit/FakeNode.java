@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * An in-memory node of one chain. It pushes templates on demand, accepts every block by default, and reports the block
@@ -37,6 +39,16 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
     public final Map<Hash256, byte[]> blocks = new ConcurrentHashMap<>();
     public volatile SubmitResult submitResult = SubmitResult.ACCEPTED;
     public volatile boolean unreachable;
+
+    /** The trial blocks that were proposed. */
+    public final List<byte[]> proposed = new CopyOnWriteArrayList<>();
+
+    /** Responds to each proposal; by default the node does not support them. */
+    public volatile Function<byte[], Optional<SubmitResult>> judge = block -> Optional.empty();
+
+    /** Further nodes that receive blocks. */
+    public final List<BlockSubmitter> backups = new CopyOnWriteArrayList<>();
+
     public volatile Network network = Network.BITCOIN_REGTEST;
     public volatile int bits;
     public volatile List<TemplateTransaction> transactions = List.of();
@@ -126,7 +138,7 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
 
     @Override
     public List<BlockSubmitter> submitters() {
-        return List.of(this);
+        return Stream.concat(Stream.of(this), backups.stream()).toList();
     }
 
     @Override
@@ -151,6 +163,12 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
         }
         submitted.add(rawBlock.clone());
         return submitResult;
+    }
+
+    @Override
+    public Optional<SubmitResult> propose(byte[] rawBlock) {
+        proposed.add(rawBlock.clone());
+        return judge.apply(rawBlock);
     }
 
     @Override

@@ -89,6 +89,7 @@ public final class V2StepMiner implements AutoCloseable {
     private Hash256 lastSolved = Hash256.ZERO;
     private long sequence;
     private long rolled;
+    private int nextShareNonce;
 
     V2StepMiner(int port, AuthorityKey authority, ProofOfWork algorithm, Kind kind) throws Exception {
         this(port, authority, algorithm, kind, "step.miner");
@@ -154,6 +155,21 @@ public final class V2StepMiner implements AutoCloseable {
         for (int i = 0; i < blocks; i++) {
             mineOne();
         }
+    }
+
+    /** Submits a share that is no block, waits for its acknowledgement, and returns its header's hash. */
+    Hash256 mineShare() throws Exception {
+        V2Work work = nextWork();
+        byte[] extranonce = new byte[extranonceSize];
+        byte[] header = work.header(prefix, extranonce);
+        int nonce;
+        do {
+            nonce = solve(header, target, nextShareNonce);
+            nextShareNonce = nonce + 1;
+        } while (Target.ofCompact(work.bits).isMetBy(hash, 0));
+        send(work, extranonce, nonce);
+        awaitAcknowledgement(sequence - 1);
+        return BlockHeader.parse(header, 0).hash();
     }
 
     private void mineOne() throws Exception {

@@ -19,6 +19,7 @@ import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.settings.SettingsReader;
+import io.otedama.pool.testkit.NodeDecorator;
 import io.otedama.pool.testkit.TestMiner;
 import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.spi.BlockRecord.Status;

@@ -88,6 +88,16 @@ public final class StepMiner implements AutoCloseable {
         return found;
     }
 
+    /** Submits a share that is no block on the newest job, asserts that it is accepted, and returns its header's hash. */
+    public Hash256 mineShare() throws Exception {
+        await().atMost(Duration.ofSeconds(TIMEOUT_SECONDS))
+                .pollDelay(Duration.ZERO)
+                .until(() -> !jobs.isEmpty());
+        StratumJob job =
+                List.copyOf(jobs).stream().reduce((older, newer) -> newer).orElseThrow();
+        return solveAndSubmit(job, false);
+    }
+
     private void mineOne() throws Exception {
         StratumJob job = jobs.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         while (job != null && (job.previousBlock().equals(lastSolved) || !jobs.isEmpty())) {
@@ -95,13 +105,19 @@ public final class StepMiner implements AutoCloseable {
             job = next == null ? job : next;
         }
         assertThat(job).as("a job on a new block within %s s", TIMEOUT_SECONDS).isNotNull();
+        found.add(solveAndSubmit(job, true));
+        lastSolved = job.previousBlock();
+    }
+
+    private Hash256 solveAndSubmit(StratumJob job, boolean isBlock) throws Exception {
         WorkUnit unit = new WorkUnit(job);
         unit.extranonce2(++extranonce2);
         int nonce = 0;
         while (true) {
             unit.nonce(nonce);
             hasher.hash(unit.header(), 0, hash, 0);
-            if (job.networkTarget().isMetBy(hash, 0)) {
+            if (job.networkTarget().isMetBy(hash, 0) == isBlock
+                    && (isBlock || job.target().isMetBy(hash, 0))) {
                 break;
             }
             nonce++;
@@ -109,8 +125,7 @@ public final class StepMiner implements AutoCloseable {
         SubmitReply reply =
                 client.submit(job, unit.extranonce2(), unit.time(), nonce, 0).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(reply.accepted()).as("reply %s on %s", reply, job).isTrue();
-        found.add(BlockHeader.parse(unit.header(), 0).hash());
-        lastSolved = job.previousBlock();
+        return BlockHeader.parse(unit.header(), 0).hash();
     }
 
     @Override

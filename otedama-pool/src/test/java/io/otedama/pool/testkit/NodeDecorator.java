@@ -1,4 +1,4 @@
-package io.otedama.pool.run;
+package io.otedama.pool.testkit;
 
 import io.otedama.chain.Network;
 import io.otedama.spi.BlockSubmitter;
@@ -9,10 +9,10 @@ import io.otedama.spi.TemplateSource;
 import java.util.List;
 
 /** Delegates to another node, except for the methods that a subclass overrides. */
-abstract class NodeDecorator implements CoinNode {
+public abstract class NodeDecorator implements CoinNode {
     private final CoinNode node;
 
-    NodeDecorator(CoinNode node) {
+    protected NodeDecorator(CoinNode node) {
         this.node = node;
     }
 
