@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class ChainFile {
     private static final List<String> COINS = List.of(
             "bitcoin",
+            "bitcoin-testnet5",
+            "bitcoin-signet",
             "litecoin",
             "dogecoin",
             "pepecoin",

@@ -4,6 +4,7 @@ import io.otedama.error.ConfigurationException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -47,36 +48,77 @@ import java.util.stream.Stream;
  * inherited value.
  */
 public final class Chains {
-    private static List<Network> added = List.of();
+    /**
+     * Built-in chains that released versions lack, so an operator may have defined them. Such a definition takes the built-in one's place,
+     * because a second chain with its genesis block would change the {@linkplain Network#id id} in its journal.
+     */
+    private static final Set<String> REPLACEABLE = Set.of("bitcoin-testnet5", "bitcoin-signet");
+
+    private static final Registry PROCESS = new Registry();
 
     private Chains() {}
 
     /**
      * Registers the chains defined in a text. A definition identical to a known chain is ignored. One with a {@code
-     * checked} date replaces the known chain, unless that has a later date.
+     * checked} date replaces the known chain, unless that has a later date. Any definition with the name or the genesis block of
+     * {@code bitcoin-testnet5} or {@code bitcoin-signet} replaces that built-in chain.
      *
      * @param name the text's file name, for error messages
      * @return the chains that the text defines
      * @throws ConfigurationException naming each invalid line
      */
-    public static synchronized List<Network> add(String name, String text) {
-        List<Network> known = Network.known();
-        List<Network> read = new ChainFile(name, known).parse(text);
-        added = merge(
-                added, read.stream().filter(network -> !known.contains(network)).toList());
-        return read;
+    public static List<Network> add(String name, String text) {
+        return PROCESS.add(Network.builtIn(), name, text);
     }
 
     /**
      * Registers networks that were built in code, as a coin family's are. Each replaces a known network with the same
      * name.
      */
-    public static synchronized void add(List<Network> networks) {
-        added = merge(added, networks);
+    public static void add(List<Network> networks) {
+        PROCESS.add(networks);
     }
 
-    static synchronized List<Network> with(List<Network> builtIn) {
-        return added.isEmpty() ? builtIn : merge(builtIn, added);
+    static List<Network> with(List<Network> builtIn) {
+        return PROCESS.with(builtIn);
+    }
+
+    /** The chains that were added to the built-in ones. Thread-safe. */
+    static final class Registry {
+        private List<Network> added = List.of();
+
+        synchronized List<Network> add(List<Network> builtIn, String name, String text) {
+            List<Network> taken = merge(
+                    builtIn.stream().filter(network -> !isReplaceable(network)).toList(), added);
+            List<Network> read = new ChainFile(name, taken).parse(text);
+            add(read.stream().filter(network -> !taken.contains(network)).toList());
+            return read;
+        }
+
+        synchronized void add(List<Network> networks) {
+            added = merge(added, networks);
+        }
+
+        synchronized List<Network> with(List<Network> builtIn) {
+            return added.isEmpty()
+                    ? builtIn
+                    : merge(
+                            builtIn.stream()
+                                    .filter(network -> !isReplaced(network))
+                                    .toList(),
+                            added);
+        }
+
+        private boolean isReplaced(Network builtIn) {
+            return isReplaceable(builtIn)
+                    && added.stream()
+                            .anyMatch(own -> own.name().equals(builtIn.name())
+                                    || own.genesis().equals(builtIn.genesis()));
+        }
+
+        private static boolean isReplaceable(Network builtIn) {
+            return REPLACEABLE.contains(builtIn.name());
+        }
     }
 
     /** Merges two lists; a later chain replaces an earlier one with the same name. */

@@ -98,6 +98,10 @@ public record Network(
         return known().stream().filter(n -> n.name.equals(name)).findFirst();
     }
 
+    static List<Network> builtIn() {
+        return BUILT_IN;
+    }
+
     private static Network builtIn(String name) {
         return BUILT_IN.stream().filter(n -> n.name.equals(name)).findFirst().orElseThrow();
     }

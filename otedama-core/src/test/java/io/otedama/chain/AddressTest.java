@@ -156,7 +156,10 @@ class AddressTest {
                         "address bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv belongs to bitcoin or fractal, this pool mines"
                                 + " litecoin-regtest: use an address that starts with rltc1…");
         String testnet = AddressText.segwit("tb", 0, new byte[20]);
-        assertRejected(testnet, Network.BITCOIN, "belongs to bitcoin-testnet3 or bitcoin-testnet4");
+        assertRejected(
+                testnet,
+                Network.BITCOIN,
+                "belongs to bitcoin-testnet3 or bitcoin-testnet4 or bitcoin-testnet5 or bitcoin-signet");
         assertRejected(
                 AddressText.base58(0x30, new byte[20]),
                 Network.BITCOIN,

@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,8 +101,10 @@ public final class PublicPoolRoutes {
         if (difficulty == null) {
             throw ApiRequest.notStarted();
         }
-        String chain =
-                pool.network().contains("regtest") ? "regtest" : pool.network().contains("testnet") ? "test" : "main";
+        String chain = Stream.of("regtest", "signet")
+                .filter(pool.network()::contains)
+                .findFirst()
+                .orElse(pool.network().contains("testnet") ? "test" : "main");
         // A daemon reports difficulty without the share multiplier that scrypt miners use.
         double daemonDifficulty = Double.parseDouble(difficulty) / PoolViews.multiplier(pool.algorithm());
         return new NetworkReport(

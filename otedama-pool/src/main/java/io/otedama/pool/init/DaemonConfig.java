@@ -35,7 +35,8 @@ final class DaemonConfig {
             Map.entry("regtest", "regtest"),
             Map.entry("signet", "signet"),
             Map.entry("testnet", "test"),
-            Map.entry("testnet4", "testnet4"));
+            Map.entry("testnet4", "testnet4"),
+            Map.entry("testnet5", "testnet5"));
 
     private static final Pattern QUOTED = Pattern.compile("[^=]*=\\s*([\"']).*\\1");
 

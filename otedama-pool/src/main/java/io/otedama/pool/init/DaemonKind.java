@@ -14,6 +14,13 @@ import java.util.Locale;
  */
 record DaemonKind(String directory, String configFile, boolean hasSections, List<Net> networks) {
     static final String MAIN = "main";
+    static final String SIGNET = "signet";
+
+    /**
+     * The folder in which newer versions of Bitcoin Core keep the signet whose challenge is {@code OP_TRUE}. The suffix is that network's
+     * message start (BIP 325).
+     */
+    static final String OP_TRUE_SIGNET_FOLDER = "signet_54d26fbd";
 
     /** Stands for a default port that is not known here, so that the configuration must set {@code rpcport}. */
     static final int UNKNOWN_PORT = 0;
@@ -26,7 +33,8 @@ record DaemonKind(String directory, String configFile, boolean hasSections, List
                     main(8332),
                     test("testnet3", 18332),
                     new Net("testnet4", "testnet4", 48332),
-                    new Net("signet", "signet", 38332),
+                    new Net("testnet5", "testnet5", 18352),
+                    new Net(SIGNET, "signet", 38332),
                     regtest(18443)));
 
     static final List<DaemonKind> ALL = List.of(

@@ -42,7 +42,7 @@ final class LocalDaemon {
     static List<LocalDaemon> of(Installation installation) {
         DaemonConfig config = DaemonConfig.read(installation);
         List<LocalDaemon> all = installation.kind().networks().stream()
-                .map(net -> new LocalDaemon(installation, config, net))
+                .map(net -> on(installation, config, net))
                 .toList();
         boolean anyRunning = all.stream().anyMatch(LocalDaemon::seemsRunning);
         List<LocalDaemon> likely = all.stream()
@@ -51,6 +51,18 @@ final class LocalDaemon {
                                 && (!anyRunning || daemon.option("rpcpassword").isPresent())))
                 .toList();
         return likely.isEmpty() ? List.of(all.get(0)) : likely;
+    }
+
+    private static LocalDaemon on(Installation installation, DaemonConfig config, DaemonKind.Net net) {
+        LocalDaemon usual = new LocalDaemon(installation, config, net);
+        if (!net.section().equals(DaemonKind.SIGNET) || usual.seemsRunning()) {
+            return usual;
+        }
+        LocalDaemon ownFolder = new LocalDaemon(
+                installation,
+                config,
+                new DaemonKind.Net(net.section(), DaemonKind.OP_TRUE_SIGNET_FOLDER, net.rpcPort()));
+        return ownFolder.seemsRunning() ? ownFolder : usual;
     }
 
     /** Returns the network's data directory. */

@@ -28,6 +28,9 @@ class LocalDaemonTest {
             bitcoin  | regtest=1;rpcport=2000;regtest.rpcport=3000;[regtest];rpcport=4000 | 127.0.0.1:3000
             bitcoin  | regtest=1;rpcport=2000                                         | 127.0.0.1:18443
             bitcoin  | chain=testnet4                                                 | 127.0.0.1:48332
+            bitcoin  | chain=testnet5                                                 | 127.0.0.1:18352
+            bitcoin  | testnet5=1                                                     | 127.0.0.1:18352
+            bitcoin  | signet=1;signetchallenge=51                                    | 127.0.0.1:38332
             bitcoin  | testnet=1;testnet=0                                            | 127.0.0.1:8332
             bitcoin  | testnet=true                                                   | 127.0.0.1:8332
             bitcoin  | testnet=1;notestnet=1                                          | 127.0.0.1:8332
@@ -119,6 +122,16 @@ class LocalDaemonTest {
         write("litecoin.conf", "datadir=" + moved + ";testnet=1;rpccookiefile=auth/cookie");
 
         assertThat(daemon("litecoin").cookie()).isEqualTo(moved.resolve("testnet4/auth/cookie"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"testnet5, 18352", "signet, 38332", "signet_54d26fbd, 38332"})
+    void cookieOfARehearsalNetworkIsFound(String folder, int port) throws IOException {
+        Files.createDirectories(directory.resolve("signet_54d26fbd/blocks"));
+        write(folder + "/.cookie", "__cookie__:secret");
+
+        assertThat(daemon("bitcoin").cookie()).isEqualTo(directory.resolve(folder + "/.cookie"));
+        assertThat(daemon("bitcoin").url()).contains("http://127.0.0.1:" + port);
     }
 
     @Test
