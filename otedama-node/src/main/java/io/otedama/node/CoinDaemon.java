@@ -59,10 +59,14 @@ final class CoinDaemon implements AutoCloseable {
 
     private volatile boolean longPollUnsupported;
 
+    /** Whether the daemon's long poll lacks the parameter {@code current_tip}. */
+    private volatile boolean currentTipUnsupported;
+
     /** The tip that the last long poll call returned; null if that call failed or named none. */
     private volatile @Nullable PolledTip polledTip;
 
-    private record PolledTip(Hash256 hash, long atNs) {}
+    /** @param knownTip the tip that the pool knew when it made the call */
+    private record PolledTip(Hash256 hash, Hash256 knownTip, long atNs) {}
 
     private volatile Probe probe = Probe.NONE;
     private volatile boolean failing;
@@ -223,7 +227,7 @@ final class CoinDaemon implements AutoCloseable {
     private Hash256 longPollOnce(Hash256 knownTip) {
         Hash256 tip = null;
         try {
-            tip = longPollRpc.awaitBlock(Duration.ofNanos(longPollCallNs)).orElse(null);
+            tip = awaitBlock(knownTip).orElse(null);
             return tip == null ? knownTip : tip;
         } catch (ForbiddenException e) {
             longPollUnsupported = true;
@@ -232,8 +236,31 @@ final class CoinDaemon implements AutoCloseable {
             longPollUnsupported = e.code() == RpcException.UNKNOWN_METHOD;
             throw e;
         } finally {
-            polledTip = tip == null ? null : new PolledTip(tip, clock.nanoTime());
+            polledTip = tip == null ? null : new PolledTip(tip, knownTip, clock.nanoTime());
         }
+    }
+
+    /**
+     * Names the tip where the daemon allows it, so that a block between two calls ends the second at once. Versions do not show which
+     * daemons allow it, and their errors differ, so the parameter is given up when a call fails with it and succeeds without.
+     */
+    private Optional<Hash256> awaitBlock(Hash256 knownTip) {
+        Duration timeout = Duration.ofNanos(longPollCallNs);
+        if (!currentTipUnsupported) {
+            // Naming a tip whose successor was already reported would repeat that report without a pause.
+            PolledTip last = polledTip;
+            Hash256 currentTip = last != null && last.knownTip().equals(knownTip) ? last.hash() : knownTip;
+            try {
+                return longPollRpc.awaitBlockAfter(currentTip, timeout);
+            } catch (RpcException e) {
+                if (e.isTransient() || e.code() == RpcException.UNKNOWN_METHOD) {
+                    throw e;
+                }
+            }
+        }
+        Optional<Hash256> tip = longPollRpc.awaitBlock(timeout);
+        currentTipUnsupported = true;
+        return tip;
     }
 
     /**
@@ -307,6 +334,7 @@ final class CoinDaemon implements AutoCloseable {
      */
     void onReachableAgain() {
         longPollUnsupported = false;
+        currentTipUnsupported = false;
         failing = false;
     }
 

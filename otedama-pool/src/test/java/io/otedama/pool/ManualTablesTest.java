@@ -20,6 +20,8 @@ class ManualTablesTest {
     private static final Pattern EVENT = Pattern.compile("@Name\\(\"(io\\.otedama\\.\\w+)\"\\)");
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
     private static final Pattern NAME = Pattern.compile("[`\"]([a-z]+)[`\"]");
+    private static final Pattern RPC_CALL =
+            Pattern.compile("\\b(?:ask|call)(?:Once|Urgently|Warm)?\\(\\s*\"([a-z]+)\"");
     private static final SourceTree TREE = SourceTree.ofRepository();
 
     /** An operator copies the list into {@code rpcwhitelist}. */
@@ -35,7 +37,19 @@ class ManualTablesTest {
                 .map(name -> name.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
 
-        assertThat(listed).containsAll(calledRpcMethods());
+        assertThat(listed).containsAll(calledRpcMethods()).containsAll(literalRpcCalls());
+    }
+
+    /** Finds also the calls of {@code check} and {@code init}, and those that the simulated daemon does not serve. */
+    private static Set<String> literalRpcCalls() {
+        Set<String> methods = TREE.main().stream()
+                .filter(file ->
+                        Stream.of("otedama-node", "otedama-pool", "otedama-p2p").anyMatch(file.path()::startsWith))
+                .flatMap(file -> RPC_CALL.matcher(file.text()).results())
+                .map(call -> call.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+        assertThat(methods).contains("getblockhash", "getzmqnotifications");
+        return methods;
     }
 
     /** Returns the daemon RPC method names that appear in the sources of the node module. */

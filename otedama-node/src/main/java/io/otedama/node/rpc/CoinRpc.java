@@ -342,10 +342,22 @@ public final class CoinRpc {
      * @return the best block; empty if the daemon has seen no block since it started
      */
     public Optional<Hash256> awaitBlock(Duration timeout) {
+        return awaitBlock(timeout, List.of(timeout.toMillis()));
+    }
+
+    /**
+     * Like {@link #awaitBlock(Duration)}, but returns at once if the daemon's tip already differs from {@code currentTip}.
+     *
+     * @throws RpcException if the daemon lacks that parameter, as Bitcoin Core does before version 30
+     */
+    @Internal
+    public Optional<Hash256> awaitBlockAfter(Hash256 currentTip, Duration timeout) {
+        return awaitBlock(timeout, List.of(timeout.toMillis(), currentTip.toString()));
+    }
+
+    private Optional<Hash256> awaitBlock(Duration timeout, List<?> params) {
         Duration responseTimeout = client.responseTimeout().plus(timeout);
-        Hash256 tip = fields(
-                        WAIT_FOR_NEW_BLOCK,
-                        client.await(responseTimeout, WAIT_FOR_NEW_BLOCK, List.of(timeout.toMillis())))
+        Hash256 tip = fields(WAIT_FOR_NEW_BLOCK, client.await(responseTimeout, WAIT_FOR_NEW_BLOCK, params))
                 .hash("hash");
         return tip.equals(Hash256.ZERO) ? Optional.empty() : Optional.of(tip);
     }
