@@ -4,8 +4,10 @@ import io.otedama.PoolHealth;
 import io.otedama.Trouble;
 import io.otedama.ledger.HistoryGap;
 import io.otedama.spi.ComponentHealth;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,7 @@ public record MinerNotice(
     public static List<MinerNotice> of(PoolHealth health) {
         Map<String, MinerNotice> byText = new LinkedHashMap<>();
         for (Trouble issue : health.troubles()) {
-            String effect = issue.code().equals(RESTORE_OPEN) ? restoreNotice(health) : effect(issue, health.hasWork());
+            String effect = issue.code().equals(RESTORE_OPEN) ? restoreNotice(health) : effect(issue, health);
             if (effect != null) {
                 byText.putIfAbsent(effect, new MinerNotice(issue.status(), effect, issue.sinceMillis()));
             }
@@ -47,7 +49,32 @@ public record MinerNotice(
         return "The pool was restored from a backup. Shares, earnings and statements " + period + " are incomplete.";
     }
 
-    private static @Nullable String effect(Trouble issue, boolean hasWork) {
+    private static String noWork(PoolHealth health) {
+        return health.components().stream()
+                .filter(component -> component.component().equals("node"))
+                .flatMap(node -> node.parts().stream())
+                .filter(daemon -> Boolean.parseBoolean(daemon.facts().get("initialBlockDownload"))
+                        && number(daemon, "headersAhead") > 0)
+                .max(Comparator.comparingLong(daemon -> number(daemon, "height")))
+                .map(daemon -> NO_WORK + " " + syncProgress(daemon))
+                .orElse(NO_WORK);
+    }
+
+    private static String syncProgress(ComponentHealth daemon) {
+        long height = number(daemon, "height");
+        return String.format(
+                Locale.ROOT,
+                "The pool's node is still downloading the block chain: block %,d of %,d.",
+                height,
+                height + number(daemon, "headersAhead"));
+    }
+
+    private static long number(ComponentHealth daemon, String fact) {
+        return Long.parseLong(daemon.facts().getOrDefault(fact, "0"));
+    }
+
+    private static @Nullable String effect(Trouble issue, PoolHealth health) {
+        boolean hasWork = health.hasWork();
         boolean down = issue.status() == ComponentHealth.Status.DOWN;
         // The component of a merged coin ends in its ticker: "payments DOGE".
         String[] name = issue.component().split(" (?=[A-Z0-9]+$)", 2);
@@ -63,9 +90,9 @@ public record MinerNotice(
             case RegionalRole.COMPONENT ->
                 down ? "This server is not accepting miners at the moment. Use another region." : null;
             case "merged" -> "Merged mining is interrupted. The main coin is mined as usual.";
-            case "node", "work" -> hasWork ? null : NO_WORK;
+            case "node", "work" -> hasWork ? null : noWork(health);
             case "stratum" ->
-                down ? (hasWork ? "The pool is not accepting new connections at the moment." : NO_WORK) : null;
+                down ? (hasWork ? "The pool is not accepting new connections at the moment." : noWork(health)) : null;
             case "journal", "pipeline", "reserve" ->
                 down
                         ? "The pool cannot accept shares at the moment. Shares that it has already accepted are safe."

@@ -122,6 +122,9 @@ public final class PoolRun implements AutoCloseable {
         Runnable open = () -> {
             try {
                 assembly.http().open(PoolSource.of(pool()), output);
+                if (pool().state() == PoolState.STARTING) {
+                    httpUrl().ifPresent(url -> LOG.info("The pool is still starting; its dashboard is at {}", url));
+                }
                 startNotifier();
             } catch (RuntimeException | Error e) {
                 httpFailure = e;
