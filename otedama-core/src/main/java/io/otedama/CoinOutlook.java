@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.payment.PayoutStatus;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.payout.WindowLength;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param feeBasisPoints the pool fee
  * @param upstreamFraction the part of the hashrate that goes to upstream pools, 0 to 1. It finds no blocks for this pool
  * @param value what {@code reward} is derived from; null while there is no work, and in the report of an older pool
+ * @param window the length of the scheme's share window; null if it has none, and in the report of an older pool
  */
 public record CoinOutlook(
         String ticker,
@@ -33,7 +35,8 @@ public record CoinOutlook(
         boolean needsApproval,
         int feeBasisPoints,
         double upstreamFraction,
-        @Nullable BlockValue value) {
+        @Nullable BlockValue value,
+        @Nullable WindowLength window) {
 
     /**
      * The value of the block that miners are working on. Amounts are in base units.
@@ -59,6 +62,36 @@ public record CoinOutlook(
             return Math.max(
                     0, paid - PayoutTerms.part(paid, feeBasisPoints) - PayoutTerms.part(paid, donationBasisPoints));
         }
+    }
+
+    /** Creates the outlook of a scheme without a share window. */
+    public CoinOutlook(
+            String ticker,
+            String scheme,
+            boolean hasAddresses,
+            int maturity,
+            double blockHashes,
+            long reward,
+            boolean coinbasePays,
+            PayoutStatus.@Nullable Next nextPayout,
+            boolean needsApproval,
+            int feeBasisPoints,
+            double upstreamFraction,
+            @Nullable BlockValue value) {
+        this(
+                ticker,
+                scheme,
+                hasAddresses,
+                maturity,
+                blockHashes,
+                reward,
+                coinbasePays,
+                nextPayout,
+                needsApproval,
+                feeBasisPoints,
+                upstreamFraction,
+                value,
+                null);
     }
 
     /** Creates an outlook without the details of the block's value. */
@@ -143,7 +176,8 @@ public record CoinOutlook(
                 needsApproval,
                 basisPoints,
                 upstreamFraction,
-                value);
+                value,
+                window);
     }
 
     /**
@@ -178,6 +212,14 @@ public record CoinOutlook(
         return blockHashes > 0 && findsBlocks()
                 ? Math.round(ownPart(hashrate) * TimeUnit.DAYS.toSeconds(1) / blockHashes * reward)
                 : null;
+    }
+
+    /**
+     * Returns how many days the share window lasts if the pool keeps this hashrate (hashes per second); null without a window, or without
+     * the work that would fill it.
+     */
+    public @Nullable Double windowDays(double poolHashrate) {
+        return window == null ? null : window.days(blockSeconds(poolHashrate));
     }
 
     private double ownPart(double hashrate) {

@@ -99,6 +99,11 @@ export function wait(seconds) {
   return years >= 2 ? integer(Number(years.toPrecision(2))) + " years" : duration(Math.max(1, seconds) * 1000);
 }
 
+/** A number of days, with finer units below two days. */
+export function days(value) {
+  return value >= 2 && value < 1e5 ? integer(Math.round(value)) + " days" : wait(isNumber(value) ? value * 86_400 : null);
+}
+
 /** A future time on the visitor's clock, and how long it is until then. */
 export function futureTime(at) {
   return at - Date.now() < 5_000 ? "Now" : (at - Date.now() < 86_400_000 ? TIME : DATE).format(at) + ", " + relative(at);

@@ -1,7 +1,7 @@
 // The figures of a miner's page. They depend on the payout scheme: odds for solo, the share window and balance for shared pools.
 import { about, amount, isPositive, sum } from "./amounts.js";
 import { h, redraw } from "./dom.js";
-import { compactNumber, encode, integer, NONE, odds, percent, ratioAsPercent, relative, sanitize, shortHash, si, wait, withFullStop } from "./format.js";
+import { compactNumber, days, encode, integer, NONE, odds, percent, ratioAsPercent, relative, sanitize, shortHash, si, wait, withFullStop } from "./format.js";
 import { explorerLink, figures, sectionWithControls } from "./parts.js";
 import { isAllUpstream, isPaidPerShare, nextPayout, nextRun } from "./payout.js";
 
@@ -104,6 +104,7 @@ function earningsNote({ nextBlock: next, nextPayout: payout, balance, upstreamPe
   const isBelowThreshold = payout?.state && isPositive(payout.missing) && isPositive(sum(balance?.payable, balance?.immature));
   return [
     isWindowFilling && "The share window is " + percent(next.windowFilledPercent, 0) + " full. Until it fills, the rest of each block stays in the pool's reserve.",
+    isWindowFilling && next.windowDays > 0 && "A full window holds " + days(next.windowDays) + " of the pool's current hashrate.",
     isBelowThreshold && "You are paid once your balance reaches " + amount(payout.threshold, coin) + ". Next payout run: " + withFullStop(nextRun(payout)),
     payout?.by === "OPERATOR" && !settings?.named && isPositive(balance?.payable) && "The operator must pay your unpaid balance: this pool has no wallet that pays automatically, and no later block is sure to pay it.",
     upstreamPercent > 0 && upstreamPercent < 100 && "Estimates leave out the " + percent(upstreamPercent, 0) + " of your work that goes to upstream pools.",

@@ -4,7 +4,7 @@ import { backupsPanel } from "./backups.js";
 import { chartPanel } from "./chart.js";
 import { connectPanel, lookupPanel, regionalServerPanel } from "./connect.js";
 import { h } from "./dom.js";
-import { count, duration, hashrate, integer, NONE, percent, ratioAsPercent, relative, sanitize, si, wait } from "./format.js";
+import { count, days, duration, hashrate, integer, NONE, percent, ratioAsPercent, relative, sanitize, si, wait } from "./format.js";
 import { BLOCKS, coinList, coinSources } from "./lists.js";
 import { mergedMiningPanel } from "./merged.js";
 import { figures, hero, loadOnDemand } from "./parts.js";
@@ -79,6 +79,12 @@ function priceFigures({ coins: [coin] = [], scheme }) {
   ];
 }
 
+function windowFigures({ coins = [] }) {
+  return coins.filter((coin) => coin.windowDays > 0).map((coin) => coin === coins[0]
+    ? ["window", "Share window", days(coin.windowDays), "at the pool's current hashrate"]
+    : ["window-" + sanitize(coin.ticker), "Share window, " + sanitize(coin.ticker), days(coin.windowDays), "merged mining"]);
+}
+
 const TRIAL_VERDICTS = { ACCEPTED: "Accepted", REJECTED: "Rejected", INCONCLUSIVE: "No verdict", UNANSWERED: "No verdict", UNSUPPORTED: "Not supported" };
 
 /** Whether the nodes would accept a block of this pool. */
@@ -104,6 +110,7 @@ function networkFigures(pool) {
     ["accepted", "Accepted shares", si(pool.acceptedShares), totalShares > 0 ? percent(pool.rejectedShares * 100 / totalShares, 2) + " rejected" : "none yet"],
     ["uptime", "Uptime", duration(Date.now() - pool.startedAt), count(pool.connections, "connection")],
     ...priceFigures(pool),
+    ...windowFigures(pool),
     ...trialFigures(pool),
   ];
 }

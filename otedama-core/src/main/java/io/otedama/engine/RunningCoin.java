@@ -25,6 +25,7 @@ import io.otedama.operator.OperatorLedger;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.payout.WindowLength;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
@@ -48,6 +49,7 @@ public final class RunningCoin {
     private final RestoreWatch restoreWatch;
     private final boolean bearsRisk;
     private final LongBinaryOperator paidFees;
+    private final @Nullable WindowLength window;
 
     /** Null until the pool issues jobs, and for a merge-mined coin. */
     private volatile @Nullable RecentFees recentFees;
@@ -62,6 +64,7 @@ public final class RunningCoin {
         PayoutTerms terms = accounting.coin().terms();
         this.bearsRisk = terms != null && terms.bearsRisk();
         this.paidFees = terms == null ? (subsidy, fees) -> fees : terms.paidFees();
+        this.window = terms == null ? null : terms.windowLength();
         OfflineReplay replay = new OfflineReplay(
                 accounting.history().journal(), accounting.history().snapshots());
         this.operatorLedger = new OperatorLedger(new CoinLedger(
@@ -122,7 +125,8 @@ public final class RunningCoin {
                 coin.wallet() != null && coin.payments().approval() == PaymentPolicy.Approval.HELD,
                 terms == null ? 0 : terms.feeBasisPoints(),
                 upstreamFraction,
-                value);
+                value,
+                window);
     }
 
     private BlockValue valueOf(NextBlock next) {

@@ -2,6 +2,7 @@ package io.otedama.payout;
 
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one payout scheme: it receives credited shares and decides how each block's reward is divided. It is
@@ -106,6 +107,14 @@ public interface PayoutBook {
      */
     default long retainFrom() {
         return Long.MAX_VALUE;
+    }
+
+    /**
+     * Returns the length of the scheme's share window for the dashboard, or null if it has none. It must depend only on the scheme's
+     * parameters.
+     */
+    default @Nullable WindowLength windowLength() {
+        return null;
     }
 
     /** Saves all state that affects future results. */

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.LongBinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A payout scheme with its parameters, fee and donation, as the operator configured it.
@@ -192,6 +193,12 @@ public record PayoutTerms(
     /** Returns whether the coinbase pays miners directly, as {@code solo} and {@code tides} do by default. */
     public boolean paysInCoinbase() {
         return openBook().direct() != PayoutBook.DirectPayment.NONE;
+    }
+
+    /** Returns the length of the scheme's share window, or null if it has none. */
+    @Internal
+    public @Nullable WindowLength windowLength() {
+        return openBook().windowLength();
     }
 
     /** Whether earlier shares affect how a block reward is divided. */

@@ -52,6 +52,11 @@ final class TimeWindow extends SlidingWindow {
     }
 
     @Override
+    public WindowLength windowLength() {
+        return WindowLength.of(Duration.ofMillis(lengthMillis));
+    }
+
+    @Override
     BigInteger remainingCapacity() {
         return BigInteger.ZERO;
     }

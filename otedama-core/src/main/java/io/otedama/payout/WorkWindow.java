@@ -138,6 +138,11 @@ final class WorkWindow extends SlidingWindow {
     }
 
     @Override
+    public WindowLength windowLength() {
+        return WindowLength.ofBlocks(blocks.doubleValue());
+    }
+
+    @Override
     BigInteger remainingCapacity() {
         return new Work(limitHi, limitLo).toBigInteger().subtract(sums.total());
     }

@@ -86,12 +86,14 @@ class DashboardResponsesIT extends BrowserSession {
             fpps.getJsonArray("coins")
                     .getJsonObject(0)
                     .put("hashPrice", 4.56e-11)
-                    .put("dayFeesPercent", 5.6);
+                    .put("dayFeesPercent", 5.6)
+                    .put("windowDays", 298.2);
             gateway.respondWith("pool", fpps);
             gateway.push("pool", "pool", fpps);
             page.awaitText("[data-tile=hashPrice]", "0.000456 LTC");
             assertThat(page.text("[data-note=hashPrice]")).matches("per 1.PH/s per day.*");
             assertThat(page.text("[data-tile=dayFees]")).isEqualTo("5.60%");
+            assertThat(page.text("[data-tile=window]")).isEqualTo("298 days");
             page.screenshot("overview-fpps");
 
             page.script("location.hash = '#/events'");

@@ -24,10 +24,12 @@ import io.otedama.spi.PoolQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Wraps a real pool and adds a fake guard, any number of extra workers, and events on demand. */
 final class RigSource implements PoolSource {
@@ -35,6 +37,10 @@ final class RigSource implements PoolSource {
     final RigControl control;
     private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
     volatile List<WorkerSnapshot> extraWorkers = List.of();
+
+    /** Replaces the pool's own hashrate, if set. */
+    volatile @Nullable HashrateSnapshot hashrate;
+
     volatile List<SourceView> sources = List.of();
     volatile List<RegionStatus> extraRegions = List.of();
     volatile Map<String, List<AccountIssue>> issues = Map.of();
@@ -109,7 +115,7 @@ final class RigSource implements PoolSource {
                 s.algorithm(),
                 s.job(),
                 s.connections(),
-                s.hashrate(),
+                Objects.requireNonNullElse(hashrate, s.hashrate()),
                 workers,
                 s.blocks(),
                 s.earned(),

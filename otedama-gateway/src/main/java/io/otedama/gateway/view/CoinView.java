@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param hashPrice what one hash per second earns in a day at the current price, after the fee, in base units; null
  *     unless the scheme pays per share
  * @param dayFeesPercent the transaction fees of the last day's jobs relative to their subsidy; null if unknown
+ * @param windowDays how long the share window lasts at the pool's current hashrate; null without a window or hashrate
  */
 public record CoinView(
         String ticker,
@@ -25,4 +26,5 @@ public record CoinView(
         @Nullable Double roundEffortPercent,
         @Nullable Explorer explorer,
         @Nullable Double hashPrice,
-        @Nullable Double dayFeesPercent) {}
+        @Nullable Double dayFeesPercent,
+        @Nullable Double windowDays) {}

@@ -279,7 +279,7 @@ public final class CoinViews {
                         ? Prospects.Payout.of(coin, miner.account(), balance)
                         : Prospects.Payout.ofRegistered(
                                 coin, registered, balance, earliestPayoutMillis(registered, now));
-        return Prospects.of(coin, nextBlock, miner, payout, now);
+        return Prospects.of(coin, nextBlock, windowDays(), miner, payout, now);
     }
 
     /** Returns the time before which an account's schedule or an address change rules out a payout; 0 if none does. */
@@ -341,7 +341,17 @@ public final class CoinViews {
                         .map(CoinOutlook::value)
                         .map(CoinOutlook.BlockValue::dayFeeRatio)
                         .map(ratio -> Math.round(ratio * 10_000) / 100.0)
-                        .orElse(null));
+                        .orElse(null),
+                windowDays());
+    }
+
+    /** A regional server knows only its own part of the hashrate that fills the window. */
+    private @Nullable Double windowDays() {
+        return outlook()
+                .filter(coin -> coin.window() != null && !role.isRegionalServer())
+                .map(coin -> coin.windowDays(
+                        PoolPicture.displayedHashrate(picture().all().hashrate())))
+                .orElse(null);
     }
 
     private @Nullable Double roundEffort() {

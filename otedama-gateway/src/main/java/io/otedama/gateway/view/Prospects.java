@@ -41,13 +41,18 @@ public record Prospects(
      * @param amount what the block would credit to it, in base units
      * @param windowFilledPercent below 100 while a PPLNS window is not full and the rest of the block stays in the
      *     reserve
+     * @param windowDays as in {@link CoinView}
      */
-    public record NextBlock(double percent, long amount, double windowFilledPercent) {
-        static @Nullable NextBlock of(BlockForecast forecast, String account) {
+    public record NextBlock(
+            double percent,
+            long amount,
+            double windowFilledPercent,
+            @Nullable Double windowDays) {
+        static @Nullable NextBlock of(BlockForecast forecast, @Nullable Double windowDays, String account) {
             BlockForecast.Portion portion = forecast.accounts().get(account);
             return portion == null
                     ? null
-                    : new NextBlock(100 * portion.fraction(), portion.amount(), 100 * forecast.filled());
+                    : new NextBlock(100 * portion.fraction(), portion.amount(), 100 * forecast.filled(), windowDays);
         }
     }
 
@@ -159,6 +164,7 @@ public record Prospects(
     static Prospects of(
             @Nullable CoinOutlook coin,
             BlockForecast forecast,
+            @Nullable Double windowDays,
             MinerTotals miner,
             @Nullable Payout nextPayout,
             long nowMillis) {
@@ -173,7 +179,7 @@ public record Prospects(
                         coin.scheme(),
                         coin.maturity(),
                         nextPayout,
-                        coin.findsBlocks() ? NextBlock.of(forecast, miner.account()) : null,
+                        coin.findsBlocks() ? NextBlock.of(forecast, windowDays, miner.account()) : null,
                         100 * coin.upstreamFraction(),
                         forecast.unsettled().get(miner.account()));
     }
