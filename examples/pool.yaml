@@ -155,6 +155,9 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # when there is work. 0 never closes them.
 # workTimeout: 300
 
+# Seconds between two trial blocks, in which the nodes validate a block that the pool has assembled from a share. 0 turns them off.
+# trialBlocks: 600
+
 # After a new tip, send a coinbase-only job until the node returns a template. A block found on that job earns no fees.
 # emptyBlocks: true
 

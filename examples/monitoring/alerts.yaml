@@ -33,6 +33,11 @@ groups:
         labels: { severity: page }
         annotations:
           summary: A block found by {{ $labels.instance }} was rejected by the nodes.
+      - alert: TrialBlocksFail
+        expr: otedama_trouble{code=~"TRIAL_BLOCK_REJECTED|TRIAL_OUTPUTS_DIFFER"} > 0
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }}: {{ $labels.cause }} ({{ $labels.code }}). {{ $labels.remedy }}"
       - alert: BlockGotNoAnswer
         expr: increase(otedama_block_submissions_total{outcome="unanswered"}[10m]) > 0
         labels: { severity: page }

@@ -83,7 +83,7 @@ function earningTiles(miner, coin) {
   const balanceTile = (key, label, note, always) => (always || isPositive(balance?.[key])) && [key, label, amount(balance?.[key], coin), note];
   return [
     solo && coin?.reward && ["reward", "A block pays you", amount(coin.reward, coin), "after the pool fee"],
-    miner.trialBlock && ["trial", "Your trial block pays you", amount(miner.trialBlock.amount, coin),
+    miner.trialBlock && ["own-trial", "Your trial block pays you", amount(miner.trialBlock.amount, coin),
       "accepted at height " + integer(miner.trialBlock.height) + ", " + relative(miner.trialBlock.at)],
     solo && coin?.merged && ["odds-day", "Block odds per day", odds(DAY_S, miner.blockSeconds), odds(YEAR_S, miner.blockSeconds) + " per year"],
     coin?.merged && balanceTile("payable", "Unpaid balance", "", !solo),

@@ -111,6 +111,42 @@ class DashboardResponsesIT extends BrowserSession {
     }
 
     @Test
+    void trialBlocksAreShownToTheOperatorAndToASoloMiner() {
+        ScriptedPool pool = ScriptedPool.of(20);
+        long now = System.currentTimeMillis();
+        JsonObject block = new JsonObject().put("at", now).put("height", 2_900_001);
+        JsonObject trials = new JsonObject()
+                .put("verdict", "ACCEPTED")
+                .put("at", now)
+                .put("accepted", block.copy().put("value", 627_000_000).put("weight", 3_991_800));
+        try (ScriptedGateway gateway = new ScriptedGateway(pool)) {
+            gateway.respondWith("pool", pool.pool().copy().put("trialBlocks", trials));
+            page.open(gateway.url());
+            page.awaitText(LIVE, "Live");
+            gateway.push("pool", "pool", pool.pool().copy().put("trialBlocks", trials));
+            page.awaitText("[data-tile=trial]", "Accepted");
+            assertThat(page.text("[data-tile=trial-value]")).isEqualTo("6.27 LTC");
+            assertThat(page.text("[data-note=trial-value]")).matches("height 2,900,001, weight 3.99.M");
+            page.screenshot("overview-trial");
+
+            gateway.push(
+                    "pool",
+                    "pool",
+                    pool.pool().copy().put("trialBlocks", trials.copy().put("verdict", "REJECTED")));
+            page.awaitText("[data-tile=trial]", "Rejected");
+
+            gateway.respondWith(
+                    "miners/" + MINER,
+                    pool.miner(MINER).put("scheme", "solo").put("trialBlock", block.put("amount", 620_730_000)));
+            page.phone(false);
+            page.script("location.hash = '#/miner/' + arguments[0]", MINER);
+            page.awaitText("[data-tile=own-trial]", "6.2073 LTC");
+            page.assertFitsThePhone();
+            page.screenshot("miner-trial-phone");
+        }
+    }
+
+    @Test
     void earningsHistoryAppearsOnceAnAccountHasABalance() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
             JsonObject miner = gateway.pool.miner(MINER).put("scheme", "");

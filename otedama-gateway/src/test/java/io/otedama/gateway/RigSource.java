@@ -21,6 +21,7 @@ import io.otedama.spi.AccountIssue;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
+import io.otedama.spi.TrialStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,11 @@ final class RigSource implements PoolSource {
     @Override
     public Map<String, List<AccountIssue>> accountIssues(String ticker) {
         return issues;
+    }
+
+    @Override
+    public TrialStatus trialBlocks() {
+        return pool.trialBlocks();
     }
 
     @Override

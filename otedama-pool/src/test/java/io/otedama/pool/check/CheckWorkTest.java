@@ -2,17 +2,26 @@ package io.otedama.pool.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.block.BlockProposal;
 import io.otedama.chain.Address;
+import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Chains;
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.node.FakeNode;
 import io.otedama.pool.testkit.CommandRun;
+import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code check} tests the work that {@code run} would mine, and reports only what a block proposal proves. */
 class CheckWorkTest {
@@ -61,6 +70,43 @@ class CheckWorkTest {
             daemon.chain().addTemplateField("vbavailable", Map.of("testdummy", 28));
             assertThat(check(daemon, chain).out().get(0)).as("a vote").endsWith("block=taken");
         }
+    }
+
+    @Test
+    void proposalHasTheConfiguredAddressAndTagAndNamesThemIfOnlyItIsRejected(@TempDir Path directory)
+            throws IOException {
+        Path settings = Files.writeString(directory.resolve("pool.yaml"), "coinbaseTag: /Garage/");
+        String tag = Hex.encode("/Garage/".getBytes(StandardCharsets.US_ASCII));
+        try (FakeNode daemon = new FakeNode(Network.BITCOIN_REGTEST)) {
+            daemon.fault("getblocktemplate", request -> {
+                String block = request.at("/params/0/data").asText();
+                return block.contains(tag) && block.contains(Hex.encode(SCRIPT))
+                        ? FakeNode.reply(request, 200, "bad-cb-output", null)
+                        : daemon.respond(request);
+            });
+
+            CommandRun run = check(daemon, Network.BITCOIN_REGTEST, "--config", settings.toString());
+
+            assertThat(run.out().get(0)).endsWith("block=refused");
+            assertThat(run.err()).contains("bad-cb-output", "use another type of address");
+        }
+    }
+
+    @Test
+    void proposalOfMergeMiningPoolHasCommitment() {
+        BlockTemplate template = BlockTemplate.builder()
+                .height(1)
+                .previousBlock(Hash256.ZERO)
+                .bits(0x207fffff)
+                .coinbaseValue(1)
+                .build();
+
+        byte[] block = BlockProposal.of(
+                template,
+                new ProposedCoinbase(null, "", true).on(Network.BITCOIN_REGTEST, template),
+                CoinbaseSplit.POOL_ONLY);
+
+        assertThat(Hex.encode(block)).containsPattern("2cfabe6d6d[0-9a-f]{64}0100000000000000");
     }
 
     @Test
