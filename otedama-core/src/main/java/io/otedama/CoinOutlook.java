@@ -219,7 +219,14 @@ public record CoinOutlook(
      * the work that would fill it.
      */
     public @Nullable Double windowDays(double poolHashrate) {
-        return window == null ? null : window.days(blockSeconds(poolHashrate));
+        if (window == null) {
+            return null;
+        }
+        if (window.millis() > 0) {
+            return (double) window.millis() / TimeUnit.DAYS.toMillis(1);
+        }
+        Double seconds = blockSeconds(poolHashrate);
+        return seconds == null ? null : window.blocks().doubleValue() * seconds / TimeUnit.DAYS.toSeconds(1);
     }
 
     private double ownPart(double hashrate) {

@@ -139,7 +139,7 @@ final class WorkWindow extends SlidingWindow {
 
     @Override
     public WindowLength windowLength() {
-        return WindowLength.ofBlocks(blocks.doubleValue());
+        return WindowLength.ofBlocks(blocks);
     }
 
     @Override
