@@ -112,9 +112,9 @@ final class MiningCalls {
     }
 
     private @Nullable String propose(String hex) {
-        RegtestBlock block = decode(new RpcArguments(Json.array().add(hex)));
-        String rejectReason = chain.locked(s -> s.tree().propose(block, s.nowSeconds()));
-        return rejectReason.isEmpty() ? null : rejectReason;
+        return new RpcArguments(Json.array().add(hex))
+                .decoded(0, "hexdata", chain::proposeBlock, "Block decode failed")
+                .orElse(null);
     }
 
     private @Nullable String submitBlock(RpcArguments arguments) {

@@ -109,6 +109,18 @@ public final class RegtestChain implements AutoCloseable {
         return locked(s -> s.submit(block));
     }
 
+    /**
+     * Validates a serialized block as a proposal (BIP 23): everything but its proof of work. The chain does not change.
+     *
+     * @return empty if the block is valid on the tip; otherwise the reason, which is {@code duplicate} for a known block
+     *     and {@code inconclusive-not-best-prevblk} for one with another parent
+     * @throws IllegalArgumentException if the bytes cannot be parsed as a block
+     */
+    public Optional<String> proposeBlock(byte[] rawBlock) {
+        String reason = locked(s -> s.tree().propose(s.parse(rawBlock), s.nowSeconds()));
+        return reason.isEmpty() ? Optional.empty() : Optional.of(reason);
+    }
+
     /** Returns the last block of the best chain. */
     public RegtestBlock tip() {
         return locked(s -> s.tip().requireBlock());

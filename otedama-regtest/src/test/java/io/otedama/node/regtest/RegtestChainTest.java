@@ -50,6 +50,22 @@ class RegtestChainTest {
     }
 
     @Test
+    void validatesAProposalWithoutItsProofOfWorkAndStaysUnchanged() {
+        RegtestChain chain = RegtestChain.builder().build();
+        TestBlockBuilder proposal = TestBlockBuilder.on(chain, new Sha256dProofOfWork());
+        proposal.meetTarget = false;
+        byte[] valid = proposal.build().toBytes();
+        assertThat(chain.proposeBlock(valid)).isEmpty();
+        proposal.outputs.add(new TxOutput(1, Scripts.anyoneCanSpend()));
+        assertThat(chain.proposeBlock(proposal.build().toBytes())).contains("bad-cb-amount");
+        assertThat(chain.height()).isZero();
+        assertThat(chain.proposeBlock(valid)).isEmpty();
+
+        assertThat(chain.proposeBlock(chain.mineBlock().toBytes())).contains("duplicate");
+        assertThat(chain.proposeBlock(valid)).contains("inconclusive-not-best-prevblk");
+    }
+
+    @Test
     void makesTransactionsOfEveryKind() {
         BlockTemplate template =
                 RegtestChain.builder().transactionsPerBlock(300).build().template();
