@@ -9,6 +9,7 @@ import io.otedama.gateway.view.EventView;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.RecordType;
+import io.otedama.test.ShiftedSha256d;
 import io.otedama.testkit.SampleEvents;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +51,9 @@ class ExtensionChecklistTest {
                         .filter(row -> row.get(0).startsWith("`algorithm`")))
                 .singleElement()
                 .satisfies(row -> assertThat(ManualTables.code(row.get(1)))
-                        .containsExactlyInAnyOrderElementsOf(ProofOfWorks.load().names()));
+                        .containsExactlyInAnyOrderElementsOf(ProofOfWorks.load().names().stream()
+                                .filter(name -> !name.equals(ShiftedSha256d.NAME))
+                                .toList()));
     }
 
     @Test

@@ -115,7 +115,11 @@ public final class TestMiner implements AutoCloseable {
     }
 
     private Hash256 mine(StratumJob job, boolean solveBlock) {
-        requireLowDifficulty(job, solveBlock);
+        if (!algorithm.name().equals(ShiftedSha256d.NAME)) {
+            requireLowDifficulty(job, solveBlock);
+        } else if (!solveBlock && job.target().compareTo(job.networkTarget()) <= 0) {
+            throw new IllegalStateException("Every share is a block: give the pool a difficulty below the chain's");
+        }
         WorkUnit unit = new WorkUnit(job);
         byte[] hash = new byte[Hash256.BYTES];
         unit.extranonce2(extranonce2++);

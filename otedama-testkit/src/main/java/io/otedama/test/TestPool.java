@@ -14,7 +14,9 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestChainBuilder;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
+import java.math.BigDecimal;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -46,6 +48,9 @@ public final class TestPool implements AutoCloseable {
     /** A share takes 16 hashes on average. */
     private static final Target SHARE_TARGET = Target.ofCompact(0x200fffff);
 
+    /** The difficulty of a share as a part of the chain's, where hashes cost nothing. */
+    private static final BigDecimal SHARE_OF_BLOCK = new BigDecimal("0.0625");
+
     private final RegtestChain chain;
     private final RegtestServer daemon;
     private final Presets presets;
@@ -68,8 +73,7 @@ public final class TestPool implements AutoCloseable {
         RegtestChainBuilder settings = RegtestChain.builder().bits(BLOCK_BITS);
         chainSettings.accept(settings);
         chain = settings.build();
-        Difficulty difficulty = Difficulty.powerOfTwoFor(
-                SHARE_TARGET, ProofOfWorks.of(chain.network()).shareMultiplier());
+        Difficulty difficulty = shareDifficulty(chain);
         daemon = RegtestServer.start(chain);
         payments = new TestPayments(daemon);
         presets = new Presets(
@@ -78,6 +82,15 @@ public final class TestPool implements AutoCloseable {
                 difficulty,
                 (where, error, fatal) -> firstError.compareAndSet(
                         null, new AssertionError("Error on a thread of the pool: " + where, error)));
+    }
+
+    private static Difficulty shareDifficulty(RegtestChain chain) {
+        ProofOfWork algorithm = ProofOfWorks.of(chain.network());
+        if (!algorithm.name().equals(ShiftedSha256d.NAME)) {
+            return Difficulty.powerOfTwoFor(SHARE_TARGET, algorithm.shareMultiplier());
+        }
+        return Difficulty.ofTarget(Target.ofCompact(chain.template().bits()), algorithm.shareMultiplier())
+                .scaledBy(SHARE_OF_BLOCK);
     }
 
     /**

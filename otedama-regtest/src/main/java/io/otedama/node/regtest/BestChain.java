@@ -106,8 +106,8 @@ final class BestChain {
 
     /** Marks a block of the active chain as invalid and reorganises to the best remaining branch. */
     void invalidate(ChainEntry entry) {
-        if (entry.height() == 0 || !contains(entry)) {
-            throw new IllegalArgumentException(entry.hash() + " is not in the best chain, or is the genesis block");
+        if (entry.height() <= rules.consensus().startHeight() || !contains(entry)) {
+            throw new IllegalArgumentException(entry.hash() + " is not in the best chain, or is its first block");
         }
         while (contains(entry)) {
             disconnectTip();

@@ -48,7 +48,7 @@ final class BlockForge {
         all.addAll(plan.transactions());
         Hash256 root =
                 MerkleTree.root(all.stream().map(RegtestTransaction::txid).toList());
-        BlockHeader header = new BlockHeader(version, plan.parent(), root, (int) plan.time(), consensus.bits(), 0);
+        BlockHeader header = new BlockHeader(version, plan.parent(), root, (int) plan.time(), plan.bits(), 0);
         return block(header, all);
     }
 

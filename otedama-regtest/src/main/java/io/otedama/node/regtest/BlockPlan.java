@@ -35,6 +35,10 @@ record BlockPlan(
                 + entries.stream().mapToLong(MempoolEntry::fee).sum();
     }
 
+    int bits() {
+        return consensus.bits(height);
+    }
+
     List<RegtestTransaction> transactions() {
         return entries.stream().map(MempoolEntry::transaction).toList();
     }
@@ -49,7 +53,7 @@ record BlockPlan(
                 .version(consensus.version())
                 .previousBlock(parent)
                 .height(height)
-                .bits(consensus.bits())
+                .bits(bits())
                 .minTime(minTime)
                 .curTime(time)
                 .coinbaseValue(coinbaseValue())
@@ -80,7 +84,7 @@ record BlockPlan(
         out.putObject("coinbaseaux");
         out.put("coinbasevalue", coinbaseValue());
         out.put("longpollid", longPollId());
-        out.put("target", Target.ofCompact(consensus.bits()).toString());
+        out.put("target", Target.ofCompact(bits()).toString());
         out.put("mintime", minTime);
         out.putArray("mutable").add("time").add("transactions").add("prevblock");
         out.put("noncerange", "00000000ffffffff");
@@ -91,7 +95,7 @@ record BlockPlan(
             out.put("weightlimit", Consensus.MAX_BLOCK_WEIGHT);
         }
         out.put("curtime", time);
-        out.put("bits", Hex.encode8(consensus.bits()));
+        out.put("bits", Hex.encode8(bits()));
         out.put("height", height);
         return segwit
                 ? out.put("default_witness_commitment", Hex.encode(WitnessCommitment.script(transactions())))

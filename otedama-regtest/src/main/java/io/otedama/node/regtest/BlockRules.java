@@ -58,7 +58,7 @@ final class BlockRules {
 
     /** Checks the header as a child of {@code parent} at the time {@code nowSeconds}. */
     void checkHeader(BlockHeader header, ChainEntry parent, long nowSeconds) throws RejectedException {
-        invalidIf(header.bits() != consensus.bits(), "bad-diffbits");
+        invalidIf(header.bits() != consensus.bits(parent.height() + 1), "bad-diffbits");
         long time = Integer.toUnsignedLong(header.time());
         invalidIf(time <= parent.medianTimePast(), "time-too-old");
         invalidIf(time > nowSeconds + Consensus.MAX_FUTURE_SECONDS, "time-too-new");

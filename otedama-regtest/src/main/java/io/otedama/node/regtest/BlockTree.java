@@ -32,6 +32,8 @@ final class BlockTree {
     /** The maximum number of unvalidated blocks kept. Older ones are evicted, except for the genesis block. */
     static final int MAX_UNCHECKED_BLOCKS = 10_000;
 
+    private static final int PLACEHOLDER_BLOCKS = 144;
+
     private static final SubmitResult DUPLICATE = new SubmitResult(Outcome.DUPLICATE, "duplicate");
 
     private final Map<Hash256, ChainEntry> entries = new HashMap<>();
@@ -46,6 +48,28 @@ final class BlockTree {
         root.receive(genesis, arrivals++);
         entries.put(root.hash(), root);
         this.best = new BestChain(root, new TransactionRules(rules.consensus()), coins, entries.values());
+        skipToStart(genesis);
+    }
+
+    /** Adds placeholders for the last blocks up to the start height, which pools and wallets look up. */
+    private void skipToStart(RegtestBlock genesis) {
+        Consensus consensus = rules.consensus();
+        int first = Math.max(1, consensus.startHeight() - PLACEHOLDER_BLOCKS + 1);
+        for (int height = first; height <= consensus.startHeight(); height++) {
+            ChainEntry parent = best.tip();
+            BlockHeader header = new BlockHeader(
+                    consensus.version(),
+                    parent.hash(),
+                    genesis.header().merkleRoot(),
+                    parent.header().time() + 1,
+                    consensus.bits(height),
+                    0);
+            RegtestBlock block = new RegtestBlock(header, header.hash(), genesis.transactions());
+            ChainEntry entry = new ChainEntry(block, parent, height, parent.work());
+            entry.receive(block, arrivals++);
+            entries.put(entry.hash(), entry);
+            best.append(entry);
+        }
     }
 
     BlockRules rules() {
@@ -130,6 +154,7 @@ final class BlockTree {
             throw RejectedException.invalid("prev-blk-not-found");
         }
         RejectedException.invalidIf(best.inactiveBranch(parent).stream().anyMatch(ChainEntry::isFailed), "bad-prevblk");
+        RejectedException.invalidIf(parent.height() < rules.consensus().startHeight(), "bad-fork-prior-to-checkpoint");
         rules.checkHeader(header, parent, nowSeconds);
         if (entries.size() >= MAX_ENTRIES) {
             throw new IllegalStateException("the regtest chain has reached its limit of " + MAX_ENTRIES + " blocks");

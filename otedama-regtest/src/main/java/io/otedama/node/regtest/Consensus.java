@@ -3,16 +3,24 @@ package io.otedama.node.regtest;
 import io.otedama.chain.Amount;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.OptionalInt;
 
 /**
  * The consensus parameters of a regtest chain.
  *
- * @param bits the compact target of every block after the genesis
+ * @param startHeight the height of a new chain's tip
+ * @param bitsByHeight the compact target from each height on; the first key is 0
  * @param coinbaseMaturity blocks from a coinbase to the first block that may spend it
  * @param chainId the AuxPoW chain ID; 0 if the chain cannot be merge-mined
  */
-record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
+record Consensus(
+        Network network,
+        int startHeight,
+        NavigableMap<Integer, Integer> bitsByHeight,
+        int coinbaseMaturity,
+        int chainId) {
     static final int MAX_BLOCK_WEIGHT = 4_000_000;
     static final int MAX_SIGOP_COST = 80_000;
     static final int MEDIAN_BLOCKS = 11;
@@ -61,6 +69,11 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
     int version() {
         OptionalInt chainId = network.rules().chainId();
         return chainId.isEmpty() ? BIP9_VERSION : chainId.getAsInt() << 16 | LAST_PRE_BIP9_VERSION;
+    }
+
+    /** Returns the compact target that a block at this height must have. */
+    int bits(int height) {
+        return Objects.requireNonNull(bitsByHeight.floorEntry(height)).getValue();
     }
 
     long subsidy(int height) {

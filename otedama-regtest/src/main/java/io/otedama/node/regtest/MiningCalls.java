@@ -5,6 +5,7 @@ import static io.otedama.node.regtest.rpc.RpcError.badParameterIf;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcArguments;
 import io.otedama.node.regtest.rpc.RpcError;
@@ -39,6 +40,7 @@ final class MiningCalls {
 
     void register(Map<String, RpcMethod> methods) {
         methods.put("getblocktemplate", this::getBlockTemplate);
+        methods.put("getmininginfo", a -> chain.locked(MiningCalls::miningInfo));
         methods.put("waitfornewblock", this::waitForNewBlock);
         methods.put("submitblock", this::submitBlock);
         methods.put("generatetoaddress", this::generateToAddress);
@@ -56,6 +58,15 @@ final class MiningCalls {
             awaitNewTemplate(request.path("longpollid").asText());
         }
         return chain.locked(ChainState::plan).toJson();
+    }
+
+    private static JsonNode miningInfo(ChainState state) {
+        int height = state.tip().height();
+        ObjectNode out = Json.object().put("blocks", height).put("chain", "regtest");
+        out.putObject("next")
+                .put("height", height + 1)
+                .put("bits", Hex.encode8(state.consensus().bits(height + 1)));
+        return out;
     }
 
     /** Waits for a new tip. A time-out of 0 waits forever, as on a real node. */

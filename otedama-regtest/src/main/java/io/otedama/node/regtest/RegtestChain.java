@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * crash; after a disk failure every call fails. Without a directory nothing is written.
  *
  * <p>It is simpler than a real node in three ways: there are no signatures (spendable outputs are hash locks or
- * anyone-can-spend), relative lock times are simplified, and the difficulty never changes. It is stricter than Bitcoin
+ * anyone-can-spend), relative lock times are simplified, and the difficulty changes only where a test {@linkplain RegtestChainBuilder#retarget sets it}. It is stricter than Bitcoin
  * Core's {@code submitblock} in rejecting trailing bytes after a block and a coinbase without its witness.
  */
 public final class RegtestChain implements AutoCloseable {
@@ -218,14 +218,14 @@ public final class RegtestChain implements AutoCloseable {
      * replaced blocks return to the mempool.
      *
      * @return the new branch in order; the last is the tip, unless other miners were faster
-     * @throws IllegalArgumentException unless 1 ≤ depth ≤ height
+     * @throws IllegalArgumentException unless the depth is from 1 to the number of blocks since the start height
      */
     public List<RegtestBlock> reorg(int depth) {
         Hash256 parent = locked(s -> {
             ChainEntry fork = depth < 1 ? null : s.best().at(s.tip().height() - depth);
-            if (fork == null) {
+            if (fork == null || fork.height() < consensus.startHeight()) {
                 throw new IllegalArgumentException(
-                        "cannot replace " + depth + " of " + s.tip().height() + " blocks");
+                        "cannot replace " + depth + " of " + (s.tip().height() - consensus.startHeight()) + " blocks");
             }
             return fork.hash();
         });

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link RegtestChain}; {@link #build()} reports all configuration errors together. */
@@ -25,12 +27,17 @@ public final class RegtestChainBuilder {
 
     private static final int MAX_CHAIN_ID = 0xffff;
 
+    /** Lock times from 500 million on are times, and a coinbase's lock time is a height. */
+    private static final int MAX_START_HEIGHT = 400_000_000;
+
     private Network network = Network.BITCOIN_REGTEST;
     private @Nullable ProofOfWork proofOfWork; // null to use the network's algorithm
     PoolClock clock = PoolClock.system();
     Duration transactionInterval = Duration.ofSeconds(30);
     int transactionsPerBlock = 5;
     private int bits = Consensus.POW_LIMIT_BITS;
+    private final NavigableMap<Integer, Integer> retargets = new TreeMap<>();
+    private int startHeight;
     long seed = 1;
     private @Nullable Long walletSeed;
     private @Nullable Integer coinbaseMaturity; // null to use the network's maturity
@@ -96,9 +103,24 @@ public final class RegtestChainBuilder {
         return this;
     }
 
-    /** Sets the compact target of every block after the genesis: {@code 207fffff} (the default) or harder. */
+    /** Sets the compact target of the blocks before any {@link #retarget}: {@code 207fffff} (the default) or harder. */
     public RegtestChainBuilder bits(int compact) {
         bits = compact;
+        return this;
+    }
+
+    /** Changes the compact target for the block at this height and all later ones. Call it once for each change. */
+    public RegtestChainBuilder retarget(int height, int compact) {
+        retargets.put(height, compact);
+        return this;
+    }
+
+    /**
+     * Sets the height of the new chain's tip, for example to just before a halving. The last 144 blocks up to that
+     * tip are placeholders that cannot be reorganised, and only the genesis block exists before them. Default: 0.
+     */
+    public RegtestChainBuilder startHeight(int height) {
+        startHeight = height;
         return this;
     }
 
@@ -149,8 +171,12 @@ public final class RegtestChainBuilder {
     public RegtestChain build() {
         ConfigChecks checks = new ConfigChecks("");
         checkNetwork(checks);
-        String invalidBitsMessage = Hex.encode8(bits) + " is not a valid target, or is easier than regtest allows";
-        checks.require(areBitsAllowed(), "bits", invalidBitsMessage, "Choose 207fffff or a smaller target");
+        checkBits(checks, "bits", bits);
+        retargets.forEach((height, compact) -> {
+            checks.range("retarget", height, 1, Integer.MAX_VALUE);
+            checkBits(checks, "retarget", compact);
+        });
+        checks.range("startHeight", startHeight, 0, MAX_START_HEIGHT);
         checks.range("transactionsPerBlock", transactionsPerBlock, 0, MAX_TRANSACTIONS_PER_BLOCK);
         boolean isPositive = transactionInterval.compareTo(Duration.ZERO) > 0;
         checks.require(isPositive, "transactionInterval", "is not positive", "Choose a duration of a few seconds");
@@ -172,7 +198,9 @@ public final class RegtestChainBuilder {
 
     Consensus consensus() {
         int maturity = coinbaseMaturity == null ? network.rules().coinbaseMaturity() : coinbaseMaturity;
-        return new Consensus(network, bits, maturity, chainId);
+        NavigableMap<Integer, Integer> bitsByHeight = new TreeMap<>(retargets);
+        bitsByHeight.put(0, bits);
+        return new Consensus(network, startHeight, bitsByHeight, maturity, chainId);
     }
 
     ProofOfWork algorithm() {
@@ -193,6 +221,10 @@ public final class RegtestChainBuilder {
         identity.put("genesis", network.genesis().toString());
         identity.put("algorithm", algorithm().name());
         identity.put("bits", Integer.toHexString(bits));
+        retargets.forEach((height, compact) -> identity.put("bitsFrom" + height, Integer.toHexString(compact)));
+        if (startHeight != 0) {
+            identity.put("startHeight", Integer.toString(startHeight));
+        }
         identity.put("coinbaseMaturity", Integer.toString(consensus().coinbaseMaturity()));
         if (chainId != 0) {
             identity.put("chainId", Integer.toString(chainId));
@@ -228,7 +260,11 @@ public final class RegtestChainBuilder {
         }
     }
 
-    private boolean areBitsAllowed() {
-        return Calls.falseIfInvalid(() -> Target.ofCompact(bits).compareTo(Consensus.POW_LIMIT) <= 0);
+    private static void checkBits(ConfigChecks checks, String setting, int compact) {
+        checks.require(
+                Calls.falseIfInvalid(() -> Target.ofCompact(compact).compareTo(Consensus.POW_LIMIT) <= 0),
+                setting,
+                Hex.encode8(compact) + " is not a valid target, or is easier than regtest allows",
+                "Choose 207fffff or a smaller target");
     }
 }

@@ -143,6 +143,46 @@ class RegtestChainTest {
         assertThat(chain.submit(easy.build())).isEqualTo(new SubmitResult(Outcome.REJECTED, "bad-diffbits"));
     }
 
+    @Test
+    void startsAtAnyHeightAndCannotBeReorganisedBelowIt() {
+        RegtestChain chain =
+                RegtestChain.builder().transactionsPerBlock(0).startHeight(298).build();
+        assertThat(chain.height()).isEqualTo(298);
+        assertThat(chain.blockAt(0).orElseThrow().hash())
+                .isEqualTo(chain.network().genesis());
+        assertThat(chain.blockAt(298 - 143)).isPresent();
+        assertThat(chain.blockAt(298 - 144)).isEmpty();
+        assertThatThrownBy(() -> chain.reorg(1)).hasMessage("cannot replace 1 of 0 blocks");
+        assertThatThrownBy(chain::invalidateTip).isInstanceOf(IllegalArgumentException.class);
+
+        assertThatThrownBy(() -> chain.mineOn(chain.network().genesis()))
+                .hasMessageContaining("bad-fork-prior-to-checkpoint");
+
+        assertThat(chain.mineBlocks(2))
+                .map(block -> block.coinbase().outputValue())
+                .containsExactly(2_500_000_000L, 1_250_000_000L);
+        chain.reorg(2);
+        assertThat(chain.height()).isEqualTo(301);
+    }
+
+    @Test
+    void requiresTheBitsOfARetargetFromItsHeightOn() {
+        RegtestChain chain = RegtestChain.builder().retarget(2, 0x2000ffff).build();
+        assertThat(chain.mineBlock().header().bits()).isEqualTo(0x207fffff);
+        TestBlockBuilder next = TestBlockBuilder.on(chain, new Sha256dProofOfWork());
+        assertThat(next.bits).isEqualTo(0x2000ffff);
+        next.bits = 0x207fffff;
+        assertThat(chain.submit(next.build()).reason()).isEqualTo("bad-diffbits");
+        assertThat(chain.reorg(1)).map(block -> block.header().bits()).containsExactly(0x207fffff, 0x2000ffff);
+    }
+
+    @Test
+    void rejectsAnImpossibleStartHeightOrRetarget() {
+        assertThatThrownBy(RegtestChain.builder().startHeight(-1).retarget(5, 0x2100ffff)::build)
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll("startHeight", "retarget", "2100ffff");
+    }
+
     @ParameterizedTest
     @EnumSource
     void keepsASideBranchAndFollowsItWhenItHasMoreWork(Chains kind) {
