@@ -39,6 +39,11 @@
     </dependency>
     <dependency>
       <groupId>io.otedama</groupId>
+      <artifactId>otedama-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
       <artifactId>custom-family</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -21,12 +21,12 @@ class CoinbaseRemainderTest {
     void theReserveOfAnEarlierSchemeTakesPartWithItsWeightWhenTheBlockWasFound() {
         chain.payInEveryCoinbase("direct");
         oracle.setTerms(new Terms(Terms.Scheme.PPLNS, WINDOW_BLOCKS, 0, false, 100));
-        oracle.share("alice", 4 * WORK, 0);
+        oracle.share("alice", 4 * WORK, FakeChain.JOB);
         oracle.setTerms(new Terms(Terms.Scheme.TIDES, WINDOW_BLOCKS, 0, true, 100));
-        oracle.share("direct", WORK, 0);
+        oracle.share("direct", WORK, FakeChain.JOB);
         oracle.newTip(any -> true);
 
-        oracle.share("direct", 3 * WORK, 0);
+        oracle.share("direct", 3 * WORK, FakeChain.JOB);
         oracle.found(chain, "block");
         chain.setConfirmations("block", MATURITY);
         oracle.newTip(any -> true);

@@ -1,5 +1,6 @@
 package io.otedama.simulation;
 
+import io.otedama.simulation.oracle.JobValue;
 import io.otedama.simulation.oracle.ObservedChain;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ final class FakeChain implements ObservedChain {
     static final int MATURITY = 11;
     static final long REWARD = 1_000_000;
     static final long WORK = 100;
+    static final JobValue JOB = new JobValue(WORK, REWARD, 0);
 
     private final Map<String, Integer> confirmations = new HashMap<>();
     private final Set<String> paidInCoinbase = new HashSet<>();

@@ -33,7 +33,7 @@ class LostRoundTest {
     }
 
     private void mine(String miner, String block) {
-        oracle.share(miner, WORK, 0);
+        oracle.share(miner, WORK, FakeChain.JOB);
         oracle.found(chain, block);
     }
 

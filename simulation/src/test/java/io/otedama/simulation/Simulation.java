@@ -73,9 +73,10 @@ final class Simulation {
     private static List<Feature> features() {
         return List.of(
                 new FamilyChain(),
+                Regions.choice(),
+                Upstreams.choice(),
                 new BitcoinLikeChain(),
                 new MergedMining(),
-                Regions.choice(),
                 new Upstreams(),
                 new Cluster(),
                 new Miners(),

@@ -17,8 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Tags.SIMULATION)
 class WholePoolIT {
     /** Every optional feature is off, unless a scenario names it again. */
-    private static final String PLAIN = "days=1,family=false,cluster=false,merged=false,upstreams=false,http=false,"
-            + "regions=false,accounts=false,feeMarket=false,smallCapacity=false,backups=false,continuousBackup=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
+    private static final String PLAIN =
+            "days=1,family=false,mainnet=false,cluster=false,merged=false,upstreams=false,http=false,"
+                    + "regions=false,accounts=false,feeMarket=false,smallCapacity=false,backups=false,continuousBackup=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
 
     private static Result simulate(long seed, String choices, String history) {
         Result result = Shrinker.runOrFail(Scenario.of(seed, PLAIN + choices).withHistory(Event.parse(history)));
@@ -83,6 +84,26 @@ class WholePoolIT {
         assertThat(result.notes()).anyMatch(note -> note.contains("BACKUP_BEHIND"));
         assertThat(result.notes()).anyMatch(note -> note.contains("PAYMENTS_AWAIT_BACKUP"));
         assertThat(result.notes()).anyMatch(note -> note.contains("the backup's target is back"));
+    }
+
+    @Test
+    void sharesOfAnyMainnetDifficultyArePricedByTheirOwnJobAcrossTheHalving() {
+        Result result = simulate(
+                1,
+                "mainnet=true,boundary=halving,blocksToBoundary=30,scheme=fpps,feeMarket=true,miners=2,middleDifficulty=1000000000000",
+                "28:reorganisation,60:kill");
+        assertThat(result.notes()).anyMatch(note -> note.endsWith("and earn 312500000"));
+        assertThat(result.notes()).anyMatch(note -> note.endsWith("and earn 156250000"));
+    }
+
+    @Test
+    void windowsFollowTheirRulesAcrossAMainnetRetarget() {
+        Result result = simulate(
+                1,
+                "mainnet=true,boundary=retarget,blocksToBoundary=50,retargetPercent=22,scheme=tides,window=4,direct=true,miners=4",
+                "48:kill,70:change-scheme");
+        assertThat(result.notes()).anyMatch(note -> note.contains("blocks that take 1500"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("blocks that take 1830"));
     }
 
     @Test
@@ -217,8 +238,8 @@ class WholePoolIT {
     @Test
     @Tag(Tags.LONG)
     void aRestoreDoesNotShortenAnAddressDelay() {
-        Result result =
-                Shrinker.runOrFail(Scenario.of(442184784, "regions=false").withHistory(Event.parse("359:restore")));
+        Result result = Shrinker.runOrFail(
+                Scenario.of(442184784, "regions=false,mainnet=false").withHistory(Event.parse("359:restore")));
 
         assertThat(result.notes()).anyMatch(note -> note.contains("-of-a-thief"));
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator resumes"));

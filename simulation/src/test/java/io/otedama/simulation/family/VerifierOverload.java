@@ -2,6 +2,7 @@ package io.otedama.simulation.family;
 
 import io.otedama.share.ShareVerdict;
 import io.otedama.simulation.feature.Miners;
+import io.otedama.simulation.oracle.JobValue;
 import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.Excuses;
 import io.otedama.simulation.world.Feature;
@@ -148,7 +149,7 @@ final class VerifierOverload implements Feature {
         for (Sent share : sendAtOnce()) {
             Optional<String> rejection = share.connection.awaitRejection();
             if (rejection.isEmpty()) {
-                world.oracle().share(FARM, share.work, 0);
+                world.oracle().share(FARM, share.work, new JobValue(coin.blockWork(), coin.subsidy(), 0));
             } else if (rejection.get().equals(ShareVerdict.OVERLOADED.message())) {
                 dropped++;
             }

@@ -3,11 +3,11 @@ package io.otedama.simulation.feature;
 import io.otedama.chain.Chains;
 import io.otedama.chain.Network;
 import io.otedama.node.regtest.RegtestChain;
-import io.otedama.simulation.world.Coin;
-import io.otedama.simulation.world.Difficulties;
+import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.Miner;
 import io.otedama.simulation.world.RegtestCoin;
+import io.otedama.simulation.world.Schedule;
 import io.otedama.simulation.world.StratumConnection;
 import io.otedama.simulation.world.World;
 import java.io.IOException;
@@ -20,7 +20,21 @@ import java.util.Map;
 
 /** A primary coin that is derived from Bitcoin, mined over Stratum V1. */
 public final class BitcoinLikeChain implements Feature {
+    static final long MAINNET_DIFFICULTY = 150_000_000_000_000L;
+
     private static final int BLOCK_WORK_BITS = 11;
+
+    /** The first change of the chain's rules that a pool with mainnet numbers meets. */
+    private enum Boundary {
+        HALVING(Schedule.HALVING_HEIGHT),
+        RETARGET(Schedule.RETARGET_HEIGHT);
+
+        private final int height;
+
+        Boundary(int height) {
+            this.height = height;
+        }
+    }
 
     @Override
     public void install(World world) {
@@ -33,9 +47,13 @@ public final class BitcoinLikeChain implements Feature {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Coin coin = new RegtestCoin(Network.named("simcoin").orElseThrow(), BLOCK_WORK_BITS, RegtestChain.builder());
+        boolean isMainnet = world.choices().chance("mainnet", 30);
+        RegtestCoin coin = new RegtestCoin(
+                Network.named(isMainnet ? "maincoin" : "simcoin").orElseThrow(),
+                isMainnet ? mainnetSchedule(world.choices()) : Schedule.small(BLOCK_WORK_BITS),
+                RegtestChain.builder());
         world.addCoin(coin);
-        String easiest = Difficulties.ofWork(Miners.EASIEST_SHARE_WORK);
+        String usual = world.scale().difficultyOf(Miners.usualShareWork(world));
         world.settings()
                 .set("chains", chains.toString())
                 .set(
@@ -43,21 +61,49 @@ public final class BitcoinLikeChain implements Feature {
                         Resources.copy("firmware.txt", world.directory()).toString())
                 .set("nodes", coin.url())
                 .set("address", coin.newWalletAddress())
-                .set("difficulty", Map.of("start", easiest, "min", easiest, "interval", Miners.SHARE_INTERVAL_SECONDS));
+                .set("difficulty", Map.of("start", usual, "min", usual, "interval", Miners.SHARE_INTERVAL_SECONDS));
         world.fleet()
                 .setConnector((pool, miner) -> new StratumConnection(
                         pool,
-                        miner,
+                        coin,
+                        userAgent(world, miner),
                         world.accountOf(coin, miner.name()) + ".rig",
                         password(world, miner),
-                        coin.subsidy()));
+                        isMainnet && usesEmptyJobs(world, miner)));
+    }
+
+    private static Schedule mainnetSchedule(Choices choices) {
+        // The pool values upstream work by its own node's latest template, which neither miners nor the oracle can see
+        if (choices.isChosen("upstreams")) {
+            return Schedule.mainnet(Schedule.RETARGET_HEIGHT, MAINNET_DIFFICULTY, 0);
+        }
+        int boundary = choices.pick("boundary", List.of(Boundary.values())).height;
+        int blocksBefore = choices.number("blocksToBoundary", List.of(5, 15, 30, 50, 80));
+        return Schedule.mainnet(
+                boundary - blocksBefore - World.EARLY_BLOCKS,
+                MAINNET_DIFFICULTY,
+                choices.number("retargetPercent", List.of(-28, -3, 5, 22)));
+    }
+
+    private static String userAgent(World world, Miner miner) {
+        if (miner.declaredMinimum() > 0 && miner.declaredMinimum() < Miners.usualShareWork(world)) {
+            return "sim-home/1";
+        }
+        return miner.hasSmallCoinbaseLimit() ? "sim-small/1" : "sim-large/1";
+    }
+
+    /** An older job may commit to an old merged block, or come from a source that the pool has left. */
+    private static boolean usesEmptyJobs(World world, Miner miner) {
+        return miner.name().equals("miner-1")
+                && world.coins().size() == 1
+                && !world.choices().isChosen("upstreams");
     }
 
     /** A named account's merged address must earn nothing. */
     private static String password(World world, Miner miner) {
         List<String> options = new ArrayList<>();
         if (miner.declaredMinimum() > 0) {
-            options.add("md=" + Difficulties.ofWork(miner.declaredMinimum()));
+            options.add("md=" + world.scale().difficultyOf(miner.declaredMinimum()));
         }
         if (MergedMining.hasAddress(miner.name())) {
             world.coins().stream().skip(1).forEach(merged -> options.add(merged.addressOf(miner.name())));

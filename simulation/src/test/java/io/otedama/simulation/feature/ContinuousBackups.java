@@ -27,6 +27,9 @@ public final class ContinuousBackups implements Feature {
     public void install(World newWorld) {
         world = newWorld;
         if (world.choices().isChosen("backups") || !world.choices().chance("continuousBackup", 70)) {
+            if (world.choices().isChosen("mainnet")) {
+                world.settings().set("backup", "none");
+            }
             return;
         }
 

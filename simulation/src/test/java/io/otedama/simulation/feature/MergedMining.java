@@ -5,6 +5,7 @@ import io.otedama.node.regtest.RegtestChain;
 import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.RegtestCoin;
+import io.otedama.simulation.world.Schedule;
 import io.otedama.simulation.world.World;
 import io.otedama.simulation.world.World.PaymentTerms;
 import java.util.LinkedHashMap;
@@ -25,9 +26,12 @@ public final class MergedMining implements Feature {
         if (world.choices().isChosen("family") || !world.choices().chance("merged", 25)) {
             return;
         }
+        boolean isMainnet = world.choices().isChosen("mainnet");
         Coin coin = new RegtestCoin(
-                Network.named("auxcoin").orElseThrow(),
-                BLOCK_WORK_BITS,
+                Network.named(isMainnet ? "mainauxcoin" : "auxcoin").orElseThrow(),
+                isMainnet
+                        ? Schedule.mainnet(0, 2 * BitcoinLikeChain.MAINNET_DIFFICULTY, 0)
+                        : Schedule.small(BLOCK_WORK_BITS),
                 RegtestChain.builder().mergedChainId(CHAIN_ID));
         world.addCoin(coin);
         world.oracle().addMergedCoin(coin, MergedMining::hasAddress);

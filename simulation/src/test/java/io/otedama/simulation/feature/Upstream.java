@@ -9,6 +9,7 @@ import io.otedama.simulation.world.MinerConnection.Job;
 import io.otedama.simulation.world.RegtestCoin;
 import io.otedama.simulation.world.WorkSource;
 import io.otedama.simulation.world.World;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -43,7 +44,11 @@ final class Upstream implements WorkSource {
     Upstream(World world, String name, boolean followsSuggestions) {
         this.world = world;
         this.server = new UpstreamServer(
-                name, ((RegtestCoin) world.coin())::template, Miners.EASIEST_SHARE_WORK, followsSuggestions);
+                name,
+                ((RegtestCoin) world.coin())::template,
+                world.scale(),
+                Miners.usualShareWork(world),
+                followsSuggestions);
         this.earnings = world.oracle().addUpstream();
         this.paysTo = world.coin().newWalletAddress();
         world.onClose(server::close);
@@ -99,7 +104,10 @@ final class Upstream implements WorkSource {
     }
 
     private long valueOf(long work) {
-        return work * world.coin().subsidy() / world.coin().blockWork();
+        return BigInteger.valueOf(work)
+                .multiply(BigInteger.valueOf(world.coin().subsidy()))
+                .divide(BigInteger.valueOf(world.coin().blockWork()))
+                .longValueExact();
     }
 
     @Override

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.node.regtest.RegtestInternals;
-import io.otedama.simulation.world.Difficulties;
 import io.otedama.simulation.world.Headers;
+import io.otedama.simulation.world.Scale;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -37,6 +37,7 @@ final class UpstreamServer implements AutoCloseable {
     private final String name;
     private final Pattern mark;
     private final Supplier<BlockTemplate> templates;
+    private final Scale scale;
     private final ServerSocket server;
     private final List<Job> jobs = new ArrayList<>();
     private final Map<Socket, String> extranonces = new HashMap<>();
@@ -65,10 +66,12 @@ final class UpstreamServer implements AutoCloseable {
 
     private record IgnoredShare(Socket client, JsonNode request) {}
 
-    UpstreamServer(String name, Supplier<BlockTemplate> templates, long shareWork, boolean followsSuggestions) {
+    UpstreamServer(
+            String name, Supplier<BlockTemplate> templates, Scale scale, long shareWork, boolean followsSuggestions) {
         this.name = name;
         this.mark = Pattern.compile("/" + name + ":(\\d+)/");
         this.templates = templates;
+        this.scale = scale;
         this.shareWork = shareWork;
         this.followsSuggestions = followsSuggestions;
         try {
@@ -160,7 +163,7 @@ final class UpstreamServer implements AutoCloseable {
     private void sendJob(Socket client, boolean isClean) {
         Job job = newest();
         BlockTemplate template = job.template;
-        notify(client, "mining.set_difficulty", List.of(Double.valueOf(Difficulties.ofWork(job.shareWork))));
+        notify(client, "mining.set_difficulty", List.of(Double.valueOf(scale.difficultyOf(job.shareWork))));
         notify(
                 client,
                 "mining.notify",
@@ -225,8 +228,8 @@ final class UpstreamServer implements AutoCloseable {
             case "mining.suggest_difficulty" -> {
                 respond(client, request, true);
                 if (followsSuggestions) {
-                    setShareWork(Long.highestOneBit(
-                            Difficulties.workOf(parameters.get(0).asDouble())));
+                    setShareWork(
+                            Long.highestOneBit(scale.workOf(parameters.get(0).asDouble())));
                 }
             }
             case "mining.submit" -> {
@@ -245,7 +248,7 @@ final class UpstreamServer implements AutoCloseable {
         Job job = jobs.get(share.get(1).asInt());
         byte[] coinbase =
                 HEX.parseHex(job.coinbase1 + extranonce1 + share.get(2).asText() + job.coinbase2);
-        double luck = Headers.luck(Headers.header(
+        double luck = scale.luck(Headers.header(
                 VERSION,
                 job.template.previousBlock().toBytes(),
                 Headers.sha256d(coinbase),

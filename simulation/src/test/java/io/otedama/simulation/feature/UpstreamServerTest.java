@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.simulation.feature.UpstreamServer.Behaviour;
+import io.otedama.simulation.world.Scale;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,7 +23,7 @@ class UpstreamServerTest {
     @Test
     void ignoredSharesAreRejectedWhenTheFaultEnds() throws IOException {
         RegtestChain chain = RegtestChain.builder().build();
-        try (UpstreamServer server = new UpstreamServer("first", chain::template, 1, false)) {
+        try (UpstreamServer server = new UpstreamServer("first", chain::template, Scale.SMALL, 1, false)) {
             URI url = URI.create(server.url());
             try (Socket client = new Socket(url.getHost(), url.getPort())) {
                 BufferedReader responses =

@@ -37,12 +37,19 @@ public final class Upstreams implements Feature {
         SPLIT_WITH_OWN
     }
 
+    /** Decides whether the pool has upstreams, before the chain's heights, which depend on that. */
+    public static Feature choice() {
+        return world -> {
+            if (!world.choices().isChosen("family") && !world.choices().isChosen("regions")) {
+                world.choices().chance("upstreams", 30);
+            }
+        };
+    }
+
     @Override
     public void install(World newWorld) {
         world = newWorld;
-        if (world.choices().isChosen("family")
-                || world.choices().isChosen("regions")
-                || !world.choices().chance("upstreams", 30)) {
+        if (!world.choices().isChosen("upstreams")) {
             return;
         }
         Plan plan = world.choices().pick("sources", List.of(Plan.values()));
@@ -102,7 +109,7 @@ public final class Upstreams implements Feature {
 
     /** A miner that cannot go as low as an upstream's difficulty loses credit until the operator raises it. */
     private void excuseLowDifficulty() {
-        if (!isDifficultyRaised && highestMinimum() > Miners.EASIEST_SHARE_WORK) {
+        if (!isDifficultyRaised && highestMinimum() > Miners.usualShareWork(world)) {
             world.excuses().allow("^outcomes/credit", Excuses.AFTERMATH_STEPS);
         }
     }
@@ -110,7 +117,7 @@ public final class Upstreams implements Feature {
     private long highestMinimum() {
         return world.fleet().miners().stream()
                 .mapToLong(miner -> Math.max(miner.declaredMinimum(), miner.hardwareFloor()))
-                .reduce(Miners.EASIEST_SHARE_WORK, Math::max);
+                .reduce(Miners.usualShareWork(world), Math::max);
     }
 
     private Upstream anyUpstream(SplittableRandom fault) {

@@ -16,7 +16,7 @@ final class CoinEarnings {
 
     private final ObservedChain chain;
     private final Destinations destinations;
-    private final long primaryBlockWork;
+
     private final UnaryOperator<Terms> termsOnCoin;
     private final Predicate<String> hasAddress;
     private final List<Block> blocks = new ArrayList<>();
@@ -66,12 +66,11 @@ final class CoinEarnings {
     CoinEarnings(
             ObservedChain chain,
             Destinations destinations,
-            long primaryBlockWork,
             UnaryOperator<Terms> termsOnCoin,
             Predicate<String> hasAddress) {
         this.chain = chain;
         this.destinations = destinations;
-        this.primaryBlockWork = primaryBlockWork;
+
         this.termsOnCoin = termsOnCoin;
         this.hasAddress = hasAddress;
     }
@@ -232,7 +231,15 @@ final class CoinEarnings {
     }
 
     private Map<String, Bounds> parts(Block block) {
-        RewardSplit split = new RewardSplit(primaryBlockWork, termsOnCoin, this::endsRound, hasAddress);
+        Map<String, Bounds> parts = boundsOf(block.finder.poolBlockWork.stream()
+                .flatMap(blockWork -> outcomes(block, blockWork).stream())
+                .toList());
+        parts.replaceAll((miner, part) -> withOwnFee(block, miner, part));
+        return parts;
+    }
+
+    private List<Map<String, Long>> outcomes(Block block, long blockWork) {
+        RewardSplit split = new RewardSplit(blockWork, termsOnCoin, this::endsRound, hasAddress);
         long reward = chain.reward(block.id);
         List<Map<String, Long>> outcomes = new ArrayList<>();
         Map<String, Long> whenFound = split.divide(reward, block.finder, block.finder);
@@ -250,9 +257,7 @@ final class CoinEarnings {
                 outcomes.add(RewardSplit.withLaterRemainder(afterFee, inJob, isInCoinbase, whenFound));
             }
         }
-        Map<String, Bounds> parts = boundsOf(outcomes);
-        parts.replaceAll((miner, part) -> withOwnFee(block, miner, part));
-        return parts;
+        return outcomes;
     }
 
     /** An account's own fee does not change what the coinbase pays. */

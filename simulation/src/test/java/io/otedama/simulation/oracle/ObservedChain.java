@@ -4,9 +4,10 @@ package io.otedama.simulation.oracle;
 public interface ObservedChain {
     String name();
 
-    /** Returns the expected hashes per block. */
+    /** Returns the expected work of the next block. */
     long blockWork();
 
+    /** Returns the subsidy of the next block. */
     long subsidy();
 
     /** Returns the confirmations at which the chain's wallets spend a reward, and its credits become payable. */

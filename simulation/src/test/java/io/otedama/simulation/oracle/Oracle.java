@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,9 @@ public final class Oracle implements ShareLog {
     private Share newest;
     private Share newestAtTip;
 
+    /** The work per block of each job that may be the main pool's newest. There are two only around a retarget. */
+    private Set<Long> poolBlockWork = Set.of();
+
     public Oracle(ObservedChain primary) {
         this.primary = primary;
         addCoin(primary, UnaryOperator.identity(), miner -> true);
@@ -43,10 +48,7 @@ public final class Oracle implements ShareLog {
 
     private void addCoin(ObservedChain chain, UnaryOperator<Terms> termsOnCoin, Predicate<String> hasAddress) {
         Destinations destinations = new Destinations(chain, miner -> earned(chain, miner));
-        coins.put(
-                chain,
-                new CoinEarnings(
-                        chain, destinations, primary.blockWork(), termsOnCoin, hasAddress.or(destinations::isNamed)));
+        coins.put(chain, new CoinEarnings(chain, destinations, termsOnCoin, hasAddress.or(destinations::isNamed)));
     }
 
     public Destinations destinations(ObservedChain chain) {
@@ -96,6 +98,7 @@ public final class Oracle implements ShareLog {
      */
     public void newTip(Predicate<ObservedChain> isReachable) {
         newestAtTip = newest;
+        allowPoolBlockWork(Set.of(primary.blockWork()));
         coins.forEach((chain, coin) -> {
             coin.observeLoss();
             if (isReachable.test(chain)) {
@@ -118,13 +121,19 @@ public final class Oracle implements ShareLog {
     }
 
     @Override
-    public void share(String miner, long work, long jobFees) {
-        book(miner, work, jobFees, new ArrayList<>(1));
+    public void share(String miner, long work, JobValue job) {
+        poolBlockWork = Set.of(job.blockWork());
+        book(miner, work, job, new ArrayList<>(1));
+        allowPoolBlockWork(Set.of(primary.blockWork()));
+    }
+
+    private void allowPoolBlockWork(Set<Long> others) {
+        poolBlockWork = Stream.concat(poolBlockWork.stream(), others.stream()).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Counts a share under the present terms, and adds it to its earlier bookings. */
-    Share book(String miner, long work, long jobFees, List<Share> bookings) {
-        newest = new Share(miner, work, jobFees, terms(), fees(), newest);
+    Share book(String miner, long work, JobValue job, List<Share> bookings) {
+        newest = new Share(miner, work, job, poolBlockWork, terms(), fees(), newest);
         if (bookings.isEmpty()) {
             allShares.add(bookings);
         }
@@ -159,6 +168,7 @@ public final class Oracle implements ShareLog {
     /** Returns an action that makes the oracle forget what happens from now on, as the restore of a backup does. */
     public Runnable backup() {
         Share newestInBackup = newest;
+        Set<Long> blockWorkInBackup = poolBlockWork;
         Map<String, Integer> ownFeesInBackup = fees().own();
         List<Runnable> rollbacks = new ArrayList<>();
         for (CoinEarnings coin : coins.values()) {
@@ -174,6 +184,7 @@ public final class Oracle implements ShareLog {
         return () -> {
             newest = newestInBackup;
             newestAtTip = newestInBackup;
+            allowPoolBlockWork(blockWorkInBackup);
             allFees.add(new Fees(fees().pool(), ownFeesInBackup));
             rollbacks.forEach(Runnable::run);
         };
@@ -239,11 +250,11 @@ public final class Oracle implements ShareLog {
     }
 
     private long price(Share share, String miner, long rounding) {
-        return share.terms.paysPerShare() && share.miner.equals(miner) ? price(share) + rounding : 0;
+        return share.terms.paysPerShare() && share.miner.equals(miner) ? Math.max(0, price(share) + rounding) : 0;
     }
 
-    private long price(Share share) {
-        long blockValue = primary.subsidy() + share.terms.paidFees(primary.subsidy(), share.jobFees);
-        return share.fees.afterFee(share.miner, blockValue) * share.work / primary.blockWork();
+    private static long price(Share share) {
+        long blockValue = share.job.subsidy() + share.terms.paidFees(share.job);
+        return RewardSplit.scaled(share.fees.afterFee(share.miner, blockValue), share.work, share.job.blockWork());
     }
 }

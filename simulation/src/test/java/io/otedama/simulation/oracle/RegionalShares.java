@@ -19,15 +19,15 @@ public final class RegionalShares implements ShareLog {
     private Terms knownTerms;
 
     private record Entry(
-            String miner, long work, long jobFees, Map<ObservedChain, String> blocks, List<Share> bookings) {}
+            String miner, long work, JobValue job, Map<ObservedChain, String> blocks, List<Share> bookings) {}
 
     RegionalShares(Oracle oracle) {
         this.oracle = oracle;
     }
 
     @Override
-    public void share(String miner, long work, long jobFees) {
-        entries.add(new Entry(miner, work, jobFees, new HashMap<>(), new ArrayList<>()));
+    public void share(String miner, long work, JobValue job) {
+        entries.add(new Entry(miner, work, job, new HashMap<>(), new ArrayList<>()));
     }
 
     @Override
@@ -48,7 +48,7 @@ public final class RegionalShares implements ShareLog {
     public void book(Predicate<ObservedChain> isReachable) {
         knownTerms = oracle.terms();
         for (Entry entry : unbooked()) {
-            Share share = oracle.book(entry.miner, entry.work, entry.jobFees, entry.bookings);
+            Share share = oracle.book(entry.miner, entry.work, entry.job, entry.bookings);
             entry.blocks.forEach((chain, block) -> {
                 oracle.earningsOn(chain).found(block, share, share);
                 if (isReachable.test(chain)) {

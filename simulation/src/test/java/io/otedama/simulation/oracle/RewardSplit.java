@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
  * Divides a block reward as {@code docs/payouts.md} and {@code docs/merged-mining.md} describe it. Every part is rounded
  * down.
  *
- * @param blockWork the expected hashes per block of the primary coin, in which windows are measured
+ * @param blockWork the primary coin's current work per block, in which the window of {@code tides} is measured
  * @param termsOnCoin translates the pool's terms to those that apply to the block's coin
  * @param endsRound whether a share found a block that closed a round of {@code prop}
  * @param hasAddress whether a miner can be paid in the block's coin
@@ -111,13 +111,15 @@ record RewardSplit(
         if (terms.paysPerShare()) {
             weights.put(RESERVE, 1L);
         } else if (terms.scheme() != Scheme.SOLO) {
-            long room = terms.hasWindow() ? terms.window() * blockWork : Long.MAX_VALUE;
+            boolean isByScore = terms.scheme() == Scheme.PPLNS;
+            long room =
+                    terms.hasWindow() ? terms.window() * (isByScore ? Share.BLOCK_SCORE : blockWork) : Long.MAX_VALUE;
             for (int i = shares.size() - 1; i >= from && room > 0; i--) {
                 Share share = shares.get(i);
                 if (terms.scheme() == Scheme.PROP && !share.equals(finder) && endsRound.test(share)) {
                     break;
                 }
-                long counted = Math.min(room, share.work);
+                long counted = Math.min(room, isByScore ? share.score : share.work);
                 String laterPayee = termsOf(share).paysPerShare() ? RESERVE : LATER_SCHEMES;
                 weights.merge(i < to ? share.miner : laterPayee, counted, Long::sum);
                 room -= counted;
@@ -140,18 +142,21 @@ record RewardSplit(
     }
 
     static Map<String, Long> apportion(long amount, Map<String, Long> weights) {
-        BigInteger total = BigInteger.valueOf(Math.max(1, sum(weights)));
+        long total = Math.max(1, sum(weights));
         Map<String, Long> parts = new HashMap<>();
-        weights.forEach((name, weight) -> parts.put(
-                name,
-                BigInteger.valueOf(amount)
-                        .multiply(BigInteger.valueOf(weight))
-                        .divide(total)
-                        .longValueExact()));
+        weights.forEach((name, weight) -> parts.put(name, scaled(amount, weight, total)));
         return parts;
     }
 
+    /** Returns {@code amount × numerator / denominator}, rounded down. The product need not fit a {@code long}. */
+    static long scaled(long amount, long numerator, long denominator) {
+        return BigInteger.valueOf(amount)
+                .multiply(BigInteger.valueOf(numerator))
+                .divide(BigInteger.valueOf(denominator))
+                .longValueExact();
+    }
+
     static long sum(Map<String, Long> amounts) {
-        return amounts.values().stream().mapToLong(Long::longValue).sum();
+        return amounts.values().stream().mapToLong(Long::longValue).reduce(0, Math::addExact);
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.simulation.oracle;
 
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -8,21 +9,32 @@ import java.util.stream.Stream;
  * share, so the shares form a tree, and each block sees exactly the shares that the pool knew when it was found.
  */
 final class Share {
+    /** The score of one block's work. Rounding a share's score down changes no amount by a millionth of a base unit. */
+    static final long BLOCK_SCORE = 1L << 56;
+
     final String miner;
     final long work;
+
+    /** The work as a part of a block at the difficulty of the share's own job, by which {@code pplns} weighs it. */
+    final long score;
+
     final Terms terms;
     final Fees fees;
 
-    /** The transaction fees of the share's job. */
-    final long jobFees;
+    final JobValue job;
+
+    /** The work per block of the jobs that the main pool may have had when it booked the share. */
+    final Set<Long> poolBlockWork;
 
     /** Null for the first share. */
     final Share previous;
 
-    Share(String miner, long work, long jobFees, Terms terms, Fees fees, Share previous) {
+    Share(String miner, long work, JobValue job, Set<Long> poolBlockWork, Terms terms, Fees fees, Share previous) {
         this.miner = miner;
         this.work = work;
-        this.jobFees = jobFees;
+        this.score = RewardSplit.scaled(BLOCK_SCORE, work, job.blockWork());
+        this.job = job;
+        this.poolBlockWork = poolBlockWork;
         this.terms = terms;
         this.fees = fees;
         this.previous = previous;

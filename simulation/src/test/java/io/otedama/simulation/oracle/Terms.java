@@ -30,8 +30,8 @@ public record Terms(Scheme scheme, int window, int feeBasisPoints, boolean direc
     }
 
     /** Returns the part of a job's transaction fees that its shares are paid for. */
-    public long paidFees(long subsidy, long jobFees) {
-        return scheme == Scheme.FPPS ? Math.min(jobFees, subsidy * maxFeesPercent / 100) : 0;
+    public long paidFees(JobValue job) {
+        return scheme == Scheme.FPPS ? Math.min(job.fees(), job.subsidy() * maxFeesPercent / 100) : 0;
     }
 
     /** Returns whether shares keep counting as before when the operator changes from these terms to the others. */

@@ -3,6 +3,7 @@ package io.otedama.simulation.regions;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
 import io.otedama.pool.embed.Otedama;
+import io.otedama.simulation.oracle.JobValue;
 import io.otedama.simulation.oracle.ObservedChain;
 import io.otedama.simulation.oracle.RegionalShares;
 import io.otedama.simulation.world.Commands;
@@ -166,12 +167,12 @@ final class RegionalServer implements Site {
     }
 
     @Override
-    public void share(String miner, long work, long jobFees) {
+    public void share(String miner, long work, JobValue job) {
         // Its timers run only once in a step
         if (world.time().trueMillis() > mayMineUntilMillis + World.STEP.toMillis()) {
             throw new AssertionError(name + " accepts shares although region.maxLag has passed");
         }
-        shares.share(miner, work, jobFees);
+        shares.share(miner, work, job);
     }
 
     @Override

@@ -102,7 +102,7 @@ public final class Regions implements Feature {
             }
         }
         Miner first = miners.get(0);
-        Miner secondRig = new Miner(first.name(), first.hashesPerStep() / 2, 0, 0, first.hasSmallCoinbaseLimit(), 0);
+        Miner secondRig = new Miner(first.name(), first.workPerStep() / 2, 0, 0, first.hasSmallCoinbaseLimit(), 0);
         world.fleet().add(secondRig);
         world.fleet().assign(secondRig, servers.get(servers.size() - 1));
     }

@@ -10,6 +10,10 @@ public interface Coin extends ObservedChain, AutoCloseable {
 
     String tip();
 
+    default Scale scale() {
+        return Scale.SMALL;
+    }
+
     /** Returns the decimal places with which commands take amounts. */
     default int decimals() {
         return 8;

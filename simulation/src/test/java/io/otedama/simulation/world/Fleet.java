@@ -233,7 +233,7 @@ public final class Fleet {
         for (Miner miner : active()) {
             long proven = job(miner).map(job -> provenWork(miner, job)).orElse(blockWork);
             if (proven < blockWork && hasCurrentWork(miner)) {
-                submit(miner, isBlock ? (double) blockWork / proven : 1);
+                submit(miner, isBlock ? Math.nextUp((double) blockWork / proven) : 1);
                 break;
             }
         }
@@ -244,7 +244,7 @@ public final class Fleet {
     private double gap(Miner miner, SplittableRandom random) {
         double hashes = -Math.log(1 - random.nextDouble())
                 * job(miner).map(job -> provenWork(miner, job)).orElse(Long.MAX_VALUE);
-        return hashes / (miner.hashesPerStep() * hashratePercent / 100.0);
+        return hashes / (miner.workPerStep() * hashratePercent / 100.0);
     }
 
     private static long provenWork(Miner miner, Job job) {
@@ -261,7 +261,7 @@ public final class Fleet {
         WorkSource source = sourceOf(job);
         long proven = provenWork(miner, job);
         boolean isStale = !job.tip().equals(world.coin().tip());
-        long mostLuck = Math.min(source.mostLuck(), isStale ? world.coin().blockWork() - 1 : Long.MAX_VALUE);
+        long mostLuck = Math.min(source.mostLuck(), isStale ? job.value().blockWork() - 1 : Long.MAX_VALUE);
         LuckBand band = LuckBand.around(Math.min(proven * relativeLuck, mostLuck), proven, source.targets(job));
         try {
             Optional<String> rejection = connections.get(miner).submit(band);

@@ -3,16 +3,19 @@ package io.otedama.simulation.world;
 import io.otedama.chain.Hash256;
 import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
-import io.otedama.pow.Sha256dProofOfWork;
 import java.util.Arrays;
 
 /**
- * SHA-256d as a simulated chain verifies it. The pool's blocks arrive on the daemon's threads and need real work. Those of
+ * A proof of work as a simulated chain verifies it. The pool's blocks arrive on the daemon's threads and need real work. Those of
  * other miners are made on the simulation's thread and need none, which saves most of its CPU time.
  */
 final class ForeignBlocksAreFree implements ProofOfWork {
-    private final ProofOfWork real = new Sha256dProofOfWork();
+    private final ProofOfWork real;
     private final Thread simulation = Thread.currentThread();
+
+    ForeignBlocksAreFree(ProofOfWork real) {
+        this.real = real;
+    }
 
     @Override
     public String name() {

@@ -8,7 +8,7 @@ import java.security.NoSuchAlgorithmException;
 /** Builds and hashes Bitcoin block headers for the simulated miners and upstream pools. */
 public final class Headers {
     private static final int HEADER_BYTES = 80;
-    private static final int NONCE_OFFSET = 76;
+    static final int NONCE_OFFSET = 76;
     private static final ThreadLocal<MessageDigest> SHA256 = ThreadLocal.withInitial(Headers::sha256);
 
     private Headers() {}
@@ -40,21 +40,12 @@ public final class Headers {
                 .putInt(nonce);
     }
 
-    /** Returns the work of the hardest target that the header's hash meets. */
+    /** Returns the expected hashes of the hardest target that the header's SHA-256d meets. */
     public static double luck(ByteBuffer header) {
         long top = ByteBuffer.wrap(sha256d(header.array()))
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .getLong(24);
         return 0x1p63 / ((top >>> 1) + 1.0);
-    }
-
-    /** Finds a nonce whose hash is in the band, writes it to the header and returns it. */
-    public static int solve(ByteBuffer header, LuckBand band) {
-        int nonce = 0;
-        while (!band.contains(luck(header.putInt(NONCE_OFFSET, nonce)))) {
-            nonce++;
-        }
-        return nonce;
     }
 
     /** Converts a previous-block hash between the header's byte order and Stratum's. */

@@ -3,7 +3,7 @@ package io.otedama.simulation.world;
 /**
  * A simulated miner.
  *
- * @param hashesPerStep its hashrate
+ * @param workPerStep its hashrate
  * @param hardwareFloor the work below which its hardware reports no share, whatever the pool asks for; 0 for none
  * @param declaredMinimum the minimum share work that it asks for in its password; 0 for none
  * @param hasSmallCoinbaseLimit whether its firmware accepts only the smallest coinbase
@@ -11,7 +11,7 @@ package io.otedama.simulation.world;
  */
 public record Miner(
         String name,
-        int hashesPerStep,
+        long workPerStep,
         long hardwareFloor,
         long declaredMinimum,
         boolean hasSmallCoinbaseLimit,

@@ -1,5 +1,6 @@
 package io.otedama.simulation.world;
 
+import io.otedama.simulation.oracle.JobValue;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -18,11 +19,10 @@ public interface MinerConnection extends AutoCloseable {
     /**
      * A job as its miner sees it.
      *
-     * @param shareWork the expected hashes per share at the job's difficulty
+     * @param shareWork the expected work per share at the job's difficulty
      * @param coinbase as ISO 8859-1 text, in which work sources look for their marks; empty if miners cannot see it
-     * @param fees what the coinbase pays beyond the subsidy
      */
-    record Job(String tip, long shareWork, String coinbase, long fees) {}
+    record Job(String tip, long shareWork, String coinbase, JobValue value) {}
 
     /** Opens connections. */
     interface Connector {

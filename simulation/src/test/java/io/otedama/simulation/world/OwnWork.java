@@ -1,6 +1,5 @@
 package io.otedama.simulation.world;
 
-import io.otedama.simulation.oracle.ObservedChain;
 import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.simulation.world.MinerConnection.Job;
 import java.util.HashSet;
@@ -50,7 +49,12 @@ final class OwnWork implements WorkSource {
 
     @Override
     public List<Long> targets(Job job) {
-        return coinsOf(job).stream().map(ObservedChain::blockWork).toList();
+        return coinsOf(job).stream().map(coin -> blockWork(coin, job)).toList();
+    }
+
+    /** A job on an old tip may be from before a retarget. */
+    private long blockWork(Coin coin, Job job) {
+        return coin.equals(world.coin()) ? job.value().blockWork() : coin.blockWork();
     }
 
     private List<Coin> coinsOf(Job job) {
@@ -59,15 +63,17 @@ final class OwnWork implements WorkSource {
 
     @Override
     public long onAccepted(Miner miner, Job job, LuckBand band) {
-        world.fleet().shareLogOf(miner).share(miner.name(), job.shareWork(), job.fees());
+        world.fleet().shareLogOf(miner).share(miner.name(), job.shareWork(), job.value());
         noteCappedFees(job);
+        world.noteOnce("miners work on blocks that take " + job.value().blockWork() + " and earn "
+                + job.value().subsidy());
         awaitBlocks(miner, job, band);
         return job.shareWork();
     }
 
     private void noteCappedFees(Job job) {
-        long paid = world.oracle().terms().paidFees(world.coin().subsidy(), job.fees());
-        if (paid > 0 && paid < job.fees()) {
+        long paid = world.oracle().terms().paidFees(job.value());
+        if (paid > 0 && paid < job.value().fees()) {
             world.noteOnce("miners work on a job whose fees exceed maxFees");
         }
     }
@@ -75,13 +81,13 @@ final class OwnWork implements WorkSource {
     /** The pool still submits a block that such a share solves, and divides its reward. */
     @Override
     public void onUncredited(Miner miner, Job job, LuckBand band) {
-        world.fleet().shareLogOf(miner).share(miner.name(), 0, job.fees());
+        world.fleet().shareLogOf(miner).share(miner.name(), 0, job.value());
         awaitBlocks(miner, job, band);
     }
 
     private void awaitBlocks(Miner miner, Job job, LuckBand band) {
         List<Coin> solved = coinsOf(job).stream()
-                .filter(coin -> band.meets(coin.blockWork()))
+                .filter(coin -> band.meets(blockWork(coin, job)))
                 .toList();
         for (Coin coin : solved) {
             if (!SimulatedTime.waitFor(() -> takeNewBlock(miner, coin), SimulatedTime.PATIENCE)) {

@@ -16,6 +16,8 @@ import io.otedama.node.regtest.RegtestInternals;
 import io.otedama.node.regtest.RegtestTransaction;
 import io.otedama.node.regtest.TxInput;
 import io.otedama.node.regtest.TxOutput;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.simulation.oracle.JobValue;
 import io.otedama.simulation.time.SimulatedTime;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -41,8 +43,7 @@ public final class RegtestCoin implements Coin {
     private static final int RESERVED_REWARDS = 50;
 
     private final Network network;
-    private final long blockWork;
-    private final int bits;
+    private final Schedule schedule;
     private final RegtestChain chain;
     private final Daemon daemon;
 
@@ -54,17 +55,19 @@ public final class RegtestCoin implements Coin {
     /** The fees that {@link #payFee} has offered, by transaction id. */
     private final Map<Hash256, Long> otherPeoplesFees = new HashMap<>();
 
+    private final Map<Hash256, Integer> heights = new HashMap<>();
+
     private int builtBlocks;
     private final List<Hash256> thefts = new ArrayList<>();
 
-    /** @param workBits the binary logarithm of the expected hashes per block, from 9 to 15 */
-    public RegtestCoin(Network network, int workBits, RegtestChainBuilder builder) {
+    public RegtestCoin(Network network, Schedule schedule, RegtestChainBuilder builder) {
         this.network = network;
-        this.blockWork = 1L << workBits;
-        this.bits = 0x1f000000 | (0xffffff >>> (workBits - 8));
+        this.schedule = schedule;
         this.chain = builder.network(network)
-                .proofOfWork(new ForeignBlocksAreFree())
-                .bits(bits)
+                .proofOfWork(new ForeignBlocksAreFree(ProofOfWorks.byName(network.algorithm())))
+                .startHeight(schedule.startHeight())
+                .bits(schedule.bits())
+                .retarget(Schedule.RETARGET_HEIGHT, schedule.laterBits())
                 .clock(SimulatedTime.instance().trueClock())
                 .transactionsPerBlock(0)
                 .build();
@@ -97,12 +100,36 @@ public final class RegtestCoin implements Coin {
 
     @Override
     public long blockWork() {
-        return blockWork;
+        return schedule.blockWork(chain.height() + 1);
     }
 
     @Override
     public long subsidy() {
-        return network.subsidy(1);
+        return schedule.subsidy(chain.height() + 1);
+    }
+
+    @Override
+    public Scale scale() {
+        return schedule.scale();
+    }
+
+    /**
+     * Returns what a job is worth, after checking it against the schedule. That covers the coinbase-only jobs, whose
+     * difficulty and subsidy the pool derives itself.
+     */
+    JobValue valueOf(Hash256 parent, int bits, long coinbaseValue, boolean hasTransactions) {
+        int height = heights.computeIfAbsent(
+                        parent,
+                        hash -> daemon.callForJson("getblockheader", hash.toString())
+                                .path("height")
+                                .asInt())
+                + 1;
+        long fees = coinbaseValue - schedule.subsidy(height);
+        if (bits != schedule.bits(height) || fees < 0 || (fees > 0 && !hasTransactions)) {
+            throw new AssertionError("a job for height " + height + " has the bits " + Hex.encode8(bits) + " and pays "
+                    + coinbaseValue + (hasTransactions ? " with" : " without") + " transactions");
+        }
+        return new JobValue(schedule.blockWork(height), schedule.subsidy(height), fees);
     }
 
     @Override
@@ -177,12 +204,13 @@ public final class RegtestCoin implements Coin {
                 RegtestInternals.committingTo(
                         others,
                         new TxInput(OutPoint.NONE, script, TxInput.FINAL_SEQUENCE, List.of()),
-                        new TxOutput(subsidy() + fees, RegtestInternals.anyoneCanSpend())));
+                        new TxOutput(schedule.subsidy(height) + fees, RegtestInternals.anyoneCanSpend())));
 
         int time = (int) Math.max(template().curTime(), parent.time() + 1);
         Hash256 root =
                 MerkleTree.root(all.stream().map(RegtestTransaction::txid).toList());
-        ByteBuffer header = Headers.header(VERSION, parent.hash().toBytes(), root.toBytes(), time, bits, 0);
+        ByteBuffer header =
+                Headers.header(VERSION, parent.hash().toBytes(), root.toBytes(), time, schedule.bits(height), 0);
         byte[] body = all.stream()
                 .map(RegtestTransaction::toBytes)
                 .reduce(new byte[] {(byte) all.size()}, ByteArrays::concat);
@@ -432,8 +460,9 @@ public final class RegtestCoin implements Coin {
     @Override
     public long transactionFees() {
         return bestChain()
-                .mapToLong(block -> block.coinbase().outputValue() - subsidy() - otherPeoplesFees(block))
-                .sum();
+                        .mapToLong(block -> block.coinbase().outputValue() - otherPeoplesFees(block))
+                        .sum()
+                - minedHeights().mapToLong(schedule::subsidy).sum();
     }
 
     private long otherPeoplesFees(RegtestBlock block) {
@@ -443,8 +472,11 @@ public final class RegtestCoin implements Coin {
     }
 
     private Stream<RegtestBlock> bestChain() {
-        return IntStream.rangeClosed(1, chain.height())
-                .mapToObj(height -> chain.blockAt(height).orElseThrow());
+        return minedHeights().mapToObj(height -> chain.blockAt(height).orElseThrow());
+    }
+
+    private IntStream minedHeights() {
+        return IntStream.rangeClosed(schedule.startHeight() + 1, chain.height());
     }
 
     @Override

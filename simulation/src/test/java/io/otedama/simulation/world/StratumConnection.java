@@ -28,28 +28,53 @@ public final class StratumConnection implements MinerConnection {
     private final Socket socket = new Socket();
     private final BufferedReader lines;
     private final String user;
-    private final long subsidy;
+    private final RegtestCoin coin;
+    private final boolean usesEmptyJobs;
     private final byte[] extranonce1;
     private final int extranonce2Bytes;
     private long announcedWork;
     private long nextExtranonce2;
     private int nextId;
 
-    /** The parameters of the newest {@code mining.notify}, and the job that they describe. */
-    private JsonNode notification;
+    /** The {@code mining.notify} that the miner works on; null before the first. */
+    private Notification current;
 
-    private Job job;
+    /** A newer job that waits until the current one has had a share; null if there is none. */
+    private Notification postponed;
 
-    public StratumConnection(InetSocketAddress pool, Miner miner, String user, String password, long subsidy)
+    private boolean hasSubmitted;
+
+    private record Notification(JsonNode parameters, Job job) {
+        boolean hasTransactions() {
+            return !parameters.get(4).isEmpty();
+        }
+
+        boolean isClean() {
+            return parameters.get(8).asBoolean();
+        }
+    }
+
+    /**
+     * @param usesEmptyJobs whether a job without transactions gets a share even if a newer one has arrived. Otherwise a
+     *     coinbase-only job would be replaced before any simulated time has passed
+     */
+    public StratumConnection(
+            InetSocketAddress pool,
+            RegtestCoin coin,
+            String userAgent,
+            String user,
+            String password,
+            boolean usesEmptyJobs)
             throws IOException {
-        this.subsidy = subsidy;
+        this.coin = coin;
+        this.usesEmptyJobs = usesEmptyJobs;
         this.user = user;
         try {
             socket.connect(pool);
             socket.setTcpNoDelay(true);
             socket.setSoTimeout((int) SimulatedTime.PATIENCE.toMillis());
             lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
-            String userAgent = miner.hasSmallCoinbaseLimit() ? "sim-small/1" : "sim-large/1";
+
             JsonNode subscription = call("mining.subscribe", List.of(userAgent));
             if (subscription.hasNonNull("error")) {
                 throw new IOException("subscription rejected: " + subscription);
@@ -71,12 +96,16 @@ public final class StratumConnection implements MinerConnection {
         while (lines.ready()) {
             read();
         }
-        return Optional.ofNullable(job);
+        return Optional.ofNullable(current).map(Notification::job);
     }
 
     @Override
     public Optional<String> submit(LuckBand band) throws IOException {
-        JsonNode work = notification;
+        JsonNode work = current.parameters;
+        hasSubmitted = true;
+        if (postponed != null) {
+            switchTo(postponed);
+        }
         String extranonce2 = String.format("%0" + 2 * extranonce2Bytes + "x", nextExtranonce2++);
         byte[] root = Headers.sha256d(bytes(work.get(2)), extranonce1, HEX.parseHex(extranonce2), bytes(work.get(3)));
         for (JsonNode sibling : work.get(4)) {
@@ -89,7 +118,7 @@ public final class StratumConnection implements MinerConnection {
                 number(work.get(7)),
                 number(work.get(6)),
                 0);
-        String nonce = HEX.toHexDigits(Headers.solve(header, band));
+        String nonce = HEX.toHexDigits(coin.scale().solve(header, band));
         JsonNode response = call(
                 "mining.submit",
                 List.of(user, work.get(0).asText(), extranonce2, work.get(7).asText(), nonce));
@@ -118,20 +147,44 @@ public final class StratumConnection implements MinerConnection {
         JsonNode parameters = message.path("params");
         switch (message.path("method").asText()) {
             case "mining.set_difficulty" ->
-                announcedWork = Difficulties.workOf(parameters.get(0).asDouble());
-            case "mining.notify" -> {
-                notification = parameters;
-                String coinbase = parameters.get(2).asText() + parameters.get(3).asText();
-                job = new Job(
-                        Hash256.ofInternal(Headers.swapWords(bytes(parameters.get(1))))
-                                .toString(),
-                        announcedWork,
-                        new String(HEX.parseHex(coinbase), StandardCharsets.ISO_8859_1),
-                        coinbaseValue(parameters) - subsidy);
-            }
+                announcedWork = coin.scale().workOf(parameters.get(0).asDouble());
+            case "mining.notify" -> onNotification(new Notification(parameters, jobOf(parameters)));
             default -> {}
         }
         return message;
+    }
+
+    private void onNotification(Notification next) {
+        if (usesEmptyJobs
+                && current != null
+                && !current.hasTransactions()
+                && !hasSubmitted
+                && !next.isClean()
+                && next.job.tip().equals(current.job.tip())) {
+            postponed = next;
+        } else {
+            switchTo(next);
+        }
+    }
+
+    private void switchTo(Notification next) {
+        hasSubmitted &= !next.isClean();
+        current = next;
+        postponed = null;
+    }
+
+    private Job jobOf(JsonNode work) {
+        Hash256 parent = Hash256.ofInternal(Headers.swapWords(bytes(work.get(1))));
+        byte[] coinbase = ByteArrays.concat(bytes(work.get(2)), bytes(work.get(3)));
+        return new Job(
+                parent.toString(),
+                announcedWork,
+                new String(coinbase, StandardCharsets.ISO_8859_1),
+                coin.valueOf(
+                        parent,
+                        number(work.get(6)),
+                        coinbaseValue(work),
+                        !work.get(4).isEmpty()));
     }
 
     private long coinbaseValue(JsonNode work) {

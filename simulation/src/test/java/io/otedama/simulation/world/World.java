@@ -38,7 +38,7 @@ public final class World implements AutoCloseable {
     static final Duration MINING_TIME = STEP.minusMinutes(1);
 
     /** Enough for outside payments to have mature coins from the start. */
-    private static final int EARLY_BLOCKS = 80;
+    public static final int EARLY_BLOCKS = 80;
 
     private final SimulatedTime time = SimulatedTime.instance();
     private final Choices choices;
@@ -223,6 +223,10 @@ public final class World implements AutoCloseable {
 
     public Coin coin() {
         return coins.get(0);
+    }
+
+    public Scale scale() {
+        return coin().scale();
     }
 
     public List<Coin> coins() {
