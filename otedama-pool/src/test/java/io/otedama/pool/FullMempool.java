@@ -24,9 +24,12 @@ final class FullMempool {
     private static final int OUTPUT_BYTES = Long.BYTES + 1 + SCRIPT.length;
     private static final int FIXED_BYTES = 60;
 
+    /** Keeps a transaction below the 100,000 bytes that nodes relay. */
+    private static final int MAX_OUTPUTS = 2_300;
+
     /** The number of outputs of each transaction. The small ones leave less than 100 bytes of the block unused. */
     private static final List<Integer> SIZES = Stream.of(
-                    Collections.nCopies(10, 2_300),
+                    Collections.nCopies(10, MAX_OUTPUTS),
                     Collections.nCopies(3, 100),
                     Collections.nCopies(10, 10),
                     Collections.nCopies(10, 1))
@@ -40,28 +43,54 @@ final class FullMempool {
         String address = Address.ofScript(SCRIPT, chain).orElseThrow().toString();
         JsonNode blocks = daemon.call("generatetoaddress", SIZES.size() + MATURITY, address);
         for (int i = 0; i < SIZES.size(); i++) {
-            String coinbase = daemon.call("getblock", blocks.get(i).asText())
-                    .path("tx")
-                    .get(0)
-                    .asText();
+
             // Larger transactions pay a higher rate, so that the node takes them first.
             int feeRate = 100 + SIZES.size() - i;
-            daemon.call("sendrawtransaction", Hex.encode(spend(Hash256.ofDisplay(coinbase), SIZES.get(i), feeRate)), 0);
+            send(daemon, spend(coinbaseOf(daemon, blocks.get(i)), 0, COINBASE_VALUE, SIZES.get(i), feeRate));
         }
     }
 
-    private static byte[] spend(Hash256 coinbase, int outputs, int feeRate) {
-        int bytes = FIXED_BYTES + outputs * OUTPUT_BYTES;
-        ByteBuffer transaction = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    /** Like {@link #fill}, with 4,600 transactions of about 230 bytes, as in a mainnet block. */
+    static void fillWithSmallTransactions(RealDaemon daemon, Network chain) {
+        String address = Address.ofScript(SCRIPT, chain).orElseThrow().toString();
+        JsonNode blocks = daemon.call("generatetoaddress", 2 + MATURITY, address);
+        List<Hash256> parents = Stream.of(0, 1)
+                .map(i -> send(daemon, spend(coinbaseOf(daemon, blocks.get(i)), 0, COINBASE_VALUE, MAX_OUTPUTS, 1)))
+                .toList();
+        daemon.call("generatetoaddress", 1, address);
+        for (Hash256 parent : parents) {
+            for (int output = 0; output < MAX_OUTPUTS; output++) {
+                send(daemon, spend(parent, output, outputValue(COINBASE_VALUE, MAX_OUTPUTS, 1), 4, 10));
+            }
+        }
+    }
+
+    private static Hash256 coinbaseOf(RealDaemon daemon, JsonNode block) {
+        return Hash256.ofDisplay(
+                daemon.call("getblock", block.asText()).path("tx").get(0).asText());
+    }
+
+    private static Hash256 send(RealDaemon daemon, byte[] transaction) {
+        return Hash256.ofDisplay(
+                daemon.call("sendrawtransaction", Hex.encode(transaction), 0).asText());
+    }
+
+    private static long outputValue(long input, int outputs, int feeRate) {
+        return (input - (long) feeRate * (FIXED_BYTES + outputs * OUTPUT_BYTES)) / outputs;
+    }
+
+    private static byte[] spend(Hash256 parent, int index, long value, int outputs, int feeRate) {
+        ByteBuffer transaction =
+                ByteBuffer.allocate(FIXED_BYTES + outputs * OUTPUT_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         transaction.putInt(2).put(Hex.decode("000101")); // version, witness marker and flag, one input
-        transaction.put(coinbase.toBytes()).putInt(0).put((byte) 0).putInt(-1);
+        transaction.put(parent.toBytes()).putInt(index).put((byte) 0).putInt(-1);
         if (outputs < 0xfd) {
             transaction.put((byte) outputs);
         } else {
             transaction.put((byte) 0xfd).putShort((short) outputs);
         }
         for (int i = 0; i < outputs; i++) {
-            transaction.putLong((COINBASE_VALUE - (long) feeRate * bytes) / outputs);
+            transaction.putLong(outputValue(value, outputs, feeRate));
             transaction.put((byte) SCRIPT.length).put(SCRIPT);
         }
         transaction.put(Hex.decode("010151")).putInt(0); // the witness, and the lock time

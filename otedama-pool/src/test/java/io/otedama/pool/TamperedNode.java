@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /** A real node whose templates a test can falsify, as a bug in the pool would, and whose verdicts it can read. */
@@ -22,6 +23,12 @@ final class TamperedNode extends NodeDecorator implements TemplateSource {
 
     /** The node's response to each trial block, by the hash of its header. */
     final Map<Hash256, SubmitResult> verdicts = new ConcurrentHashMap<>();
+
+    /** Runs on the trial thread before each proposal. */
+    volatile Runnable beforeProposal = () -> {};
+
+    /** Receives the time that each proposal has taken, in nanoseconds. */
+    volatile LongConsumer afterProposal = nanos -> {};
 
     private final TemplateSource realTemplates;
     private final List<BlockSubmitter> submitters;
@@ -94,7 +101,10 @@ final class TamperedNode extends NodeDecorator implements TemplateSource {
 
         @Override
         public Optional<SubmitResult> propose(byte[] rawBlock) {
+            beforeProposal.run();
+            long startNs = System.nanoTime();
             Optional<SubmitResult> verdict = node.propose(rawBlock);
+            afterProposal.accept(System.nanoTime() - startNs);
             verdicts.put(BlockHeader.parse(rawBlock, 0).hash(), verdict.orElseThrow());
             return verdict;
         }

@@ -22,6 +22,7 @@ import io.otedama.simulation.feature.PaymentRemedies;
 import io.otedama.simulation.feature.Payments;
 import io.otedama.simulation.feature.PayoutHolds;
 import io.otedama.simulation.feature.PayoutSchemes;
+import io.otedama.simulation.feature.Trials;
 import io.otedama.simulation.feature.Upstreams;
 import io.otedama.simulation.feature.WrongClock;
 import io.otedama.simulation.regions.Regions;
@@ -98,6 +99,7 @@ final class Simulation {
                 new Backups(),
                 new ContinuousBackups(),
                 new Monitoring(),
+                new Trials(),
                 new Regions());
     }
 

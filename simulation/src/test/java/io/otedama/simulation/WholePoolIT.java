@@ -104,6 +104,7 @@ class WholePoolIT {
                 "48:kill,70:change-scheme");
         assertThat(result.notes()).anyMatch(note -> note.contains("blocks that take 1500"));
         assertThat(result.notes()).anyMatch(note -> note.contains("blocks that take 1830"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("a trial block is accepted"));
     }
 
     @Test

@@ -48,7 +48,8 @@ class LaunchChecklistTest {
     }
 
     private Path settings(Network chain, String more) throws IOException {
-        return Files.writeString(directory.resolve("pool.yaml"), """
+        return Files.writeString(
+                directory.resolve("pool.yaml"), """
                 address: %s
                 data: %s
                 listen: 127.0.0.1:0

@@ -78,7 +78,11 @@ public final class StepMiner implements AutoCloseable {
 
     /** Like {@link #awaitWorkOn}, for this miner's last block and a pool that the test reaches only over Stratum. */
     public void awaitWorkOnLastBlock() {
-        Hash256 block = found.get(found.size() - 1);
+        awaitWorkOn(found.get(found.size() - 1));
+    }
+
+    /** Waits until this miner has received a job that builds on the block. */
+    public void awaitWorkOn(Hash256 block) {
         await().atMost(Duration.ofSeconds(TIMEOUT_SECONDS))
                 .until(() -> jobs.stream().anyMatch(job -> job.previousBlock().equals(block)));
     }

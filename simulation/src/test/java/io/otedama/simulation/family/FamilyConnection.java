@@ -93,7 +93,11 @@ final class FamilyConnection implements MinerConnection {
                 jobNumber = words[1];
                 prefix = words[2];
                 BigInteger work = ALL_HASHES.divide(new BigInteger(words[3], 16).add(BigInteger.ONE));
-                job = new Job(prefix.substring(0, prefix.indexOf('/')), work.longValueExact(), "", new JobValue(SimulatedFamily.BLOCK_WORK, SimulatedFamily.SUBSIDY, 0));
+                job = new Job(
+                        prefix.substring(0, prefix.indexOf('/')),
+                        work.longValueExact(),
+                        "",
+                        new JobValue(SimulatedFamily.BLOCK_WORK, SimulatedFamily.SUBSIDY, 0));
             }
             case "rejected" -> throw new IOException("login " + line);
             default -> verdicts.add(line);
