@@ -74,6 +74,7 @@ class OtedamaBuilderTest {
             new Key("emptyBlocks", "false", b -> b.emptyBlocks(false)),
             new Key("startTimeout", "120", b -> b.startTimeout(Duration.ofMinutes(2))),
             new Key("workTimeout", "0", b -> b.workTimeout(Duration.ZERO)),
+            new Key("trialBlocks", "3600", b -> b.trialBlocks(Duration.ofHours(1))),
             new Key(
                     "merged",
                     "[{chain: dogecoin, nodes: '" + NODE + "', address: " + DOGE_ADDRESS + "}]",
