@@ -258,6 +258,11 @@ public record PoolConfig(
         return with(draft -> draft.accounts = accounts);
     }
 
+    /** Returns a copy with another time between two trial blocks; zero turns them off. */
+    public PoolConfig withTrialBlocks(Duration interval) {
+        return with(draft -> draft.trialBlocks = interval);
+    }
+
     PoolConfig with(Consumer<Draft> change) {
         Draft draft = new Draft();
         change.accept(draft);

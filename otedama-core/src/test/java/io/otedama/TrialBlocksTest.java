@@ -31,6 +31,7 @@ import io.otedama.spi.TrialStatus;
 import io.otedama.spi.TrialStatus.Verdict;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.PlainPool;
 import io.otedama.trial.TrialFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -170,6 +171,11 @@ class TrialBlocksTest {
         assertThat(rig.pool.health().reasons()).noneMatch(reason -> reason.contains("trial"));
     }
 
+    private boolean hasAcceptedTrial(String scheme) {
+        return TrialFiles.hasAcceptedTrial(
+                data.resolve("blocks"), new TrialFiles.Tried(PlainPool.ADDRESS, PayoutTerms.parse(scheme)));
+    }
+
     private List<Path> savedBlocks() throws IOException {
         try (Stream<Path> files = Files.list(data.resolve("blocks/trials"))) {
             return files.toList();
@@ -198,7 +204,8 @@ class TrialBlocksTest {
         assertThat(status.byNode()).isEqualTo(Map.of("fake", Map.of(Verdict.ACCEPTED, 1L)));
         assertThat(check().detail())
                 .isEqualTo("a trial block was accepted at height 2; not covered: jobs that miners declare");
-        assertThat(TrialFiles.hasAcceptedTrial(data.resolve("blocks"))).isTrue();
+        assertThat(hasAcceptedTrial("pplns")).isTrue();
+        assertThat(hasAcceptedTrial("tides")).isFalse();
         assertThat(rig.node.submitted).isEmpty();
         assertThat(rig.pool.snapshot().blocks()).isEmpty();
         assertThat(rig.journal.durableSequence()).isEqualTo(journaled);
@@ -339,12 +346,13 @@ class TrialBlocksTest {
 
         mineFor(Duration.ofSeconds(30));
         assertFailsWith("TRIAL_BLOCK_REJECTED");
-        assertThat(check().detail()).contains("fake rejects", "bad-cb-amount", "Stratum V1");
+        assertThat(check().detail())
+                .contains("fake rejects", "bad-cb-amount", "Stratum V1", address(1), "A block is worth 50");
         assertThat(check().facts()).containsEntry("atStake", String.valueOf(REWARD));
         assertThat(savedBlocks())
                 .singleElement()
                 .satisfies(file -> assertThat(file).hasBinaryContent(rig.node.proposed.get(2)));
-        assertThat(TrialFiles.hasAcceptedTrial(data.resolve("blocks"))).isFalse();
+        assertThat(hasAcceptedTrial("pplns")).isFalse();
 
         mineFor(INTERVAL.multipliedBy(4));
         assertThat(rig.node.proposed).as("no faster than before").hasSize(7);
@@ -394,6 +402,50 @@ class TrialBlocksTest {
         mineFor(INTERVAL.multipliedBy(5));
         assertFailsWith("TRIAL_BLOCK_REJECTED");
         mineFor(INTERVAL);
+        rig.assertPasses();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"solo", "pplns"})
+    void faultOfOneMinerIsNotHiddenByAnother(String scheme) {
+        start(scheme);
+        FakeMiner faulty = addMiner(1);
+        addMiner(2);
+        mineFor(INTERVAL.plus(SHARE_INTERVAL));
+        rig.node.judge = rejecting(block -> faulty.equals(senders.get(hashOf(block))), "bad-version");
+
+        // After its rejection, the faulty miner's shares always arrive second.
+        runFor(INTERVAL.plusSeconds(30), () -> {
+            if (rig.pool.trialBlocks().verdict() == Verdict.REJECTED) {
+                sendShare(miners.get(1));
+            }
+            miners.forEach(this::sendShare);
+        });
+
+        assertFailsWith("TRIAL_BLOCK_REJECTED");
+        assertThat(rig.pool.trialBlocks().byOwner()).doesNotContainKey(address(1));
+    }
+
+    @Test
+    void rejectionsOfNodeThatIsDownEndWhenAnotherAcceptsTheBlock() {
+        start(builder -> {
+            rig.node.backups.add(new Backup(block -> rig.node
+                    .judge
+                    .apply(block)
+                    .filter(result -> !result.isSuccess())
+                    .or(() -> {
+                        throw new NodeException("backup is down");
+                    })));
+            return builder;
+        });
+        addMiner(1);
+        rig.node.judge = rejecting(block -> true, "bad-cb-amount");
+        mineFor(Duration.ofMinutes(1));
+        assertFailsWith("TRIAL_BLOCK_REJECTED");
+
+        rig.node.judge = block -> ACCEPTED;
+        mineFor(INTERVAL);
+
         rig.assertPasses();
     }
 

@@ -83,8 +83,8 @@ function earningTiles(miner, coin) {
   const balanceTile = (key, label, note, always) => (always || isPositive(balance?.[key])) && [key, label, amount(balance?.[key], coin), note];
   return [
     solo && coin?.reward && ["reward", "A block pays you", amount(coin.reward, coin), "after the pool fee"],
-    miner.trialBlock && ["own-trial", "Your trial block pays you", amount(miner.trialBlock.amount, coin),
-      "accepted at height " + integer(miner.trialBlock.height) + ", " + relative(miner.trialBlock.at)],
+    miner.trialBlock && ["own-trial", "Your trial block would pay", amount(miner.trialBlock.amount, coin),
+      "a test, validated at height " + integer(miner.trialBlock.height) + ", " + relative(miner.trialBlock.at)],
     solo && coin?.merged && ["odds-day", "Block odds per day", odds(DAY_S, miner.blockSeconds), odds(YEAR_S, miner.blockSeconds) + " per year"],
     coin?.merged && balanceTile("payable", "Unpaid balance", "", !solo),
     !coin?.merged && (solo || miner.scheme === "") && balanceTile("payable", "Unpaid balance", ""),

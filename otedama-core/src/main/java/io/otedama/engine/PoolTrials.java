@@ -1,6 +1,7 @@
 package io.otedama.engine;
 
 import io.otedama.block.BlockSubmission;
+import io.otedama.chain.CoinbaseDemands;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.error.ErrorHandler;
@@ -52,14 +53,18 @@ public final class PoolTrials implements AutoCloseable {
             return new PoolTrials(null, "trial blocks do not cover upstream jobs, which are all that this pool mines");
         }
         TrialBlocks.Sources sources = new TrialBlocks.Sources(
+                chain,
                 accounting.pipeline().sampler(),
                 jobs,
                 nodes,
                 submission::isSubmittingTo,
                 coinbases.areBooked() ? auditOf(settings, accounting.primary(), coinbases.poolScript()) : null,
-                new TrialFiles(settings.blockDirectory(), errors),
+                new TrialFiles(
+                        settings.blockDirectory(),
+                        new TrialFiles.Tried(settings.config.payoutAddress(), settings.config.payout()),
+                        errors),
                 settings.extranonce.totalSize(),
-                untried(settings));
+                untried(settings, chain));
         TrialBlocks trials = new TrialBlocks(sources, settings.config.trialBlocks(), settings.clock, errors);
         trials.start();
         return new PoolTrials(trials, "");
@@ -82,12 +87,15 @@ public final class PoolTrials implements AutoCloseable {
                 .orElse(terms == null ? value -> 0 : terms::minersPart);
     }
 
-    private static List<String> untried(PoolSetup settings) {
+    private static List<String> untried(PoolSetup settings, Network chain) {
         List<String> untried = new ArrayList<>();
         // A pool with upstreams accepts no jobs from miners.
         untried.add(settings.upstreams.isEmpty() ? "jobs that miners declare" : "upstream jobs");
         if (!settings.merged.isEmpty()) {
             untried.add("blocks of merge-mined chains");
+        }
+        if (!chain.rules().demands().equals(CoinbaseDemands.NONE)) {
+            untried.add("required payees that a node checks only in a mined block");
         }
         return untried;
     }

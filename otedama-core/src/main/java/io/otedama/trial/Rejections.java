@@ -8,17 +8,17 @@ import java.util.Set;
 
 /**
  * The trial blocks that one node, or the output audit, has rejected. A rejection stands until a block of the same kind
- * passes, so that one faulty coinbase size is not hidden by the others. Not thread-safe.
+ * from the same account passes, so that one faulty coinbase is not hidden by the others. Not thread-safe.
  */
 final class Rejections {
 
     /** One rejection may be an accident, such as a node's reorganisation during the trial. */
     private static final int CONFIRMED = 2;
 
-    /** A rejected kind is tried first, so one that is missing from this many trials is no longer mined. */
+    /** A rejected subject is tried first, so one that is missing from this many trials is no longer mined. */
     private static final int FORGOTTEN_AFTER_TRIALS = 6;
 
-    private final Map<TrialKind, Standing> byKind = new HashMap<>();
+    private final Map<TrialSubject, Standing> bySubject = new HashMap<>();
     private long trials;
 
     /**
@@ -32,36 +32,41 @@ final class Rejections {
     /** @param trial the number of the latest trial that was rejected */
     private record Standing(Rejection latest, int count, long trial) {}
 
-    void onRejected(TrialKind kind, Rejection rejection) {
-        Standing earlier = byKind.get(kind);
-        byKind.put(kind, new Standing(rejection, earlier == null ? 1 : earlier.count + 1, ++trials));
+    void onRejected(TrialSubject subject, Rejection rejection) {
+        countTrial();
+        Standing earlier = bySubject.get(subject);
+        bySubject.put(subject, new Standing(rejection, earlier == null ? 1 : earlier.count + 1, trials));
     }
 
-    void onPassed(TrialKind kind) {
+    void onPassed(TrialSubject subject) {
+        countTrial();
+        bySubject.remove(subject);
+    }
+
+    private void countTrial() {
         trials++;
-        byKind.remove(kind);
-        byKind.values().removeIf(standing -> trials - standing.trial >= FORGOTTEN_AFTER_TRIALS);
+        bySubject.values().removeIf(standing -> trials - standing.trial >= FORGOTTEN_AFTER_TRIALS);
     }
 
-    Set<TrialKind> kinds() {
-        return byKind.keySet();
+    Set<TrialSubject> subjects() {
+        return bySubject.keySet();
     }
 
     /** Returns whether the latest trial was rejected, and is the only one. */
     boolean awaitsConfirmation() {
-        return count() == 1 && byKind.values().iterator().next().trial == trials;
+        return count() == 1 && bySubject.values().iterator().next().trial == trials;
     }
 
     /** Returns the latest rejection, once there have been two. */
     Optional<Rejection> confirmed() {
         return count() < CONFIRMED
                 ? Optional.empty()
-                : byKind.values().stream()
+                : bySubject.values().stream()
                         .max(Comparator.comparingLong(Standing::trial))
                         .map(Standing::latest);
     }
 
     private int count() {
-        return byKind.values().stream().mapToInt(Standing::count).sum();
+        return bySubject.values().stream().mapToInt(Standing::count).sum();
     }
 }

@@ -13,6 +13,10 @@ import io.otedama.spi.Owner;
  */
 record Sample(Solution solution, TrialKind kind, ClientClass clientClass, Owner owner) {
 
+    TrialSubject subject() {
+        return new TrialSubject(kind, kind.equals(TrialKind.COINBASE_ONLY_JOB) ? "" : owner.account());
+    }
+
     Job job() {
         return solution.job();
     }

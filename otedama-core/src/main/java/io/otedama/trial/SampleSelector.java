@@ -14,10 +14,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a copy of the offered share that most needs a trial: one of a kind that was rejected, or else of the kind that
+ * Keeps a copy of the offered share that most needs a trial: one like a share that was rejected, or else one of the kind that
  * has gone longest without a trial. Among shares of one kind, owners with a coinbase of their own take turns.
  *
  * <p>Shares are offered on any thread, and allocate only if they replace the copy. The other methods belong to the
@@ -30,10 +31,14 @@ final class SampleSelector implements ShareSampler.Receiver {
 
     private static final Integer NEVER = 0;
 
+    // These rank ahead of every trial number.
+    private static final long REJECTED_KIND = Integer.MIN_VALUE / 2;
+    private static final long REJECTED_SUBJECT = Integer.MIN_VALUE;
+
     private final AtomicReference<@Nullable Held> held = new AtomicReference<>();
     private final Map<TrialKind, Integer> lastTrialByKind = new ConcurrentHashMap<>();
     private final Map<String, Integer> lastTrialByOwner = new ConcurrentHashMap<>();
-    private volatile Set<TrialKind> rejectedKinds = Set.of();
+    private volatile Map<TrialKind, Set<String>> rejectedAccounts = Map.of();
     private int trials;
 
     /** @param rank lower is more urgent */
@@ -51,7 +56,7 @@ final class SampleSelector implements ShareSampler.Receiver {
                 channelOf(share),
                 share.extranonce2Size == WideCoinbase.EXTRANONCE2_BYTES,
                 job.merkleBranch().isEmpty());
-        long rank = rank(kind, variant.owner());
+        long rank = rank(kind, worker.account(), variant.owner());
         Held current = held.get();
         if (current == null
                 || rank < current.rank
@@ -79,10 +84,12 @@ final class SampleSelector implements ShareSampler.Receiver {
         return login.account().equals(worker.account()) ? login : worker.owner();
     }
 
-    private long rank(TrialKind kind, String owner) {
+    /** @param owner whom the coinbase was built for; empty if it is shared */
+    private long rank(TrialKind kind, String account, String owner) {
         long kindRank = lastTrialByKind.getOrDefault(kind, NEVER);
-        if (rejectedKinds.contains(kind)) {
-            kindRank += Integer.MIN_VALUE;
+        Set<String> rejected = rejectedAccounts.get(kind);
+        if (rejected != null) {
+            kindRank += rejected.contains(account) ? REJECTED_SUBJECT : REJECTED_KIND;
         }
         return (kindRank << Integer.SIZE) + lastTrialByOwner.getOrDefault(owner, NEVER);
     }
@@ -108,8 +115,10 @@ final class SampleSelector implements ShareSampler.Receiver {
         }
     }
 
-    /** Sets the kinds that go before all others. */
-    void prefer(Set<TrialKind> kinds) {
-        rejectedKinds = Set.copyOf(kinds);
+    /** Sets the subjects that go first, followed by other shares of their kinds. */
+    void prefer(Set<TrialSubject> subjects) {
+        rejectedAccounts = subjects.stream()
+                .collect(Collectors.groupingBy(
+                        TrialSubject::kind, Collectors.mapping(TrialSubject::account, Collectors.toSet())));
     }
 }

@@ -89,7 +89,8 @@ record Trial(
 
     /** Names the block, for messages. */
     String describe() {
+        String account = sample.subject().account();
         return "the trial block at height " + block.height() + " from "
-                + sample.kind().describe();
+                + sample.kind().describe() + (account.isEmpty() ? "" : ", sent by " + account);
     }
 }

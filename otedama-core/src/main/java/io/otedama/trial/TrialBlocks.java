@@ -2,6 +2,7 @@ package io.otedama.trial;
 
 import io.otedama.block.BlockProposal;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Threads;
 import io.otedama.job.Job;
@@ -70,6 +71,7 @@ public final class TrialBlocks implements AutoCloseable {
      * @param untried the kinds of work that this pool does and that trials do not cover, in the plural
      */
     public record Sources(
+            Network chain,
             ShareSampler shares,
             JobTable jobs,
             List<BlockSubmitter> nodes,
@@ -90,6 +92,7 @@ public final class TrialBlocks implements AutoCloseable {
         this.runner =
                 new TrialRunner(sources.nodes(), sources.isSubmitting(), sources.jobs()::isCurrent, sources.audit());
         this.results = new TrialResults(
+                sources.chain(),
                 sources.nodes().stream().map(BlockSubmitter::name).toList());
         this.dueNs = clock.nanoTime();
         this.health = results.health(scopeOf(sources));
@@ -123,7 +126,7 @@ public final class TrialBlocks implements AutoCloseable {
         } else if (sample != null && nowNs - dueNs >= 0 && isNodeIdle(sample, nowNs)) {
             sources.shares().disarm();
             dueNs = nowNs + runGuarded(sample);
-            selector.prefer(results.rejectedKinds());
+            selector.prefer(results.rejectedSubjects());
             selector.clear();
             publish();
         } else if (nowNs - dueNs >= TrialResults.MAX_MISSED_INTERVALS * intervalNs && results.forgetMisses()) {

@@ -3,24 +3,29 @@ package io.otedama.trial;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Directories;
 import io.otedama.internal.WholeFile;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.FoundBlock;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What trials leave in the directory of found blocks. The pool never reads these files back, and a disk error is only
+ * What trials leave in the directory of found blocks. The pool does not depend on these files, so a disk error is only
  * reported. Not thread-safe.
  *
  * <ul>
  *   <li>{@code trials/HEIGHT-HASH.trial}: a serialised block that was rejected. The newest three are kept.
- *   <li>{@code trial-accepted}: exists if the last run that had a verdict ended with its trial blocks accepted.
+ *   <li>{@code trial-accepted}: a line with the settings under which a trial block was last accepted. A confirmed
+ *       rejection deletes it.
  * </ul>
  */
 public final class TrialFiles {
@@ -31,26 +36,42 @@ public final class TrialFiles {
     private static final String ACCEPTED = "trial-accepted";
 
     private final @Nullable Path directory;
+    private final Tried tried;
     private final ErrorHandler errors;
 
+    /** The settings that decide whom a coinbase pays. After a change, an earlier trial proves nothing. */
+    public record Tried(@Nullable String address, @Nullable PayoutTerms payout) {
+
+        private byte[] toBytes() {
+            String line = "address=" + Objects.requireNonNullElse(address, "none") + " scheme="
+                    + (payout == null ? "none" : payout.scheme()) + "\n";
+            return line.getBytes(StandardCharsets.UTF_8);
+        }
+    }
+
     /** @param directory the directory of found blocks, or null to save nothing */
-    public TrialFiles(@Nullable Path directory, ErrorHandler errors) {
+    public TrialFiles(@Nullable Path directory, Tried tried, ErrorHandler errors) {
         this.directory = directory;
+        this.tried = tried;
         this.errors = errors;
     }
 
-    /** Returns whether the pool with this directory of found blocks has had a trial block accepted, and none fail since. */
-    public static boolean hasAcceptedTrial(Path directory) {
-        return Files.exists(directory.resolve(ACCEPTED));
+    /** Returns whether the pool with this directory of found blocks has had a trial accepted under these settings. */
+    public static boolean hasAcceptedTrial(Path directory, Tried settings) {
+        try {
+            return Arrays.equals(Files.readAllBytes(directory.resolve(ACCEPTED)), settings.toBytes());
+        } catch (IOException e) {
+            return false; // There has been none, or there is no proof of it.
+        }
     }
 
     void markAccepted() {
-        if (directory == null || hasAcceptedTrial(directory)) {
+        if (directory == null || hasAcceptedTrial(directory, tried)) {
             return;
         }
         try {
             WholeFile.makeDirectory(directory);
-            WholeFile.write(directory.resolve(ACCEPTED), new byte[0]);
+            WholeFile.write(directory.resolve(ACCEPTED), tried.toBytes());
         } catch (IOException e) {
             report(e);
         }

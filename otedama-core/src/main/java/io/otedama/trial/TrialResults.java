@@ -1,5 +1,7 @@
 package io.otedama.trial;
 
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.TrialStatus;
@@ -29,6 +31,7 @@ final class TrialResults {
 
     private static final Logger LOG = LoggerFactory.getLogger(TrialResults.class);
 
+    private final Network chain;
     private final Rejections ofAudit = new Rejections();
     private final Map<String, Rejections> byNode = new LinkedHashMap<>();
     private final Map<String, Map<Verdict, Long>> counts = new LinkedHashMap<>();
@@ -41,7 +44,8 @@ final class TrialResults {
     private String missReason = "";
 
     /** @param nodes the names of all nodes, whose counters start at 0 */
-    TrialResults(List<String> nodes) {
+    TrialResults(Network chain, List<String> nodes) {
+        this.chain = chain;
         nodes.forEach(node -> byNode.put(node, new Rejections()));
         nodes.forEach(node -> counts.put(node, new EnumMap<>(Verdict.class)));
     }
@@ -52,7 +56,7 @@ final class TrialResults {
             String detail = "in " + trial.describe() + ", " + trial.difference();
             reject(ofAudit, trial, TrialProblem.OUTPUTS_DIFFER, detail);
         } else if (trial.difference() != null) {
-            ofAudit.onPassed(trial.sample().kind());
+            ofAudit.onPassed(trial.sample().subject());
         }
         trial.responses().forEach(response -> add(trial, response));
         if (trial.has(Verdict.ACCEPTED) || trial.has(Verdict.REJECTED)) {
@@ -73,10 +77,7 @@ final class TrialResults {
         Objects.requireNonNull(counts.get(node)).merge(response.verdict(), 1L, Long::sum);
         Rejections rejections = Objects.requireNonNull(byNode.get(node));
         switch (response.verdict()) {
-            case ACCEPTED -> {
-                unsupportedNodes.remove(node);
-                rejections.onPassed(trial.sample().kind());
-            }
+            case ACCEPTED -> unsupportedNodes.remove(node);
             case REJECTED -> {
                 String detail = node + " rejects " + trial.describe() + ": " + response.reason();
                 List<String> accepting = trial.nodesWith(Verdict.ACCEPTED);
@@ -95,11 +96,17 @@ final class TrialResults {
             case INCONCLUSIVE, UNANSWERED ->
                 LOG.debug("{} gave no verdict on {}: {}", node, trial.describe(), response.reason());
         }
+        if (response.verdict() != Verdict.REJECTED && trial.has(Verdict.ACCEPTED)) {
+            // Also for a node without a verdict, whose earlier rejections would otherwise stand for as long as it is
+            // down.
+            rejections.onPassed(trial.sample().subject());
+        }
     }
 
-    private static void reject(Rejections rejections, Trial trial, TrialProblem problem, String detail) {
+    private void reject(Rejections rejections, Trial trial, TrialProblem problem, String detail) {
+        byOwner.remove(trial.sample().owner().account());
         LOG.warn("Trial block failed: {}", detail);
-        rejections.onRejected(trial.sample().kind(), new Rejection(problem, detail, trial.value()));
+        rejections.onRejected(trial.sample().subject(), new Rejection(problem, detail, trial.value()));
     }
 
     private void addAccepted(Trial trial, long nowMillis) {
@@ -137,9 +144,9 @@ final class TrialResults {
         return Stream.concat(Stream.of(ofAudit), byNode.values().stream());
     }
 
-    Set<TrialKind> rejectedKinds() {
+    Set<TrialSubject> rejectedSubjects() {
         return allRejections()
-                .flatMap(rejections -> rejections.kinds().stream())
+                .flatMap(rejections -> rejections.subjects().stream())
                 .collect(Collectors.toSet());
     }
 
@@ -160,8 +167,10 @@ final class TrialResults {
     ComponentHealth health(String scope) {
         List<Rejection> rejections = confirmedRejections();
         if (!rejections.isEmpty()) {
-            String detail = rejections.stream().map(Rejection::detail).collect(Collectors.joining(". "));
             Rejection worst = rejections.get(0);
+            String detail = rejections.stream().map(Rejection::detail).collect(Collectors.joining(". "))
+                    + ". A block is worth " + CoinUnit.of(chain).format(worst.value()) + " "
+                    + chain.rules().ticker();
             return worst.problem()
                     .explain(ComponentHealth.degraded(TrialBlocks.CHECK, detail))
                     .with(TrialBlocks.AT_STAKE, worst.value());

@@ -26,6 +26,9 @@ public final class NodeWait {
     /** A daemon on a slow disk neither advances nor responds for minutes while it writes its cache. */
     private static final Duration SYNC_STALL_TIME = Duration.ofMinutes(15);
 
+    /** The node of a new private chain claims to be downloading, but serves a template at once. */
+    private static final Duration FIRST_SYNC_LOG_DELAY = Duration.ofSeconds(2);
+
     private static final Duration SYNC_LOG_INTERVAL = Duration.ofMinutes(1);
 
     private final CoinNode node;
@@ -108,13 +111,15 @@ public final class NodeWait {
 
     private void followSync() {
         long progress = node.syncProgress();
-        if (progress <= syncProgress) {
-            return;
-        }
-        syncProgress = progress;
         long now = System.nanoTime();
-        deadlineNs = timeout.compareTo(SYNC_STALL_TIME) > 0 ? deadline() : now + SYNC_STALL_TIME.toNanos();
-        if (now - nextSyncLogNs >= 0) {
+        if (progress > syncProgress) {
+            if (syncProgress == 0) {
+                nextSyncLogNs = now + FIRST_SYNC_LOG_DELAY.toNanos();
+            }
+            syncProgress = progress;
+            deadlineNs = timeout.compareTo(SYNC_STALL_TIME) > 0 ? deadline() : now + SYNC_STALL_TIME.toNanos();
+        }
+        if (progress > 0 && now - nextSyncLogNs >= 0) {
             nextSyncLogNs = now + SYNC_LOG_INTERVAL.toNanos();
             LOG.info("Waiting for the node to synchronise: {}", node.health().detail());
         }

@@ -11,6 +11,7 @@ import io.otedama.spi.SubmitResult;
 import io.otedama.testkit.FakeMiner;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +63,24 @@ class TrialBlockViewsTest {
                 .contains(
                         "otedama_trial_blocks_total{node=\"fake\",verdict=\"accepted\"} 1\n",
                         "otedama_trial_blocks_total{node=\"fake\",verdict=\"rejected\"} 0\n");
+    }
+
+    @Test
+    void minersAreWarnedWhileTrialsAreRejected() {
+        rig = GatewayRig.over(RigPool.withoutScheme(builder -> builder.trialBlocks(Duration.ofSeconds(1))));
+        rig.pool.node.judge = block -> Optional.of(new SubmitResult(SubmitResult.Outcome.REJECTED, "bad-cb-amount"));
+        FakeMiner alice = rig.pool.connect(RigPool.ALICE_RIG);
+        AtomicLong extranonce = new AtomicLong();
+
+        await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> {
+            MiningJob job = rig.pool.frontEnd.ingress().currentJob();
+            alice.session.assign(job);
+            alice.submit(
+                    alice.solve(job, extranonce.incrementAndGet(), Difficulty.MIN.toTarget(1), job.networkTarget()));
+            return get(POOL).get("notices").toString().contains("trial blocks fail");
+        });
+
+        assertThat(get(POOL).at("/trialBlocks/verdict").asText()).isEqualTo("REJECTED");
     }
 
     @Test

@@ -32,6 +32,8 @@ final class RpcBlockSubmitter implements BlockSubmitter {
     /** The node's clock is more than two hours behind the block's timestamp. It will accept the same block later. */
     private static final String TIME_TOO_NEW = "time-too-new";
 
+    private static final String WRONG_BITS = "bad-diffbits";
+
     /**
      * The node already has the block's data. This does not mean that the block is in the best chain, or that it was
      * ever validated.
@@ -118,8 +120,15 @@ final class RpcBlockSubmitter implements BlockSubmitter {
         // Daemons have several names for a block that does not build on their tip, so the tip decides.
         boolean isOpen = BlockTrial.isInconclusive(response)
                 || response.equals(TIME_TOO_NEW)
+                || (response.equals(WRONG_BITS) && hasMinimumDifficultyBlocks())
                 || !daemon.call(CoinRpc::bestBlock).equals(parentOf(rawBlock));
         return new SubmitResult(isOpen ? Outcome.INCONCLUSIVE : Outcome.REJECTED, response);
+    }
+
+    /** There the required difficulty depends on the header's time, which a miner may roll across the limit. */
+    private boolean hasMinimumDifficultyBlocks() {
+        Network chain = guard.identifiedNetwork();
+        return chain != null && chain.test() && chain.rules().retargetBlocks() == 0;
     }
 
     @Override

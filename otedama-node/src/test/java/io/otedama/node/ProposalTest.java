@@ -84,6 +84,20 @@ class ProposalTest {
         assertThat(submitter.propose(blockOnTip())).contains(new SubmitResult(outcome, response));
     }
 
+    @ParameterizedTest
+    @CsvSource({"bitcoin-testnet4, INCONCLUSIVE", "bitcoin-testnet5, REJECTED"})
+    void wrongDifficultyIsNoVerdictWhereMinersTimeDecidesIt(String chain, Outcome outcome) {
+        try (FakeNode other = new FakeNode(Network.named(chain).orElseThrow());
+                CoreNode testnet = CoreNode.builder().endpoint(other.url()).build()) {
+            other.chain().respondToProposalsWith("bad-diffbits");
+            testnet.start();
+            BlockSubmitter proposer = testnet.submitters().get(0);
+
+            assertThat(proposer.propose(blockOn(proposer.tip().orElseThrow())))
+                    .contains(new SubmitResult(outcome, "bad-diffbits"));
+        }
+    }
+
     @Test
     void rejectionByNodeWithAnotherTipIsNoVerdict() {
         daemon.chain().respondToProposalsWith("bad-prevblk");

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,8 @@ public record MinerNotice(
         String text,
         @Nullable Long sinceAt) {
     private static final String RESTORE_OPEN = "RESTORE_OPEN";
+    private static final Set<String> FAILED_TRIAL_CODES = Set.of("TRIAL_BLOCK_REJECTED", "TRIAL_OUTPUTS_DIFFER");
+
     private static final String NO_WORK =
             "The pool has no work for miners at the moment. Miners with a backup pool switch to it automatically.";
 
@@ -89,6 +92,10 @@ public record MinerNotice(
             case "store", "report" -> "Statistics and balances shown here may be out of date.";
             case RegionalRole.COMPONENT ->
                 down ? "This server is not accepting miners at the moment. Use another region." : null;
+            case "outcomes" ->
+                FAILED_TRIAL_CODES.contains(issue.code())
+                        ? "The pool's trial blocks fail, so a block that you find now may be lost or misdirected. Consider your backup pool."
+                        : null;
             case "merged" -> "Merged mining is interrupted. The main coin is mined as usual.";
             case "node", "work" -> hasWork ? null : noWork(health);
             case "stratum" ->

@@ -29,8 +29,8 @@ record LaunchChecklist(PoolSettings settings, Network network) {
         }
         if (canRunTrials() && !hasAcceptedTrial()) {
             missing.add("trial-block: no node has accepted a block from a miner's share yet. "
-                    + (settings.engine().trialBlocks().isZero() ? "Remove trialBlocks: 0, start" : "Start")
-                    + " the pool and connect a miner");
+                    + (settings.engine().trialBlocks().isZero() ? "Turn trialBlocks on, start" : "Start")
+                    + " the pool and connect a miner. The node must support block proposals");
         }
         return missing;
     }
@@ -39,11 +39,14 @@ record LaunchChecklist(PoolSettings settings, Network network) {
     private boolean canRunTrials() {
         return settings.data() != null
                 && !settings.coin().nodeNames().isEmpty()
+                && settings.upstreams().open().usesOwnNodes()
                 && CoinFamilies.of(network).isEmpty();
     }
 
     private boolean hasAcceptedTrial() {
         Path data = settings.data();
-        return data != null && TrialFiles.hasAcceptedTrial(DataDirectory.BLOCKS.in(data));
+        return data != null
+                && TrialFiles.hasAcceptedTrial(
+                        DataDirectory.BLOCKS.in(data), new TrialFiles.Tried(settings.address(), settings.payout()));
     }
 }

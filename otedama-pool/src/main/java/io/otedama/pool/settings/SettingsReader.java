@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,8 @@ public final class SettingsReader {
 
     /** Components of {@link PoolConfig} whose key differs from their name. */
     private static final Map<String, String> ENGINE_KEYS = Map.of("workerShares", "worker.shares");
+
+    private static final String TRIAL_BLOCKS = "trialBlocks";
 
     /** Components of {@link PoolConfig} that only the Java API can set, or that {@link #engine} reads itself. */
     private static final Set<String> ENGINE_NOT_BOUND = Set.of(
@@ -186,8 +189,13 @@ public final class SettingsReader {
         PoolConfig read = defaults.withPayoutAddress(address)
                 .withPayout(payout())
                 .withCoinbaseTag(Objects.requireNonNullElse(root.exact("coinbaseTag"), defaults.coinbaseTag()));
+        Set<String> notBound = new HashSet<>(ENGINE_NOT_BOUND);
+        if (root.isOff(TRIAL_BLOCKS)) {
+            read = read.withTrialBlocks(Duration.ZERO);
+            notBound.add(TRIAL_BLOCKS);
+        }
         PoolConfig engine =
-                root.partialRecord(PayoutText.isNone(root) ? read.withNoPayout() : read, ENGINE_KEYS, ENGINE_NOT_BOUND);
+                root.partialRecord(PayoutText.isNone(root) ? read.withNoPayout() : read, ENGINE_KEYS, notBound);
         checkSeconds("startTimeout", engine.startTimeout());
         checkSeconds("workTimeout", engine.workTimeout());
         return engine;

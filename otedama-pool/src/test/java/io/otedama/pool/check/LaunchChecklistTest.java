@@ -108,11 +108,11 @@ class LaunchChecklistTest {
     void soloPoolNeedsNoBackupAndTrialsThatAreOffAreNamed() throws IOException {
         try (RegtestServer node =
                 RegtestServer.start(RegtestChain.builder().network(MAINNET).build())) {
-            Path settings = settings(MAINNET, "payout: solo\ntrialBlocks: 0\nnodes: " + node.url());
+            Path settings = settings(MAINNET, "payout: solo\ntrialBlocks: off\nnodes: " + node.url());
 
             assertThat(missing(settings)).containsExactly("second-node", "notifications", "trial-block");
             assertThat(CommandRun.of("check", "--config", settings.toString()).out())
-                    .anyMatch(line -> line.contains("Remove trialBlocks: 0"));
+                    .anyMatch(line -> line.contains("Turn trialBlocks on"));
         }
     }
 
