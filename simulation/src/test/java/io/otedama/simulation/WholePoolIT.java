@@ -90,7 +90,7 @@ class WholePoolIT {
     void sharesOfAnyMainnetDifficultyArePricedByTheirOwnJobAcrossTheHalving() {
         Result result = simulate(
                 1,
-                "mainnet=true,boundary=halving,blocksToBoundary=30,scheme=fpps,feeMarket=true,miners=2,middleDifficulty=1000000000000",
+                "mainnet=true,boundary=halving,blocksToBoundary=30,findsBoundaryBlocks=true,scheme=fpps,feeMarket=true,miners=2,middleDifficulty=1000000000000",
                 "28:reorganisation,60:kill");
         assertThat(result.notes()).anyMatch(note -> note.endsWith("and earn 312500000"));
         assertThat(result.notes()).anyMatch(note -> note.endsWith("and earn 156250000"));
@@ -100,11 +100,12 @@ class WholePoolIT {
     void windowsFollowTheirRulesAcrossAMainnetRetarget() {
         Result result = simulate(
                 1,
-                "mainnet=true,boundary=retarget,blocksToBoundary=50,retargetPercent=22,scheme=tides,window=4,direct=true,miners=4",
+                "mainnet=true,boundary=retarget,blocksToBoundary=50,findsBoundaryBlocks=true,merged=true,retargetPercent=22,scheme=tides,window=4,direct=true,miners=4",
                 "48:kill,70:change-scheme");
         assertThat(result.notes()).anyMatch(note -> note.contains("blocks that take 1500"));
         assertThat(result.notes()).anyMatch(note -> note.contains("blocks that take 1830"));
         assertThat(result.notes()).anyMatch(note -> note.contains("a trial block is accepted"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("lucky at a boundary"));
     }
 
     @Test

@@ -70,6 +70,18 @@ public final class BitcoinLikeChain implements Feature {
                         world.accountOf(coin, miner.name()) + ".rig",
                         password(world, miner),
                         isMainnet && usesEmptyJobs(world, miner)));
+        if (isMainnet && world.choices().chance("findsBoundaryBlocks", 50)) {
+            world.on(World.Hook.AFTER_MINING, () -> findBoundaryBlocks(world, coin));
+        }
+    }
+
+    /** By luck alone, few pools would find the blocks on both sides of a boundary. They solve a merged chain too. */
+    private static void findBoundaryBlocks(World world, RegtestCoin coin) {
+        for (int i = 0; i < 2 && coin.isAtBoundary() && world.fleet().awaitWork(); i++) {
+            if (world.fleet().submitOne(4 * coin.blockWork())) {
+                world.note("a miner is lucky at a boundary");
+            }
+        }
     }
 
     private static Schedule mainnetSchedule(Choices choices) {

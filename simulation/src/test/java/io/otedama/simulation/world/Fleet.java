@@ -228,12 +228,17 @@ public final class Fleet {
 
     /** Has one miner submit a share that is a block, or one that is not. Returns whether the pool accepted such a share. */
     public boolean submitOne(boolean isBlock) {
+        return submitOne(isBlock ? world.coin().blockWork() : 0);
+    }
+
+    /** Like {@link #submitOne(boolean)}, for a share that meets the target of at least this much work. */
+    public boolean submitOne(long luck) {
         int before = submissions.size();
         long blockWork = world.coin().blockWork();
         for (Miner miner : active()) {
             long proven = job(miner).map(job -> provenWork(miner, job)).orElse(blockWork);
             if (proven < blockWork && hasCurrentWork(miner)) {
-                submit(miner, isBlock ? Math.nextUp((double) blockWork / proven) : 1);
+                submit(miner, Math.max(1, Math.nextUp((double) luck / proven)));
                 break;
             }
         }

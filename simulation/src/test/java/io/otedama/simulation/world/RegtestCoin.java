@@ -108,6 +108,13 @@ public final class RegtestCoin implements Coin {
         return schedule.subsidy(chain.height() + 1);
     }
 
+    /** Returns whether the next block is the last before the halving or the retarget, or the first after it. */
+    public boolean isAtBoundary() {
+        return IntStream.of(Schedule.HALVING_HEIGHT, Schedule.RETARGET_HEIGHT)
+                .map(boundary -> boundary - chain.height())
+                .anyMatch(blocksLeft -> blocksLeft == 1 || blocksLeft == 2);
+    }
+
     @Override
     public Scale scale() {
         return schedule.scale();
