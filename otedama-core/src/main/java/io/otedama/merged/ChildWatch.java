@@ -41,8 +41,8 @@ final class ChildWatch implements AutoCloseable {
     private final Thread thread;
     private Hash256 tip = Hash256.ZERO; // Accessed only by the polling thread.
     private volatile @Nullable MergedWork work;
-    private volatile long tipChangedMs;
-    private volatile long lastResponseMs;
+    private volatile long tipChangedNs;
+    private volatile long lastResponseNs;
     private volatile String problem = "the daemon has not responded yet";
     private volatile boolean closed;
 
@@ -94,10 +94,10 @@ final class ChildWatch implements AutoCloseable {
         ChainIds.require(chain.node().name(), next.chainId(), chain.name(), chain.chainId());
         Target.ofCompact(next.bits()); // Throws here on invalid bits, so that job creation never does.
         MergedWork previous = work;
-        lastResponseMs = clock.epochMillis();
+        lastResponseNs = clock.nanoTime();
         if (!next.previousBlock().equals(tip)) {
             tip = next.previousBlock();
-            tipChangedMs = lastResponseMs;
+            tipChangedNs = lastResponseNs;
         }
         work = next;
         if (!problem.isEmpty()) {
@@ -129,7 +129,7 @@ final class ChildWatch implements AutoCloseable {
                             "Start its daemon, and check that the pool can reach it and that it has peers and is "
                                     + "fully synced.");
         }
-        long tipAgeMs = clock.epochMillis() - tipChangedMs;
+        long tipAgeMs = TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - tipChangedNs);
         String warning = tipAgeMs < staleTipMs
                 ? chain.node().concern()
                 : "has had no new block for " + TimeUnit.MILLISECONDS.toMinutes(tipAgeMs)
@@ -144,7 +144,7 @@ final class ChildWatch implements AutoCloseable {
                                 "Update that daemon, and check that it has peers.");
         return (tipAgeMs < staleTipMs && !warning.isEmpty() ? chain.node().explain(health) : health)
                 .with("height", current.height())
-                .with("templateAgeSeconds", TimeUnit.MILLISECONDS.toSeconds(clock.epochMillis() - lastResponseMs));
+                .with("templateAgeSeconds", TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - lastResponseNs));
     }
 
     @Override

@@ -41,6 +41,14 @@ class ChildWatchTest {
         }
     }
 
+    @Test
+    void aJumpOfTheWallClockDoesNotAgeTheTip() {
+        try (ChildWatch watch = watch("dogecoin")) {
+            clock.shiftWallClock(Duration.ofHours(5));
+            assertThat(watch.health().status()).isEqualTo(Status.UP);
+        }
+    }
+
     /** Otherwise jobs would commit to the same block forever. */
     @Test
     void watchContinuesAfterError() {

@@ -8,6 +8,7 @@ import io.otedama.spi.PoolClock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ final class DaemonGroup implements AutoCloseable {
     private final ChainGuard guard;
     private final NodeTiming timing;
     private final PoolClock clock;
+
+    /** The daemons' wall clock minus the pool's monotonic clock, in seconds; null before the first template. */
+    private volatile @Nullable Long timeOffsetSeconds;
 
     DaemonGroup(
             List<CoinDaemon> all,
@@ -51,6 +55,19 @@ final class DaemonGroup implements AutoCloseable {
 
     PoolClock clock() {
         return clock;
+    }
+
+    /** Notes the time that a daemon has just put into a template. */
+    void onDaemonTime(long epochSeconds) {
+        timeOffsetSeconds = epochSeconds - TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime());
+    }
+
+    /** Returns the present time by the daemons' clock, in epoch seconds, or by the pool's before the first template. */
+    long daemonTime() {
+        Long offset = timeOffsetSeconds;
+        return offset == null
+                ? TimeUnit.MILLISECONDS.toSeconds(clock.epochMillis())
+                : offset + TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime());
     }
 
     static DaemonGroup of(List<CoinDaemon> all, ChainGuard guard, NodeTiming timing, PoolClock clock) {

@@ -290,10 +290,10 @@ final class DaemonWatch {
 
         /**
          * Describes a suspiciously old tip, or returns an empty string. Test chains are exempt because they can stall
-         * for days.
+         * for days. The age is by the daemons' clock, so that a wrong clock on the pool's host is not taken for a split.
          */
         private String checkTipAge(Network network) {
-            long ageSeconds = clock.epochMillis() / 1_000 - tipTime;
+            long ageSeconds = daemons.daemonTime() - tipTime;
             return tipTime == 0
                             || network.test()
                             || ageSeconds < OLD_TIP_INTERVALS * network.rules().blockSeconds()

@@ -256,6 +256,7 @@ final class TemplateFeed implements TemplateSource {
     private BlockTemplate requestTemplate(CoinDaemon daemon, Network network) {
         List<TemplateTransaction> known = lastTemplate == null ? List.of() : lastTemplate.transactions();
         NodeTemplate nodeTemplate = daemon.call(rpc -> rpc.template(network, known));
+        daemons.onDaemonTime(nodeTemplate.template().curTime());
         Set<String> verified = verifiedFields.computeIfAbsent(daemon, d -> new HashSet<>());
         List<String> unknown = BlockTrial.unknownParts(nodeTemplate);
         if (!verified.containsAll(unknown)) {

@@ -160,12 +160,26 @@ class ChainSplitTest {
     }
 
     @Test
+    void aWrongClockOnThePoolsHostDoesNotAgeTheTip() {
+        try (FakeNode main = new FakeNode(Network.BITCOIN)) {
+            main.chain().tipTime(FakeChain.TIME); // years before the pool's time, but minutes before the node's
+            start(main);
+            int probes = main.calls("getblockchaininfo");
+            await().atMost(SOON).until(() -> main.calls("getblockchaininfo") >= probes + 4);
+            assertThat(healthOf(main).status()).isEqualTo(Status.UP);
+        }
+    }
+
+    @Test
     void healthReportsImprobablyOldTip() {
         try (FakeNode main = new FakeNode(Network.BITCOIN)) {
             long now = clock.epochMillis() / 1_000;
             main.chain().tipTime(now - Duration.ofMinutes(100).toSeconds());
+            main.chain().addTemplateField("curtime", now);
             start(main);
             assertThat(healthOf(main).status()).isEqualTo(Status.UP);
+            main.chain()
+                    .addTemplateField("curtime", now + Duration.ofMinutes(60).toSeconds());
 
             clock.advance(Duration.ofMinutes(60));
             awaitDegraded(main, "has had no block since");
