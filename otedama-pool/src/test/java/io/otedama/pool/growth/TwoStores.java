@@ -56,7 +56,7 @@ final class TwoStores implements AutoCloseable {
             Pattern.compile("/live$|\\{subject}|/watcher$|/admin/accounts/|/ledger/feed");
 
     private static final Pattern VOLATILE_FIELDS = Pattern.compile(
-            "\"((?i:hashrate)\\w*|totalHashRate|uptime|startedAt|jobId|jobAt|blockSeconds|dayEarnings|workAgeSeconds|runtime|lastupdate|SPS\\w+|difficultyExplanation|next)\":(\\{[^}]*}|\"[^\"]*\"|[^,}]*)");
+            "\"((?i:hashrate)\\w*|totalHashRate|uptime|startedAt|jobId|jobAt|blockSeconds|windowDays|dayEarnings|workAgeSeconds|runtime|lastupdate|SPS\\w+|difficultyExplanation|next)\":(\\{[^}]*}|\"[^\"]*\"|[^,}]*)");
 
     /** A gateway and its admin key. */
     private record Endpoint(Gateway gateway, String key) {}
