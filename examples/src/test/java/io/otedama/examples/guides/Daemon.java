@@ -7,7 +7,7 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * A real {@code bitcoind} or {@code litecoind} on regtest, in its default data directory and on its mainnet RPC port.
+ * A real {@code bitcoind} or {@code litecoind} in its default data directory, normally on regtest and on its mainnet RPC port.
  *
  * @param coin {@code bitcoin} or {@code litecoin}
  */
@@ -40,6 +40,18 @@ record Daemon(Host host, String coin) {
         return daemon;
     }
 
+    /**
+     * Starts {@code bitcoind} on the network that the configuration selects, without peers.
+     *
+     * @param section that network's section of the configuration
+     */
+    static Daemon bitcoindOn(Host host, String configuration, String section, int rpcPort) throws IOException {
+        Host.require("bitcoind", "bitcoin-cli");
+        return new Daemon(host, "bitcoin")
+                .launch(configuration + Substitutions.ISOLATED_DAEMON + "[" + section + "]\nrpcport=" + rpcPort
+                        + "\nlisten=0\nconnect=0\n");
+    }
+
     /** The condition of {@link NeedsBitcoind}. */
     static boolean hasBitcoind() throws InterruptedException {
         try {
@@ -55,7 +67,11 @@ record Daemon(Host host, String coin) {
     }
 
     private Daemon start(String configuration, String network) throws IOException {
-        host.save("." + coin + "/" + coin + ".conf", configuration + Substitutions.DAEMON_CONFIGURATION + network);
+        return launch(configuration + "regtest=1\n" + Substitutions.ISOLATED_DAEMON + "[regtest]\n" + network);
+    }
+
+    private Daemon launch(String configuration) throws IOException {
+        host.save("." + coin + "/" + coin + ".conf", configuration);
         host.run(coin + "d -daemon");
         await(coin + "d").until(() -> host.start(coin + "-cli getblockcount").awaitExit() == 0);
         return this;

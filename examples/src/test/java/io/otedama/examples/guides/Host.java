@@ -101,6 +101,11 @@ final class Host {
         Files.createSymbolicLink(path(here), Page.REPOSITORY.resolve(inRepository));
     }
 
+    /** Lets scripts on this host run the programs in a directory of its home by name. */
+    void putOnPath(String directory) {
+        export("PATH", path(directory) + File.pathSeparator + String.join(File.pathSeparator, PATH));
+    }
+
     /** Gives this host its own runnable jar, and so its own plug-ins folder. */
     void copyJar() throws IOException {
         Path jar = path("examples/target/otedama-pool.jar");

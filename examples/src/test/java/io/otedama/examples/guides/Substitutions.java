@@ -16,9 +16,8 @@ final class Substitutions {
     /** The password is "secret". */
     static final String RPC_AUTH = "0123abcd$683ceab4cddacbde73e853325ae4358e4b11d97e01694a4bfca344c194599f72";
 
-    /** Appended to a daemon's configuration: regtest, on loopback only, without the slow self-checks of regtest. */
-    static final String DAEMON_CONFIGURATION = """
-            regtest=1
+    /** Appended to a daemon's configuration: on loopback only, and without the slow self-checks of regtest. */
+    static final String ISOLATED_DAEMON = """
             natpmp=0
             upnp=0
             dnsseed=0
@@ -29,7 +28,6 @@ final class Substitutions {
             checkblockindex=0
             checkmempool=0
             fallbackfee=0.0001
-            [regtest]
             """;
 
     /** The pool's default ports, which are added to a settings file that names none so that they can be moved. */
