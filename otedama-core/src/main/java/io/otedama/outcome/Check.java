@@ -2,7 +2,7 @@ package io.otedama.outcome;
 
 import java.util.Locale;
 
-/** The five outcome checks. */
+/** The outcome checks that are evaluated once a minute. Trial blocks have a schedule of their own. */
 public enum Check {
     CREDIT,
     TIP,

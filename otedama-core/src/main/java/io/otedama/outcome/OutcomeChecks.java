@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the five outcome checks once a minute, on a thread of their own. Thread-safe.
+ * Runs the outcome checks once a minute, on a thread of their own. Thread-safe.
  *
  * <p>A ledger with more than 10,000 balances is read less often, down to every ten minutes.
  */

@@ -12,7 +12,8 @@
  * </pre>
  *
  * <p>{@code OutcomeChecks} runs all five once a minute and publishes their {@code Finding}s as health, and by account
- * for the miners' pages. Work is a {@code double} here, because it only feeds statistics and estimates.
+ * for the miners' pages. Work is a {@code double} here, because it only feeds statistics and estimates. The sixth
+ * check, of trial blocks, is in the package {@code trial}.
  */
 @NullMarked
 package io.otedama.outcome;
