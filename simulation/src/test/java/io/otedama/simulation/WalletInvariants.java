@@ -41,8 +41,8 @@ final class WalletInvariants {
                 + ledger.reserve()
                 + ledger.rounding()
                 + poolCoin.treasury().earnings().join().unassigned();
-        long settled = world.oracle().destinations(coin).settled().values().stream()
-                .mapToLong(Long::longValue)
+        long settled = world.oracle().destinations(coin).settled().entrySet().stream()
+                .mapToLong(total -> settledInLedger(coin, total.getKey(), total.getValue()))
                 .sum();
         long unexplained = held + coin.stolen() - booked - settled - world.outsideFunds(coin);
         if (unexplained != 0) {
@@ -52,5 +52,17 @@ final class WalletInvariants {
                             + ledger + " with " + settled + " settled and " + world.outsideFunds(coin)
                             + " from outside");
         }
+    }
+
+    /**
+     * The operator's list for a recovered reward is rounded down, and the rest goes to the pool's fee. If the application had
+     * settled that reward before the restore, those few base units are its own loss, and no ledger can book them.
+     */
+    private long settledInLedger(Coin coin, String name, long settled) {
+        long paid = world.poolCoin(coin)
+                .balance(name)
+                .map(balance -> balance.paid())
+                .orElse(0L);
+        return paid < settled && settled - paid <= world.oracle().roundedAwayByRecovery(coin) ? paid : settled;
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.simulation.family;
 
 import io.otedama.chain.Hash256;
+import io.otedama.simulation.time.SimulatedTime;
 import io.otedama.spi.TxOutPoint;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +27,7 @@ final class Chain {
     private final Map<Hash256, Integer> heights = new HashMap<>(Map.of(blocks.get(0), 0));
     private final Map<Hash256, Mined> mined = new LinkedHashMap<>();
     private final Map<Hash256, Long> bootNumbers = new HashMap<>();
+    private final Map<Hash256, Long> rewardMillis = new HashMap<>();
     private final Map<Hash256, Transaction> mempool = new LinkedHashMap<>();
 
     /** The height of the tip when each transaction last entered the mempool. */
@@ -76,6 +78,7 @@ final class Chain {
         Transaction reward = Transaction.fromOutside("reward of " + block, List.of(), SimulatedFamily.SUBSIDY);
         mined.put(reward.id(), new Mined(reward.id(), reward, height(), SimulatedFamily.MATURITY));
         bootNumbers.put(reward.id(), boot);
+        rewardMillis.put(reward.id(), SimulatedTime.instance().trueMillis());
         return true;
     }
 
@@ -85,6 +88,11 @@ final class Chain {
 
     synchronized long bootNumberOf(Hash256 reward) {
         return bootNumbers.get(reward);
+    }
+
+    /** Returns the time of a reward's block, by which the pool dates a regional server's. */
+    synchronized long blockMillisOf(Hash256 reward) {
+        return rewardMillis.get(reward);
     }
 
     synchronized void addForeignBlock(Predicate<Transaction> includes) {

@@ -86,7 +86,7 @@ final class FamilyWallet implements Wallet {
                         reward.amount(),
                         chain.blockAt(reward.height()),
                         reward.height(),
-                        0,
+                        chain.blockMillisOf(reward.id()),
                         true,
                         chain.height() - reward.height() + 1))
                 .toList());

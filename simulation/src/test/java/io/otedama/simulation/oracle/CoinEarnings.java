@@ -165,6 +165,11 @@ final class CoinEarnings {
         return parts;
     }
 
+    /** See {@link Oracle#roundedAwayByRecovery}. */
+    long roundedAwayByRecovery() {
+        return ROUNDING * blocks.stream().filter(block -> block.isRecovered).count();
+    }
+
     /** See {@link Oracle#onRecovered}. */
     void onRecovered(String id) {
         blocks.stream()

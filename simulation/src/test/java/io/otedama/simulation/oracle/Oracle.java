@@ -208,6 +208,11 @@ public final class Oracle implements ShareLog {
         return coins.get(chain).costOfDividingAgain();
     }
 
+    /** Returns the most that one miner has lost because the lists of {@link #recover} round down. */
+    public long roundedAwayByRecovery(ObservedChain chain) {
+        return coins.get(chain).roundedAwayByRecovery();
+    }
+
     /** Returns all that a miner has earned in one coin. */
     public Bounds earned(ObservedChain chain, String miner) {
         Bounds earned = earnedByMining(chain, miner);
