@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * crash; after a disk failure every call fails. Without a directory nothing is written.
  *
  * <p>It is simpler than a real node in three ways: there are no signatures (spendable outputs are hash locks or
- * anyone-can-spend), relative lock times are simplified, and the difficulty changes only where a test {@linkplain RegtestChainBuilder#retarget sets it}. It is stricter than Bitcoin
- * Core's {@code submitblock} in rejecting trailing bytes after a block and a coinbase without its witness.
+ * anyone-can-spend), relative lock times are simplified, and the difficulty changes only where a test
+ * {@linkplain RegtestChainBuilder#retarget sets it}. It is stricter than Bitcoin Core's {@code submitblock} in
+ * rejecting trailing bytes after a block and a coinbase without its witness.
  */
 public final class RegtestChain implements AutoCloseable {
     private static final int MAX_MINING_ATTEMPTS = 1_000;
