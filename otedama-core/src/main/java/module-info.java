@@ -32,6 +32,7 @@ module io.otedama.core {
     exports io.otedama.security.detect;
     exports io.otedama.session;
     exports io.otedama.share;
+    exports io.otedama.simulator;
     exports io.otedama.snapshot;
     exports io.otedama.spi;
     exports io.otedama.upstream;
@@ -41,6 +42,7 @@ module io.otedama.core {
             io.otedama.gateway,
             io.otedama.pool;
     exports io.otedama.offline to
+            com.fasterxml.jackson.databind, // otedama-pool prints a replay as JSON
             io.otedama.pool;
     exports io.otedama.operator to
             com.fasterxml.jackson.databind, // otedama-pool sends actions to a running pool as JSON

@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
@@ -93,6 +94,21 @@ public final class JobRecord extends RecordView {
     public JobRecord encode(ByteBuffer bytes, long epochMillis, long number, BlockTemplate template, long subsidy) {
         encode(bytes, epochMillis, number, template.previousBlock(), template.height(), template.bits());
         return putRewards(template.coinbaseValue(), subsidy, 0);
+    }
+
+    /** Encodes a job that was never built, for a simulation. Amounts are in base units. */
+    @Internal
+    public JobRecord encode(
+            ByteBuffer bytes,
+            long epochMillis,
+            long number,
+            Hash256 previous,
+            int height,
+            int bits,
+            long coinbaseValue,
+            long subsidy) {
+        encode(bytes, epochMillis, number, previous, height, bits);
+        return putRewards(coinbaseValue, subsidy, 0);
     }
 
     private void encode(ByteBuffer bytes, long epochMillis, long number, Hash256 previous, int height, int bits) {

@@ -1,10 +1,14 @@
 package io.otedama.pool.console;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Map;
@@ -26,13 +30,26 @@ public final class Json {
             .registerModule(new SimpleModule()
                     // Written as a string, because other JSON parsers keep only 53 bits of a number.
                     .addSerializer(BigInteger.class, ToStringSerializer.instance)
-                    .addSerializer(Instant.class, ToStringSerializer.instance));
+                    .addSerializer(Instant.class, ToStringSerializer.instance)
+                    .addSerializer(double.class, new FiniteOrNull()));
 
     @SuppressWarnings("serial") // Never serialised.
     private static final class FieldNaming extends PropertyNamingStrategies.NamingBase {
         @Override
         public String translate(String name) {
             return FIELD_NAMES.getOrDefault(name, name);
+        }
+    }
+
+    /** JSON has no infinity, and a string in its place would change the field's type. */
+    private static final class FiniteOrNull extends JsonSerializer<Double> {
+        @Override
+        public void serialize(Double value, JsonGenerator json, SerializerProvider unused) throws IOException {
+            if (Double.isFinite(value)) {
+                json.writeNumber(value);
+            } else {
+                json.writeNull();
+            }
         }
     }
 
@@ -48,7 +65,7 @@ public final class Json {
     /**
      * Formats an object as one line of JSON.
      *
-     * @param object a record or map whose values are records, maps, strings, integers, booleans or null
+     * @param object a record or map whose values are records, maps, strings, numbers, booleans or null
      */
     public static String line(Object object) {
         try {

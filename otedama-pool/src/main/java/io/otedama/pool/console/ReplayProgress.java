@@ -19,8 +19,13 @@ public record ReplayProgress(CommandOutput output, long lastSequence) implements
 
     public static String text(long sequence, long lastSequence) {
         double fraction = lastSequence <= 0 ? 1 : Math.min(1, (double) sequence / lastSequence);
+        return bar(fraction) + ", record " + sequence + " of " + lastSequence;
+    }
+
+    /** Returns a bar that is filled to this fraction, followed by its percentage. */
+    public static String bar(double fraction) {
         int filledChars = (int) (fraction * BAR_CHARS);
         return "[" + "#".repeat(filledChars) + " ".repeat(BAR_CHARS - filledChars) + "] " + (int) (fraction * PERCENT)
-                + " %, record " + sequence + " of " + lastSequence;
+                + " %";
     }
 }

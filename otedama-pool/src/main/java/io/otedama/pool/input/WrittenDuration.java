@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a duration with a unit, such as {@code 500ms}, {@code 30s}, {@code 1h30m} or the ISO 8601 {@code PT1H}. */
-final class WrittenDuration {
+public final class WrittenDuration {
     private static final Map<String, ChronoUnit> UNITS = Map.of(
             "ms", ChronoUnit.MILLIS,
             "s", ChronoUnit.SECONDS,
@@ -24,7 +24,7 @@ final class WrittenDuration {
     private WrittenDuration() {}
 
     /** Returns null if the text is not a duration. A bare number is not one: its unit depends on the key. */
-    static @Nullable Duration parse(String text) {
+    public static @Nullable Duration parse(String text) {
         String lower = WrittenNumber.stripSeparators(text).toLowerCase(Locale.ROOT);
         try {
             return lower.startsWith("p") ? Duration.parse(lower) : sumOfParts(lower);

@@ -17,8 +17,8 @@ public final class WrittenAmounts {
     private static final String NUMBER = "-?\\.?\\d(?:[\\d.,' ]{0,40}\\d)?(?:E[-+]?\\d{1,2})?";
     private static final String OTHER_UNITS = "sats?|(?:sa|li)toshis?|bits|USDT?|EUR|GBP|JPY|CHF|CNY";
 
-    private static final Pattern WITH_POINT = decimal("\\.", ",");
-    private static final Pattern WITH_COMMA = decimal(",", "\\.");
+    private static final Pattern WITH_POINT = withMarks("\\.", ",");
+    private static final Pattern WITH_COMMA = withMarks(",", "\\.");
 
     /** Matches numbers such as 1,500, whose separator marks thousands in one locale and decimals in another. */
     private static final Pattern THOUSANDS_OR_DECIMALS = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
@@ -41,7 +41,7 @@ public final class WrittenAmounts {
         this.amount = Pattern.compile("(?i)" + sign + " *(" + NUMBER + ") *" + sign);
     }
 
-    private static Pattern decimal(String mark, String thousands) {
+    private static Pattern withMarks(String mark, String thousands) {
         return Pattern.compile("(?i)(\\d*|[1-9]\\d{0,2}(?:[" + thousands + "' ]\\d{3})+)(?:" + mark + "(\\d+))?(E.*)?");
     }
 
@@ -79,7 +79,7 @@ public final class WrittenAmounts {
     }
 
     /** Returns whether a number is valid only with a decimal comma. */
-    static boolean hasDecimalComma(String number) {
+    public static boolean hasDecimalComma(String number) {
         return !WITH_POINT.matcher(number).matches()
                 && WITH_COMMA.matcher(number).matches();
     }
@@ -90,24 +90,33 @@ public final class WrittenAmounts {
      * @param usesDecimalComma whether the list uses decimal commas; otherwise a decimal point is assumed, as in all
      *     of the pool's output
      */
-    static boolean isAmbiguous(String number, boolean usesDecimalComma) {
+    public static boolean isAmbiguous(String number, boolean usesDecimalComma) {
         return THOUSANDS_OR_DECIMALS.matcher(number).matches() && (usesDecimalComma != number.contains(","));
     }
 
     /** Parses a number of coins into base units. Returns a negative value if it is not a valid amount. */
     public long baseUnits(String number, boolean usesDecimalComma) {
+        try {
+            return decimal(number, usesDecimalComma).map(unit::toBaseUnits).orElse(-1L);
+        } catch (ArithmeticException e) {
+            return -1;
+        }
+    }
+
+    /** Parses a number without a sign or a unit; empty if it is not valid. */
+    public static Optional<BigDecimal> decimal(String number, boolean usesDecimalComma) {
         Matcher comma = WITH_COMMA.matcher(number);
         Matcher parts = usesDecimalComma && comma.matches() ? comma : WITH_POINT.matcher(number);
         if (!parts.matches()) {
-            return -1;
+            return Optional.empty();
         }
         String plain = parts.group(1).replaceAll("\\D", "")
                 + (parts.group(2) == null ? "" : "." + parts.group(2))
                 + (parts.group(3) == null ? "" : parts.group(3));
         try {
-            return unit.toBaseUnits(new BigDecimal(plain));
-        } catch (ArithmeticException | NumberFormatException e) {
-            return -1;
+            return Optional.of(new BigDecimal(plain));
+        } catch (NumberFormatException e) {
+            return Optional.empty();
         }
     }
 }

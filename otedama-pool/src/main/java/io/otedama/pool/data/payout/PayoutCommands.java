@@ -21,6 +21,7 @@ import io.otedama.pool.data.ActionCommand;
 import io.otedama.pool.data.StoppedPoolCommand;
 import io.otedama.pool.data.amounts.PaidAmounts;
 import io.otedama.pool.data.amounts.WrittenAmounts;
+import io.otedama.pool.data.simulate.SimulateCommand;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.ShareJournal;
 import java.util.ArrayList;
@@ -40,7 +41,8 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "payout",
-        description = "Shows and manages payments. 'run' needs the pool stopped; the others work at any time.",
+        description =
+                "Shows and manages payments, and simulates payout schemes. 'run' needs the pool stopped; the others work at any time.",
         subcommands = {
             PayoutPlanCommand.class,
             PayoutCommands.Run.class,
@@ -51,7 +53,8 @@ import picocli.CommandLine.Parameters;
             PayoutCommands.Book.class,
             PayoutCommands.Ignore.class,
             PayoutCommands.Paid.class,
-            PayoutStatusCommand.class
+            PayoutStatusCommand.class,
+            SimulateCommand.class
         })
 public final class PayoutCommands extends CommandGroup {
     /** The {@code payout run} command: pays all due balances now. */

@@ -1,0 +1,202 @@
+package io.otedama.pool.data.simulate;
+
+import de.siegmar.fastcsv.reader.CommentStrategy;
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import io.otedama.chain.SavedText;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.internal.BoundedFile;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A CSV file with a heading row, as a spreadsheet saves it: in UTF-8, UTF-16 or Windows-1252, separated by commas, semicolons or
+ * tabs, with any line ending. Empty rows and lines that begin with {@code #} are skipped. Every error is a {@link
+ * ConfigurationException} that names the file and the line.
+ */
+final class CsvFile {
+    private static final int MAX_BYTES = 16 * BoundedFile.MIB;
+    private static final Pattern EXCEL_SEPARATOR_LINE = Pattern.compile("(?i)\\A\"?sep=.\"?");
+    private static final Pattern HEADING = Pattern.compile("([^(\\[]*)(?:[(\\[](.*)[)\\]])?", Pattern.DOTALL);
+    private static final Pattern BLANK_EDGES =
+            Pattern.compile("^[\\h\u200b\ufeff]++|(?<![\\h\u200b\ufeff])[\\h\u200b\ufeff]++$");
+
+    private final Path file;
+    private final char separator;
+    private final Row headings;
+    private final List<Row> rows;
+
+    /** @param line counted from 1 */
+    record Row(long line, List<String> cells) {
+        /** Returns an empty text for a cell beyond the end of the row. */
+        String cell(Column column) {
+            return column.index() < cells.size() ? cells.get(column.index()) : "";
+        }
+    }
+
+    /** @param unit what the heading has in brackets, as in {@code hashrate (TH/s)}; empty if nothing */
+    record Column(int index, String name, String unit) {}
+
+    private CsvFile(Path file, char separator, List<Row> allRows) {
+        this.file = file;
+        this.separator = separator;
+        this.headings = allRows.get(0);
+        this.rows = allRows.subList(1, allRows.size());
+    }
+
+    /** @param maxRows besides the heading */
+    static CsvFile read(Path file, int maxRows) {
+        String text = EXCEL_SEPARATOR_LINE.matcher(decode(file)).replaceFirst("");
+        char separator = separator(text);
+        List<Row> rows = new ArrayList<>();
+        try {
+            Iterator<CsvRecord> records = CsvReader.builder()
+                    .fieldSeparator(separator)
+                    .commentStrategy(CommentStrategy.SKIP)
+                    .allowExtraFields(true)
+                    .allowMissingFields(true)
+                    .allowExtraCharsAfterClosingQuote(true)
+                    .trimWhitespacesAroundQuotes(true)
+                    .ofCsvRecord(text)
+                    .iterator();
+            while (records.hasNext() && rows.size() <= maxRows + 1) {
+                CsvRecord record = records.next();
+                List<String> cells = record.getFields().stream()
+                        .map(cell -> BLANK_EDGES.matcher(cell).replaceAll(""))
+                        .toList();
+                if (cells.stream().anyMatch(cell -> !cell.isEmpty())) {
+                    rows.add(new Row(record.getStartingLineNumber(), cells));
+                }
+            }
+        } catch (CsvParseException e) {
+            throw problem(file, "is not a CSV file", "Check its quotes, or save it again as CSV");
+        }
+        if (rows.size() < 2) {
+            throw problem(file, "has no rows below its heading", "Check that this is the right file");
+        }
+        if (rows.size() > maxRows + 1) {
+            throw problem(file, "has more than " + maxRows + " rows", "Combine some of them");
+        }
+        return new CsvFile(file, separator, rows);
+    }
+
+    private static String decode(Path file) {
+        byte[] bytes;
+        try {
+            bytes = BoundedFile.read(file, MAX_BYTES);
+        } catch (BoundedFile.TooLargeException e) {
+            throw problem(file, e.problem(), "Check that this is the right file");
+        } catch (IOException e) {
+            throw problem(file, Files.exists(file) ? "cannot be read" : "does not exist", "Name a CSV file");
+        }
+        String text = SavedText.decode(bytes);
+        if (text.indexOf('\0') >= 0) {
+            throw problem(file, "is not a text file", "Save the sheet as CSV");
+        }
+        return text.indexOf('\ufffd') < 0 ? text : new String(bytes, Charset.forName("windows-1252"));
+    }
+
+    /** A heading row without a separator has one column, in which a comma is then part of a number. */
+    private static char separator(String text) {
+        String first = text.lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .findFirst()
+                .orElse("");
+        return Stream.of('\t', ';', ',')
+                .max(Comparator.comparingLong(
+                        candidate -> first.chars().filter(c -> c == candidate).count()))
+                .orElseThrow();
+    }
+
+    /** Returns the columns that have a heading. Their names are in lower case. */
+    List<Column> columns() {
+        return IntStream.range(0, headings.cells().size())
+                .filter(index -> !headings.cells().get(index).isEmpty())
+                .mapToObj(index -> {
+                    String heading = headings.cells().get(index);
+                    Matcher parts = HEADING.matcher(heading);
+                    boolean hasUnit = parts.matches() && parts.group(2) != null;
+                    return new Column(
+                            index,
+                            (hasUnit ? parts.group(1) : heading).strip().toLowerCase(Locale.ROOT),
+                            hasUnit ? parts.group(2).strip() : "");
+                })
+                .toList();
+    }
+
+    /** Returns the column that has one of these names. */
+    Optional<Column> column(String... names) {
+        List<Column> found = columns().stream()
+                .filter(column -> List.of(names).contains(column.name()))
+                .toList();
+        if (found.size() > 1) {
+            throw headingProblem("has more than one column " + names[0], "Remove or rename the others");
+        }
+        return found.stream().findFirst();
+    }
+
+    ConfigurationException headingProblem(String problem, String remedy) {
+        return problem(file, "line " + headings.line() + " " + problem, remedy);
+    }
+
+    /** Returns whether the numbers in these columns have a decimal comma, as they do where semicolons separate cells. */
+    boolean usesDecimalComma(List<Column> columns) {
+        return separator == ';'
+                || rows.stream()
+                        .flatMap(row -> columns.stream().map(row::cell))
+                        .anyMatch(WrittenQuantities::hasDecimalComma);
+    }
+
+    /** Converts every row, or reports those that the parser rejects. */
+    <T> List<T> map(Function<Row, T> parser) {
+        List<T> values = new ArrayList<>();
+        List<ConfigProblem> problems = new ArrayList<>();
+        for (Iterator<Row> each = rows.iterator(); each.hasNext() && problems.size() < SavedText.MAX_PROBLEMS; ) {
+            Row row = each.next();
+            try {
+                requireHeadings(row);
+                values.add(parser.apply(row));
+            } catch (ConfigurationException e) {
+                e.problems()
+                        .forEach(found -> problems.add(new ConfigProblem(
+                                "", file + " line " + row.line() + ": " + found.problem(), found.remedy())));
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new ConfigurationException(problems);
+        }
+        return values;
+    }
+
+    /** An unquoted decimal comma splits a number in two, and would otherwise lose its decimals without a sign. */
+    private void requireHeadings(Row row) {
+        for (int index = 0; index < row.cells().size(); index++) {
+            String cell = row.cells().get(index);
+            boolean hasHeading = index < headings.cells().size()
+                    && !headings.cells().get(index).isEmpty();
+            if (!hasHeading && !cell.isEmpty() && index > 0) {
+                throw WrittenQuantities.invalid(
+                        cell, "is in a column without a heading", "Use a decimal point in numbers, or add the heading");
+            }
+        }
+    }
+
+    private static ConfigurationException problem(Path file, String problem, String remedy) {
+        return new ConfigurationException("", file + " " + problem, remedy);
+    }
+}

@@ -1,0 +1,29 @@
+package io.otedama.pool.data.simulate;
+
+import io.otedama.chain.Network;
+import io.otedama.pool.data.simulate.CsvFile.Column;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Reads the series of {@code --fees}: a block's transaction fees in coins, one row per interval. Other columns are ignored. */
+final class FeesFile {
+    /** Two years of Bitcoin's blocks, or 270 years of days. */
+    private static final int MAX_ROWS = 110_000;
+
+    private FeesFile() {}
+
+    /** Returns the amounts in base units. */
+    static List<Long> read(Path file, Network chain) {
+        CsvFile csv = CsvFile.read(file, MAX_ROWS);
+        Column fees = csv.column("fees", "fee")
+                .orElseThrow(() -> csv.headingProblem(
+                        "has no column fees", "Begin the file with a heading row that has one, such as date,fees"));
+        String ticker = chain.rules().ticker();
+        if (!fees.unit().isEmpty() && !fees.unit().equalsIgnoreCase(ticker)) {
+            throw csv.headingProblem("gives the fees in " + fees.unit(), "Convert them to " + ticker + " per block");
+        }
+        boolean usesDecimalComma = csv.usesDecimalComma(List.of(fees));
+        return csv.map(row -> WrittenQuantities.parse(row.cell(fees), usesDecimalComma, "0.05")
+                .coins(chain));
+    }
+}

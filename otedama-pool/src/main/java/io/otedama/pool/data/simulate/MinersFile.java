@@ -1,0 +1,117 @@
+package io.otedama.pool.data.simulate;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.data.simulate.CsvFile.Column;
+import io.otedama.pool.data.simulate.CsvFile.Row;
+import io.otedama.pool.data.simulate.WrittenQuantities.Quantity;
+import io.otedama.security.RepeatLog;
+import io.otedama.simulator.PayoutSimulation;
+import io.otedama.simulator.SimulatedMiner;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the population of {@code --miners}. Not thread-safe. */
+final class MinersFile {
+    private static final String HEADING_REMEDY =
+            "Begin the file with the heading row name,hashrate,from,until. The last two are optional";
+    private static final int MAX_NAME_CHARS = 128;
+
+    private final CsvFile csv;
+    private final Column name;
+    private final Column hashrate;
+    private final Optional<Column> from;
+    private final Optional<Column> until;
+    private final boolean isScaled;
+    private final boolean usesDecimalComma;
+    private final Set<String> names = new HashSet<>();
+    private @Nullable Notation notation;
+
+    /** The ways to write a hashrate. Mixing them in one file is a mistake that scaling would hide. */
+    private enum Notation {
+        WITH_UNIT,
+        WITHOUT_UNIT,
+        PERCENTAGE
+    }
+
+    private MinersFile(CsvFile csv, boolean isScaled) {
+        this.csv = csv;
+        this.isScaled = isScaled;
+        this.name = required("name", "miner");
+        this.hashrate = required("hashrate");
+        this.from = csv.column("from");
+        this.until = csv.column("until", "to");
+        List<Column> numbers = Stream.concat(Stream.of(hashrate), Stream.concat(from.stream(), until.stream()))
+                .toList();
+        for (Column column : csv.columns()) {
+            if (!column.equals(name) && !numbers.contains(column)) {
+                throw csv.headingProblem(
+                        "has the unknown column '" + RepeatLog.clean(column.name()) + "'", HEADING_REMEDY);
+            }
+        }
+        this.usesDecimalComma = csv.usesDecimalComma(numbers);
+    }
+
+    /** @param isScaled whether the pool's hashrate is given too, so that the file may have percentages */
+    static List<SimulatedMiner> read(Path file, boolean isScaled) {
+        CsvFile csv = CsvFile.read(file, PayoutSimulation.MAX_MINERS);
+        return csv.map(new MinersFile(csv, isScaled)::miner);
+    }
+
+    private Column required(String... headings) {
+        return csv.column(headings)
+                .orElseThrow(() -> csv.headingProblem("has no column " + headings[0], HEADING_REMEDY));
+    }
+
+    private SimulatedMiner miner(Row row) {
+        String minerName = row.cell(name);
+        if (minerName.isEmpty()
+                || minerName.length() > MAX_NAME_CHARS
+                || minerName.lines().count() > 1) {
+            throw WrittenQuantities.invalid(
+                    minerName, "is not a name", "Give one line of 1 to " + MAX_NAME_CHARS + " characters");
+        }
+        if (!names.add(minerName)) {
+            throw WrittenQuantities.invalid(minerName, "is listed twice", "Give each miner its own name");
+        }
+        return new SimulatedMiner(
+                minerName, hashrate(row), day(row, from, 0), day(row, until, Double.POSITIVE_INFINITY));
+    }
+
+    private double hashrate(Row row) {
+        Quantity quantity = WrittenQuantities.parse(row.cell(hashrate), usesDecimalComma, "200T or 50 PH/s")
+                .orIn(hashrate.unit());
+        Notation written = quantity.unit().isEmpty()
+                ? Notation.WITHOUT_UNIT
+                : quantity.unit().equals("%") ? Notation.PERCENTAGE : Notation.WITH_UNIT;
+        double value = written == Notation.PERCENTAGE ? quantity.number().doubleValue() : quantity.hashrate();
+        if (value <= 0) {
+            throw WrittenQuantities.invalid(quantity.text(), "is no hashrate", "Give one above 0, or delete the row");
+        }
+        if (notation != null && written != notation) {
+            throw WrittenQuantities.invalid(
+                    quantity.text(), "is not written like the hashrates before it", "Give every row a unit, or none");
+        }
+        notation = written;
+        if (written == Notation.PERCENTAGE && !isScaled) {
+            throw new ConfigurationException("", "a percentage needs the pool's hashrate", "Add --hashrate");
+        }
+        return value;
+    }
+
+    private double day(Row row, Optional<Column> column, double defaultValue) {
+        String text = column.map(row::cell).orElse("");
+        if (text.isEmpty()) {
+            return defaultValue;
+        }
+        Quantity day = WrittenQuantities.parse(text, usesDecimalComma, "90, a day of the simulation counted from 0");
+        if (!day.unit().matches("(?i)(d|days?)?") || day.number().signum() < 0) {
+            throw WrittenQuantities.invalid(text, "is not a day", "Write a day of the simulation, counted from 0");
+        }
+        return day.number().doubleValue();
+    }
+}

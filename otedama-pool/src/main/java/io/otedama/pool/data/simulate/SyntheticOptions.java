@@ -1,0 +1,191 @@
+package io.otedama.pool.data.simulate;
+
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.input.TypedPath;
+import io.otedama.pool.input.WrittenDuration;
+import io.otedama.simulator.PayoutSimulation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code payout simulate} that describe a synthetic pool. An option that is absent keeps the library's default. */
+final class SyntheticOptions {
+    @Option(
+            names = "--hashrate",
+            paramLabel = "RATE",
+            description =
+                    "The pool's hashrate, such as 50P or '50 PH/s'. With --miners, their hashrates are scaled to it.")
+    private @Nullable String hashrate;
+
+    @Option(
+            names = "--difficulty",
+            paramLabel = "N",
+            description = "The network difficulty that a node reports, such as 150T or 1.5e14.")
+    private @Nullable String difficulty;
+
+    @Option(
+            names = "--miners",
+            paramLabel = "FILE",
+            description =
+                    "A CSV file with the columns name and hashrate, and optionally the days from and until. Default: one"
+                            + " large, five medium and ten small miners, a leaver and a joiner.")
+    private @Nullable Path miners;
+
+    @Option(names = "--chain", paramLabel = "NAME", description = "The chain whose rules apply. Default: bitcoin.")
+    private String chain = Network.BITCOIN.name();
+
+    @Option(
+            names = "--height",
+            paramLabel = "N",
+            description = "The height on the first day, which sets the subsidy. Default for bitcoin: 961632.")
+    private @Nullable Integer height;
+
+    @Option(
+            names = "--subsidy",
+            paramLabel = "COINS",
+            description = "A constant block subsidy, for a chain whose definition has none.")
+    private @Nullable String subsidy;
+
+    @Option(
+            names = "--growth",
+            paramLabel = "PERCENT",
+            description = "The change of the difficulty at each retarget, such as 2%% or -1%%. Default: 0.")
+    private @Nullable String growth;
+
+    @Option(
+            names = "--fees",
+            paramLabel = "COINS|FILE",
+            description = "The transaction fees of a block in coins, or a CSV file with a column fees, which repeats."
+                    + " Default: 0.")
+    private @Nullable String fees;
+
+    @Option(
+            names = "--fee-interval",
+            paramLabel = "DURATION",
+            description = "How long each row of the --fees file lasts. Default: 1d.")
+    private @Nullable String feeInterval;
+
+    @Option(
+            names = "--orphans",
+            paramLabel = "PERCENT",
+            description = "The part of the pool's blocks that is orphaned, such as 0.5%%. Default: 0.")
+    private @Nullable String orphans;
+
+    @Option(names = "--established", description = "Starts with a full share window instead of a new pool.")
+    private boolean established;
+
+    @Option(names = "--days", paramLabel = "N", description = "The length of a run. Default: 365.")
+    private @Nullable Integer days;
+
+    @Option(names = "--runs", paramLabel = "N", description = "The number of runs, at least 20. Default: 1000.")
+    private @Nullable Integer runs;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Selects the blocks. Default: 1.")
+    private @Nullable Long seed;
+
+    @Option(
+            names = "--step",
+            paramLabel = "DURATION",
+            description =
+                    "The longest step, such as 10m, for a scheme with a short time window. Default: 1d, or 1/500 of a"
+                            + " block's work if that is shorter.")
+    private @Nullable String step;
+
+    @Option(names = "--no-strategies", description = "Leaves out pool hopping and block withholding, to save time.")
+    private boolean omitsStrategies;
+
+    @Option(
+            names = "--share-rate",
+            paramLabel = "N",
+            description = "The real pool's shares per second, for the size of its journal. Default: 100.")
+    private @Nullable Integer shareRate;
+
+    @Option(names = "--threads", paramLabel = "N", description = "Default: one per core, as far as the heap allows.")
+    private @Nullable Integer threads;
+
+    /**
+     * Returns the simulation that these options describe, without its schemes.
+     *
+     * @throws ConfigurationException listing the earlier problems and every option that cannot be read
+     */
+    PayoutSimulation simulation(Problems problems) {
+        PayoutSimulation simulation =
+                new PayoutSimulation().established(established).strategies(!omitsStrategies);
+        Network network = network(problems);
+        simulation.chain(network);
+        apply("--hashrate", hashrate, problems, text -> simulation.hashrate(WrittenQuantities.hashrate(text)));
+        apply("--difficulty", difficulty, problems, text -> simulation.difficulty(WrittenQuantities.difficulty(text)));
+        apply("--miners", miners, problems, file -> simulation.miners(MinersFile.read(file, hashrate != null)));
+        apply("--height", height, problems, simulation::height);
+        apply("--subsidy", subsidy, problems, text -> simulation.subsidy(WrittenQuantities.coins(text, network)));
+        apply("--growth", growth, problems, text -> simulation.growth(WrittenQuantities.percentage(text)));
+        apply("--orphans", orphans, problems, text -> simulation.orphans(WrittenQuantities.percentage(text)));
+        apply("--days", days, problems, simulation::days);
+        apply("--runs", runs, problems, simulation::runs);
+        apply("--seed", seed, problems, simulation::seed);
+        apply("--step", step, problems, text -> simulation.step(duration(text)));
+        apply("--share-rate", shareRate, problems, simulation::shareRate);
+        apply("--threads", threads, problems, simulation::threads);
+        applyFees(simulation, network, problems);
+        problems.throwIfAny();
+        return simulation;
+    }
+
+    private void applyFees(PayoutSimulation simulation, Network network, Problems problems) {
+        if (fees == null || WrittenQuantities.looksLikeAmount(fees)) {
+            apply("--fees", fees, problems, text -> simulation.fees(WrittenQuantities.coins(text, network)));
+            if (feeInterval != null) {
+                problems.add("--fee-interval", "has no effect without a file of fees", "Name one with --fees");
+            }
+            return;
+        }
+        String intervalText = feeInterval == null ? "1d" : feeInterval;
+        Duration interval = problems.attempt(key -> "--fee-interval", () -> duration(intervalText));
+        if (interval != null) {
+            apply(
+                    "--fees",
+                    fees,
+                    problems,
+                    file -> simulation.fees(FeesFile.read(TypedPath.parse(file), network), interval));
+        }
+    }
+
+    private Network network(Problems problems) {
+        return Network.named(chain.strip().toLowerCase(Locale.ROOT)).orElseGet(() -> {
+            problems.add(
+                    "--chain",
+                    "there is no chain '" + chain + "'",
+                    "Give one of "
+                            + Network.known().stream()
+                                    .filter(known -> !known.test())
+                                    .map(Network::name)
+                                    .collect(Collectors.joining(", ")));
+            return Network.BITCOIN;
+        });
+    }
+
+    private static Duration duration(String text) {
+        Duration duration = WrittenDuration.parse(text.strip());
+        if (duration == null) {
+            throw new ConfigurationException(
+                    "", "'" + text + "' is not a duration", "Write it with a unit, such as 30s, 10m, 6h or 1d");
+        }
+        return duration;
+    }
+
+    private static <T> void apply(String option, @Nullable T value, Problems problems, Consumer<T> setter) {
+        if (value != null) {
+            try {
+                setter.accept(value);
+            } catch (ConfigurationException e) {
+                problems.addAll(e, key -> option);
+            }
+        }
+    }
+}
