@@ -43,7 +43,7 @@ public record CoinOutlook(
      *
      * @param fees its transaction fees
      * @param paidFees the part of those fees that miners are paid for: none under {@code pps}, and at most {@code
-     *     maxFees} under {@code fpps}
+     *     maxFees} under {@code fpps}. It is negative if a plug-in pays less than the subsidy
      * @param perShare whether every share is paid at a fixed price, whatever blocks the pool finds
      * @param dayFeeRatio the transaction fees of the last day's jobs divided by their subsidy, weighted by time; null
      *     if they are unknown, as for a merge-mined coin

@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  *       {@link ReplacedScheme}.
  *   <li>If no scheme is set, the pool keeps its block rewards and all schemes are paused (see {@link PayoutPauses}).
  * </ul>
+ *
+ * <p>A scheme that bears the risk has paid for its shares, so any change ends it. A hybrid keeps its window, unless
+ * shares are counted differently.
  */
 public final class ActiveSchemes implements ReserveAccount {
     /**
@@ -162,6 +165,26 @@ public final class ActiveSchemes implements ReserveAccount {
         return rules.supportsAccounts() && hasModernTerms && book.bearsRisk();
     }
 
+    /** Returns whether the current scheme pays per share, and also gives miners a part of each block. */
+    boolean isHybrid() {
+        return current != null
+                && rules.tracksFunds()
+                && current.book().bearsRisk()
+                && current.book().isHybrid();
+    }
+
+    /** Returns the current scheme, even if it is paused; null if there is none or it pays in full per share. */
+    private @Nullable SchemeInstance payingFromBlocks() {
+        return current != null && (!current.book().bearsRisk() || isHybrid()) ? current : null;
+    }
+
+    /** Lets a hybrid credit its shares at the fee of their time, while it keeps its window. */
+    private void settleHybrid() {
+        if (current != null && isHybrid()) {
+            current.book().end(currentReserve());
+        }
+    }
+
     private ReserveAccount currentReserve() {
         return convertsCredits ? shareCredits : this;
     }
@@ -224,9 +247,10 @@ public final class ActiveSchemes implements ReserveAccount {
     void onTerms(ConfigRecord record) {
         hasModernTerms = true;
         if (record.scheme().isEmpty()) {
-            if (current != null && current.book().bearsRisk()) {
+            if (payingFromBlocks() == null) {
                 endCurrent();
             }
+            settleHybrid();
             pauses.start(ledger.sequence());
         } else {
             pauses.end(ledger.sequence(), firstNeeded());
@@ -247,20 +271,23 @@ public final class ActiveSchemes implements ReserveAccount {
 
     /** Returns what would happen to unpaid shares if these terms were recorded now. */
     public UnpaidWork unpaidWork(PayoutTerms next) {
-        SchemeInstance scheme = current;
-        if (scheme == null || scheme.book().bearsRisk()) {
+        SchemeInstance scheme = payingFromBlocks();
+        if (scheme == null) {
             return UnpaidWork.NONE;
         }
         if (next.countsLike(scheme.terms())) {
             return UnpaidWork.GOES_ON;
         }
-        return hasUnpaid(scheme) ? UnpaidWork.PAID_BESIDE : UnpaidWork.NONE;
+        if (!hasUnpaid(scheme)) {
+            return UnpaidWork.NONE;
+        }
+        return isHybrid() ? UnpaidWork.DISCARDED : UnpaidWork.PAID_BESIDE;
     }
 
     /** Returns whether any scheme, in force, replaced or paused, has shares that a future block would pay for. */
     public boolean hasUnpaidWork() {
-        SchemeInstance scheme = current;
-        return !replaced.isEmpty() || (scheme != null && !scheme.book().bearsRisk() && hasUnpaid(scheme));
+        SchemeInstance scheme = payingFromBlocks();
+        return !replaced.isEmpty() || (scheme != null && hasUnpaid(scheme));
     }
 
     /** Returns how the last scheme with unpaid shares would divide a block if payouts resumed. Changes nothing. */
@@ -328,10 +355,11 @@ public final class ActiveSchemes implements ReserveAccount {
     private void changeTerms(PayoutTerms next) {
         SchemeInstance previous = current;
         UnpaidWork work = unpaidWork(next);
-        if (previous == null || work == UnpaidWork.NONE) {
+        if (previous == null || work == UnpaidWork.NONE || work == UnpaidWork.DISCARDED) {
             endCurrent();
             open(next);
         } else if (work == UnpaidWork.GOES_ON) {
+            settleHybrid();
             previous.close();
             open(next).read(new StateReader(state(previous.book())));
         } else {

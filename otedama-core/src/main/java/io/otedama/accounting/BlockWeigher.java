@@ -143,7 +143,8 @@ final class BlockWeigher {
             schemes.add(part(replaced.lastShare(), replaced.book(), weigh.andThen(replaced.prepaid()::separate)));
         }
         schemes.add(part(SchemePart.CURRENT, current, weigh));
-        int shareFee = current.bearsRisk() && schemes.size() > 1 ? terms.feeBasisPoints() : 0;
+        boolean paysMiners = schemes.size() > 1 || activeSchemes.isHybrid();
+        int shareFee = current.bearsRisk() && paysMiners ? terms.feeBasisPoints() : 0;
         boolean scalesReserve = PplnsScheme.isAmongNamed(terms)
                 || activeSchemes.replaced().stream().anyMatch(ReplacedScheme::scalesReserve);
         return new BlockWeighing(List.copyOf(schemes), false, false, shareFee, scalesReserve);
@@ -271,7 +272,9 @@ final class BlockWeigher {
                 book -> book.isRoundBased()
                         ? BlockWeights.reserve()
                         : book.weigh(book == current ? AccountTable.POOL : ReplacedScheme.LATER_SHARES_ACCOUNT));
-        return combine(next, next.schemes().stream().map(SchemePart::weights).toList(), terms.donationBasisPoints());
+        // Callers deduct the fee from the reward, so it must not be in the weights as well.
+        BlockWeighing gross = activeSchemes.isHybrid() ? next.withoutShareFee() : next;
+        return combine(gross, next.schemes().stream().map(SchemePart::weights).toList(), terms.donationBasisPoints());
     }
 
     /** Moves the weights of merged accounts to the accounts that now hold their balances. */

@@ -16,7 +16,8 @@ import java.util.List;
  * @param isScaled whether the weights have already been converted to the common scale that {@link ReplacedScheme#combine}
  *     uses to combine schemes
  * @param shareFee the pool fee to deduct from every account's part, in basis points. It is set only when a
- *     pay-per-share scheme, which normally deducts the fee from each share instead, runs beside a replaced scheme
+ *     pay-per-share scheme, which normally deducts the fee from each share instead, is a hybrid or runs beside a
+ *     replaced scheme
  * @param scalesReserve whether the reserve's weight is reduced in proportion when miners who gave no address for this
  *     merge-mined coin are left out, so that the reserve's fraction of the reward does not grow
  */

@@ -155,8 +155,13 @@ public final class RecoveredRewards {
             return Optional.empty();
         }
         if (terms.bearsRisk()) {
-            return Optional.of(RewardDivision.toReserve(amount, terms));
+            Optional<RewardDivision> shared = state.schemes.isHybrid() ? byWeights(amount, terms) : Optional.empty();
+            return shared.or(() -> Optional.of(RewardDivision.toReserve(amount, terms)));
         }
+        return byWeights(amount, terms);
+    }
+
+    private Optional<RewardDivision> byWeights(long amount, PayoutTerms terms) {
         return Optional.of(RewardDivision.of(
                         amount,
                         PendingWeights.weights(state.schemes, state.weigher::forecast),

@@ -7,5 +7,7 @@ public enum UnpaidWork {
     /** The current window or round continues. */
     GOES_ON,
     /** The old scheme pays for them out of the next blocks, and the new scheme divides the rest. */
-    PAID_BESIDE
+    PAID_BESIDE,
+    /** The window of a hybrid scheme is discarded. Its shares keep the price that they were paid on arrival. */
+    DISCARDED
 }

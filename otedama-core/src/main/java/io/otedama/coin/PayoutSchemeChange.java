@@ -54,6 +54,10 @@ public final class PayoutSchemeChange {
                 Optional.of((currentScheme.isEmpty() ? "an earlier scheme" : currentScheme)
                         + " has unpaid work, which still receives its part of each block; " + requested.scheme()
                         + " distributes the rest");
+            case DISCARDED ->
+                Optional.of("the share window of " + (currentScheme.isEmpty() ? "an earlier scheme" : currentScheme)
+                        + " is discarded: its shares keep what they were paid per share, but receive no"
+                        + " part of later blocks");
             case NONE ->
                 currentScheme.isEmpty() ? Optional.empty() : Optional.of(currentScheme + " ends with no unpaid work");
         };

@@ -15,6 +15,9 @@ public final class FppsScheme implements PayoutScheme {
     /** The name of the parameter that limits the transaction fees in a share's price. */
     public static final String MAX_FEES = "maxFees";
 
+    /** The highest value of {@code maxFees}: a hundred subsidies. */
+    private static final int MAX_FEES_LIMIT = 100 * PayoutTerms.ALL_BASIS_POINTS;
+
     public FppsScheme() {}
 
     @Override
@@ -24,8 +27,13 @@ public final class FppsScheme implements PayoutScheme {
 
     @Override
     public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
-        PayoutBook book = new FppsBook(parameters, context);
+        long deposit = parameters.deposit();
+        int maxFees = parameters.basisPoints(MAX_FEES, PayoutTerms.ALL_BASIS_POINTS, MAX_FEES_LIMIT);
         parameters.finish();
-        return book;
+        long unlimitedFrom = Long.MAX_VALUE / Math.max(1, maxFees);
+        return PerShareBook.byReward(context, deposit, (subsidy, fees) -> {
+            boolean isUnlimited = subsidy / PayoutTerms.ALL_BASIS_POINTS >= unlimitedFrom; // The limit would overflow.
+            return Math.addExact(subsidy, isUnlimited ? fees : Math.min(fees, PayoutTerms.part(subsidy, maxFees)));
+        });
     }
 }

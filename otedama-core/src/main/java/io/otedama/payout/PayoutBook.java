@@ -42,17 +42,36 @@ public interface PayoutBook {
 
     /**
      * Whether the pool pays for shares regardless of the blocks that it finds, as in PPS. Every reward then goes to
-     * the reserve without fee or donation, and the scheme credits accounts from there.
+     * the reserve, which keeps the fee, and the scheme credits accounts from there. {@link PerShareBook} does all that.
      */
     default boolean bearsRisk() {
         return false;
     }
 
     /**
+     * Whether a scheme that {@linkplain #bearsRisk bears the risk} also gives miners a part of each block, as PPS+ does.
+     * The engine deducts the fee from that part, as under any window. If the settings change but still {@linkplain
+     * PayoutTerms#countsLike count shares alike}, the engine calls {@link #end} and then restores this book's state into
+     * the new one. Any other change discards the window. See {@link PerShareBook#withWindow}.
+     */
+    default boolean isHybrid() {
+        return false;
+    }
+
+    /**
+     * Returns the book that prices this scheme's shares, or null if there is none. With it, the pool counts each share
+     * against the reserve as it is admitted. Otherwise {@link #isReserveSpent} takes effect only once a share is in the
+     * journal, so a burst of shares can overdraw the reserve.
+     */
+    default @Nullable PerShareBook perShare() {
+        return null;
+    }
+
+    /**
      * Whether earlier shares affect how a block is divided. If not, it does not matter how late a block is recorded.
      */
     default boolean weighsShares() {
-        return !bearsRisk();
+        return !bearsRisk() || isHybrid();
     }
 
     /**
@@ -65,9 +84,10 @@ public interface PayoutBook {
     }
 
     /**
-     * Returns how much of a job's transaction fees the price of a share includes, in base units. The engine uses it for
-     * the estimates of a scheme that {@linkplain #bearsRisk bears the risk}, on any thread, so it must depend only on
-     * the scheme's parameters.
+     * Returns what one block's worth of work on a job earns beyond the subsidy, in base units and before the pool's fee:
+     * usually the transaction fees that miners are paid for, and negative if they earn less than the subsidy. The engine
+     * uses it for the estimates of a scheme that {@linkplain #bearsRisk bears the risk}, on any thread, so it must depend
+     * only on the scheme's parameters.
      */
     default long paidFees(long subsidy, long fees) {
         return paysFees() ? fees : 0;
@@ -76,7 +96,10 @@ public interface PayoutBook {
     /** Called when the difficulty, the subsidy, the chain's tip or the reserve may have changed. */
     default void onTerms(JobTerms terms, ReserveAccount reserve) {}
 
-    /** Called when the scheme is dropped, either with no unpaid shares or because the pool discards them. */
+    /**
+     * Called when the scheme is dropped, either with no unpaid shares or because the pool discards them. A {@linkplain
+     * #isHybrid hybrid} receives it at every change of the payout settings, and must then credit all that it owes.
+     */
     default void end(ReserveAccount reserve) {}
 
     /** Whether the reserve cannot pay for another share. The pool rejects shares while this is true. */

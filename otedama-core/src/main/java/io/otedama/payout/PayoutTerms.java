@@ -7,7 +7,6 @@ import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.ExplicitValues;
 import io.otedama.internal.Providers;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -140,12 +139,11 @@ public record PayoutTerms(
         return "payout." + scheme + "." + DONATION_TO;
     }
 
-    /** Returns {@code floor(value·basisPoints/10000)} in base units, computed exactly. */
+    /** Returns {@code floor(value·basisPoints/10000)} in base units, computed exactly. Allocates nothing. */
     public static long part(long value, int basisPoints) {
-        return BigInteger.valueOf(value)
-                .multiply(BigInteger.valueOf(basisPoints))
-                .divide(BigInteger.valueOf(ALL_BASIS_POINTS))
-                .longValueExact();
+        return Math.addExact(
+                Math.multiplyExact(value / ALL_BASIS_POINTS, basisPoints),
+                value % ALL_BASIS_POINTS * basisPoints / ALL_BASIS_POINTS);
     }
 
     /** Returns what is left of a block reward after the fee and the donation, in base units. */
@@ -160,12 +158,15 @@ public record PayoutTerms(
 
     /**
      * Whether both count shares identically: the same scheme with equivalent parameters, whether explicit or default.
-     * Fee, donation and direct payment apply to blocks and are ignored here.
+     * Fee, donation, direct payment and the deposit in the reserve are ignored here.
      *
      * @throws ConfigurationException if one of the schemes is unknown or rejects its parameters
      */
     public boolean countsLike(PayoutTerms other) {
-        return scheme.equals(other.scheme) && effectiveParameters().equals(other.effectiveParameters());
+        return scheme.equals(other.scheme)
+                && readParameters()
+                        .countingParameters()
+                        .equals(other.readParameters().countingParameters());
     }
 
     /** Whether the pool pays per share regardless of the blocks that it finds, as in PPS. */
@@ -235,7 +236,7 @@ public record PayoutTerms(
      * @throws ConfigurationException if the scheme is unknown or rejects its parameters
      */
     public PayoutTerms withDefaults() {
-        return with(effectiveParameters());
+        return with(readParameters().effectiveParameters());
     }
 
     /** Returns a copy with these parameters added or replaced. */
@@ -245,10 +246,10 @@ public record PayoutTerms(
         return new PayoutTerms(scheme, all, feeBasisPoints, donationBasisPoints, donationAccount);
     }
 
-    private Map<String, String> effectiveParameters() {
+    private SchemeParameters readParameters() {
         SchemeParameters schemeParameters = new SchemeParameters(scheme, parameters);
         var unused = PayoutSchemes.byName(scheme).open(schemeParameters, new NoContext());
-        return schemeParameters.effectiveParameters();
+        return schemeParameters;
     }
 
     /** Parses the result of {@link #parameterText()}. */

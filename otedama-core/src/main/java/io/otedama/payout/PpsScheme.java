@@ -25,8 +25,8 @@ public final class PpsScheme implements PayoutScheme {
 
     @Override
     public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
-        PayoutBook book = new PpsBook(parameters, context);
+        long deposit = parameters.deposit();
         parameters.finish();
-        return book;
+        return PerShareBook.bySubsidy(context, deposit, subsidy -> subsidy);
     }
 }

@@ -58,7 +58,8 @@ public final class ReserveBudget {
      * @param admittedBefore {@link #admitted} when that record was admitted; null if unknown, which lifts the limit
      */
     public void update(@Nullable PayoutBook book, @Nullable BigInteger admittedBefore) {
-        published = admittedBefore != null && book instanceof PerShareBook perShare && perShare.earnings.hasTerms()
+        PerShareBook perShare = book == null ? null : book.perShare();
+        published = admittedBefore != null && perShare != null && perShare.earnings.hasTerms()
                 ? new Limit(
                         perShare, admittedBefore.add(perShare.affordableCost().max(BigInteger.ZERO)))
                 : null;

@@ -1,5 +1,6 @@
 package io.otedama.payout;
 
+import io.otedama.chain.Amount;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import java.math.BigDecimal;
@@ -19,11 +20,14 @@ public final class SchemeParameters {
     /** The journal stores only ASCII characters. */
     private static final int MAX_ASCII = 127;
 
+    private static final String DEPOSIT = "reserve";
+
     private final TreeMap<String, String> given;
     private final TreeMap<String, String> unread;
     private final TreeMap<String, String> effective = new TreeMap<>();
     private final List<String> supportedKeys = new ArrayList<>();
     private final ConfigChecks checks;
+    private boolean hasDeposit;
 
     /**
      * Creates the parameters of one scheme.
@@ -55,8 +59,17 @@ public final class SchemeParameters {
                 .longValue();
     }
 
+    /**
+     * Reads the parameter {@code reserve}: the operator's {@linkplain PayoutBook#deposit() deposit} in base units, by
+     * default 0. Changing it keeps the window of a hybrid scheme.
+     */
+    public long deposit() {
+        hasDeposit = true;
+        return whole(DEPOSIT, 0, 0, Amount.MAX_UNITS);
+    }
+
     /** Reads basis points from 0 to {@code max}, which may also be written as a percentage. */
-    int basisPoints(String key, int defaultValue, int max) {
+    public int basisPoints(String key, int defaultValue, int max) {
         String text = take(key, Integer.toString(defaultValue));
         OptionalInt value = PayoutTerms.parseBasisPoints(text, max);
         if (value.isEmpty()) {
@@ -134,12 +147,18 @@ public final class SchemeParameters {
         checks.throwIfAny();
     }
 
-    /**
-     * Returns the parameters that affect how shares count, in canonical form and with defaults filled in. Equivalent
-     * settings give equal maps.
-     */
+    /** Returns the parameters, except those of {@link #blockChoice}, in canonical form and with defaults filled in. */
     Map<String, String> effectiveParameters() {
         return effective;
+    }
+
+    /** Returns the effective parameters that affect how shares count. Equivalent settings give equal maps. */
+    Map<String, String> countingParameters() {
+        Map<String, String> counting = new TreeMap<>(effective);
+        if (hasDeposit) {
+            counting.remove(DEPOSIT);
+        }
+        return counting;
     }
 
     /** Returns the parameters as the journal stores them: {@code key=value,key=value}, sorted by key. */

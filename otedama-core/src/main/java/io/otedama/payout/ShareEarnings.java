@@ -7,20 +7,23 @@ import io.otedama.ledger.WorkSums;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.LongUnaryOperator;
 
 /**
  * What each account has earned under a per-share scheme since the difficulty or the subsidy last changed, and how much
- * of that has been credited. Not thread-safe.
+ * of that has been credited. A price has two parts: the <i>base price</i> of a job without transaction fees, and the
+ * <i>premium</i> that its fees add. Not thread-safe.
  */
 final class ShareEarnings {
     private static final int FRACTION_BITS = 64;
     private static final BigInteger BASIS_POINTS = BigInteger.valueOf(PayoutTerms.ALL_BASIS_POINTS);
 
     private final BigInteger minersBasisPoints;
+    private final LongUnaryOperator basePrices;
 
     private final WorkSums work = new WorkSums();
 
-    /** The sum of each share's work times the transaction fees that it is paid for. */
+    /** The sum of each share's work times its premium. */
     private final ProductSums feeWork = new ProductSums();
 
     /** The accounts that may have earned something since they were last credited. Not part of the state. */
@@ -36,20 +39,34 @@ final class ShareEarnings {
     private long subsidy;
     private boolean hasTerms;
 
-    ShareEarnings(int feeBasisPoints) {
+    // The base price that was computed last, and its subsidy. Not part of the state.
+    private long cachedSubsidy = -1;
+    private long cachedBasePrice;
+
+    /** @param basePrices maps a subsidy to its base price */
+    ShareEarnings(int feeBasisPoints, LongUnaryOperator basePrices) {
         this.minersBasisPoints = BASIS_POINTS.subtract(BigInteger.valueOf(feeBasisPoints));
+        this.basePrices = basePrices;
     }
 
-    /** @param fees the transaction fees that the share's price includes, in base units */
-    void add(CreditedShare share, long fees) {
+    long basePrice(long jobSubsidy) {
+        if (jobSubsidy != cachedSubsidy) {
+            cachedBasePrice = basePrices.applyAsLong(jobSubsidy);
+            cachedSubsidy = jobSubsidy;
+        }
+        return cachedBasePrice;
+    }
+
+    /** @param premium in base units; negative if the job's transaction fees lower the price */
+    void add(CreditedShare share, long premium) {
         uncredited.set(share.account());
-        if (isLate(share)) {
-            addLate(share, fees);
+        if (isLate(share) || premium < 0) {
+            addSingly(share, premium);
             return;
         }
         work.add(share.account(), share.workHi(), share.workLo());
-        if (fees > 0) {
-            feeWork.add(share.account(), share.workHi(), share.workLo(), fees);
+        if (premium > 0) {
+            feeWork.add(share.account(), share.workHi(), share.workLo(), premium);
         }
     }
 
@@ -58,26 +75,26 @@ final class ShareEarnings {
         return hasTerms && (share.bits() != bits || share.subsidy() != subsidy);
     }
 
-    /** Late shares are rare, so this may allocate. */
-    private void addLate(CreditedShare share, long fees) {
+    /** Prices a share that the sums cannot hold. Such shares are rare, so this may allocate. */
+    private void addSingly(CreditedShare share, long premium) {
         int account = share.account();
         work.add(account, 0, 0);
         grow();
-        BigInteger lateValue = value(account, rewardedWork(share, fees), share.bits());
+        BigInteger lateValue = value(account, rewardedWork(share, premium), share.bits());
         settled[account] = Math.subtractExact(
                 settled[account], lateValue.shiftRight(FRACTION_BITS).longValueExact());
         fraction[account] = lateValue.longValue();
     }
 
-    private static BigInteger rewardedWork(CreditedShare share, long fees) {
+    private BigInteger rewardedWork(CreditedShare share, long premium) {
         return new Work(share.workHi(), share.workLo())
                 .toBigInteger()
-                .multiply(BigInteger.valueOf(Math.addExact(share.subsidy(), fees)));
+                .multiply(BigInteger.valueOf(Math.addExact(basePrice(share.subsidy()), premium)));
     }
 
-    /** Returns the product of work and block reward that is worth as much as a late share at the current difficulty. */
-    BigInteger atCurrentDifficulty(CreditedShare share, long fees) {
-        return rewardedWork(share, fees).multiply(networkWork(bits)).divide(networkWork(share.bits()));
+    /** Returns the product of work and price that is worth as much as a late share at the current difficulty. */
+    BigInteger atCurrentDifficulty(CreditedShare share, long premium) {
+        return rewardedWork(share, premium).multiply(networkWork(bits)).divide(networkWork(share.bits()));
     }
 
     /** Credits what has been earned, and prices later shares by these terms. */
@@ -91,8 +108,14 @@ final class ShareEarnings {
         hasTerms = true;
     }
 
+    /** Credits what has been earned, and keeps only the fractions, so that the state can continue at another fee. */
+    void end(ReserveAccount reserve) {
+        settle(reserve);
+        carryFractions();
+    }
+
     /** Credits the whole base units that have been earned. */
-    void settle(ReserveAccount reserve) {
+    private void settle(ReserveAccount reserve) {
         if (!hasTerms) {
             return;
         }
@@ -123,13 +146,17 @@ final class ShareEarnings {
 
     private BigInteger earned(int account) {
         return value(
-                account, work.get(account).multiply(BigInteger.valueOf(subsidy)).add(feeWork.get(account)), bits);
+                account,
+                work.get(account)
+                        .multiply(BigInteger.valueOf(basePrice(subsidy)))
+                        .add(feeWork.get(account)),
+                bits);
     }
 
     /**
      * Returns the value of some work plus the account's carried-over fraction, in 2^-64 base units.
      *
-     * @param rewardedWork the product of the work and its block reward
+     * @param rewardedWork the product of the work and its price
      */
     private BigInteger value(int account, BigInteger rewardedWork, int jobBits) {
         return rewardedWork
@@ -159,7 +186,7 @@ final class ShareEarnings {
     /**
      * Returns how much more work a balance can pay for at the current difficulty, or 0 if it is not positive.
      *
-     * @param reward the block reward by which the work is priced, in base units
+     * @param reward the price of one block's worth of work, in base units
      */
     BigInteger affordableWork(long balance, long reward) {
         BigInteger price =

@@ -9,8 +9,8 @@
  * <ul>
  *   <li>{@code onShare} receives each credited share. PPLNS and TIDES add it to a {@code SlidingWindow}, which re-reads
  *       old shares from the journal through a {@code ShareTail}.
- *   <li>{@code onTerms} receives the difficulty and subsidy of new jobs. PPS and FPPS then credit miners from
- *       the reserve.
+ *   <li>{@code onTerms} receives the difficulty and subsidy of new jobs. A {@code PerShareBook}, as of PPS and FPPS,
+ *       then credits miners from the reserve.
  *   <li>{@code weigh} returns the {@code BlockWeights} of a found block, by which the ledger divides the reward with
  *       the largest remainder method.
  * </ul>

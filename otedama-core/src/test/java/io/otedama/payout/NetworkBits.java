@@ -6,6 +6,12 @@ import java.math.BigInteger;
 
 /** Compact network targets for round numbers of expected hashes. */
 public final class NetworkBits {
+    /** A difficulty of 1.5·10<sup>14</sup>, as on Bitcoin's mainnet. A block takes 2<sup>79</sup> hashes. */
+    public static final int MAINNET = 0x1701e064;
+
+    /** Twice the difficulty of {@link #MAINNET}. */
+    public static final int TWICE_MAINNET = 0x1700f032;
+
     private NetworkBits() {}
 
     /**

@@ -6,11 +6,15 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import io.otedama.job.Job;
+import io.otedama.payout.HybridScheme;
+import io.otedama.payout.PayoutSchemes;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.InMemoryJournal;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,8 +27,15 @@ class ReserveBurstTest {
 
     private static final int SHARES = 200;
 
+    private final PayoutSchemes.Registration plugIn = PayoutSchemes.register(List.of(new HybridScheme()));
+
+    @AfterEach
+    void removePlugIn() {
+        plugIn.close();
+    }
+
     @ParameterizedTest
-    @CsvSource({"pps,1", "pps,3", "fpps,1", "fpps,3"})
+    @CsvSource({"pps,1", "pps,3", "fpps,1", "fpps,3", "hybrid,1"})
     void aBurstIsCutOffAtTheSameShareAsATrickle(String scheme, int stageThreads) {
         int affordable = acceptedShares(scheme, stageThreads, false);
 

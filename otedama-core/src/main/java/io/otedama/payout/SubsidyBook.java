@@ -5,14 +5,15 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.ledger.WorkSums;
 import java.math.BigInteger;
+import java.util.function.LongUnaryOperator;
 
-/** The state of {@link PpsScheme}. All current shares have one price, so the reserve is measured in work. */
-final class PpsBook extends PerShareBook {
+/** {@link PerShareBook#bySubsidy}. All current shares have one price, so the reserve is measured in work. */
+final class SubsidyBook extends PerShareBook {
     /** The total of {@link ShareEarnings#work()} that the reserve can pay for. */
     private Work affordable = Work.ZERO;
 
-    PpsBook(SchemeParameters parameters, SchemeContext context) {
-        super(parameters, context);
+    SubsidyBook(SchemeContext context, long deposit, LongUnaryOperator price) {
+        super(context, deposit, (subsidy, fees) -> price.applyAsLong(subsidy));
     }
 
     @Override
@@ -23,7 +24,8 @@ final class PpsBook extends PerShareBook {
     @Override
     public void onTerms(JobTerms terms, ReserveAccount reserve) {
         earnings.onTerms(terms, reserve);
-        BigInteger total = earnings.work().total().add(earnings.affordableWork(reserve.balance(), terms.subsidy()));
+        BigInteger total =
+                earnings.work().total().add(earnings.affordableWork(reserve.balance(), price(terms.subsidy(), 0)));
         affordable = total.bitLength() > 128 ? new Work(-1L, -1L) : Work.of(total);
     }
 

@@ -3,54 +3,40 @@ package io.otedama.payout;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import java.math.BigInteger;
+import java.util.function.LongBinaryOperator;
 
 /**
- * The state of {@link FppsScheme}. Every job has its own price, so the reserve is measured in value: the product of
- * work and block reward at the current difficulty.
+ * {@link PerShareBook#byReward}. Every job has its own price, so the reserve is measured in value: the product of work
+ * and price at the current difficulty.
  */
-final class FppsBook extends PerShareBook {
-    /** The highest value of {@code maxFees}: a hundred subsidies. */
-    private static final int MAX_FEES_LIMIT = 100 * PayoutTerms.ALL_BASIS_POINTS;
-
+final class RewardBook extends PerShareBook {
     /** The index in {@link #values} of the shares' value since the last {@link #onTerms}. */
     private static final int EARNED = 0;
 
     /** The index in {@link #values} of the value that the reserve could pay for at that time. */
     private static final int AFFORDABLE = 1;
 
-    private final int maxFeesBasisPoints;
     private final ProductSums values = new ProductSums();
 
-    FppsBook(SchemeParameters parameters, SchemeContext context) {
-        super(parameters, context);
-        this.maxFeesBasisPoints =
-                parameters.basisPoints(FppsScheme.MAX_FEES, PayoutTerms.ALL_BASIS_POINTS, MAX_FEES_LIMIT);
+    RewardBook(SchemeContext context, long deposit, LongBinaryOperator price) {
+        super(context, deposit, price);
     }
 
     @Override
     public void onShare(CreditedShare share) {
-        long fees = paidFees(share.subsidy(), share.fees());
-        earnings.add(share, fees);
+        long price = price(share.subsidy(), share.fees());
+        long premium = price - earnings.basePrice(share.subsidy());
+        earnings.add(share, premium);
         if (earnings.isLate(share)) {
-            values.set(EARNED, values.get(EARNED).add(earnings.atCurrentDifficulty(share, fees)));
+            values.set(EARNED, values.get(EARNED).add(earnings.atCurrentDifficulty(share, premium)));
         } else {
-            values.add(EARNED, share.workHi(), share.workLo(), Math.addExact(share.subsidy(), fees));
+            values.add(EARNED, share.workHi(), share.workLo(), price);
         }
     }
 
     @Override
     public boolean paysFees() {
         return true;
-    }
-
-    @Override
-    public long paidFees(long subsidy, long fees) {
-        long whole = subsidy / PayoutTerms.ALL_BASIS_POINTS;
-        long rest = subsidy % PayoutTerms.ALL_BASIS_POINTS;
-        if (whole >= Long.MAX_VALUE / Math.max(1, maxFeesBasisPoints)) {
-            return fees; // The limit exceeds every amount.
-        }
-        return Math.min(fees, whole * maxFeesBasisPoints + rest * maxFeesBasisPoints / PayoutTerms.ALL_BASIS_POINTS);
     }
 
     @Override
@@ -67,7 +53,7 @@ final class FppsBook extends PerShareBook {
 
     @Override
     long costOfWork(long subsidy, long fees) {
-        return Math.addExact(subsidy, paidFees(subsidy, fees));
+        return price(subsidy, fees);
     }
 
     @Override
