@@ -48,7 +48,7 @@ function expectationTile(miner, coin) {
   if (isAllUpstream(miner)) {
     return unsettledTile(miner, coin);
   }
-  return isPaidPerShare(miner) ? ["day", "Estimated per day", about(miner.dayEarnings, coin), "paid per share"]
+  return isPaidPerShare(miner, coin) ? ["day", "Estimated per day", about(miner.dayEarnings, coin), "paid per share"]
     : ["window", miner.scheme === "prop" ? "Share of the round" : "Share of the window", next ? ratioAsPercent(next.percent / 100) : NONE, next ? "a block now pays " + about(next.amount, coin) : ""];
 }
 
@@ -89,7 +89,7 @@ function earningTiles(miner, coin) {
     coin?.merged && balanceTile("payable", "Unpaid balance", "", !solo),
     !coin?.merged && (solo || miner.scheme === "") && balanceTile("payable", "Unpaid balance", ""),
     !isAllUpstream(miner) && isPositive(miner.unsettled) && unsettledTile(miner, coin),
-    balanceTile("immature", "Immature", miner.maturity ? "unlocks after " + integer(miner.maturity) + " confirmations" : "", !solo && !isPaidPerShare(miner) && !isAllUpstream(miner)),
+    balanceTile("immature", "Immature", miner.maturity ? "unlocks after " + integer(miner.maturity) + " confirmations" : "", !solo && !isPaidPerShare(miner, coin) && !isAllUpstream(miner)),
     balanceTile("paying", "Being sent", "awaiting confirmation"),
     balanceTile("paid", "Total paid", "", !solo),
     next && ["next-block", "If a block is found now", about(next.amount, coin), "for " + ratioAsPercent(next.percent / 100) + " of the work"],
@@ -100,7 +100,8 @@ function earningTiles(miner, coin) {
 }
 
 function earningsNote({ nextBlock: next, nextPayout: payout, balance, upstreamPercent, settings }, coin) {
-  const isWindowFilling = next && next.windowFilledPercent < 99.95;
+  // Under a hybrid scheme, which has a hashprice, most of each block always goes to the reserve.
+  const isWindowFilling = next && !(coin?.hashPrice > 0) && next.windowFilledPercent < 99.95;
   const isBelowThreshold = payout?.state && isPositive(payout.missing) && isPositive(sum(balance?.payable, balance?.immature));
   return [
     isWindowFilling && "The share window is " + percent(next.windowFilledPercent, 0) + " full. Until it fills, the rest of each block stays in the pool's reserve.",

@@ -72,7 +72,7 @@ function priceFigures({ coins: [coin] = [], scheme }) {
   while (coin.hashPrice * rate < 100) {
     rate *= 1000;
   }
-  const fees = scheme === "fpps" ? "of the block subsidy; included in the price" : "of the block subsidy; not paid under this scheme";
+  const fees = "of the block subsidy" + (scheme === "fpps" ? "; included in the price" : scheme === "pps" ? "; not paid under this scheme" : "");
   return [
     ["hashPrice", "Hashprice", about(BigInt(Math.round(coin.hashPrice * rate)), coin), "per " + hashrate(rate).replace(".00", "") + " per day, after the fee"],
     ["dayFees", "Transaction fees, 24 h", percent(coin.dayFeesPercent, 2), fees],

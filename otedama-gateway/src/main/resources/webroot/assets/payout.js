@@ -18,8 +18,9 @@ export function isAllUpstream({ upstreamPercent }) {
   return upstreamPercent === 100;
 }
 
-export function isPaidPerShare({ scheme }) {
-  return scheme === "pps" || scheme === "fpps";
+/** Whether shares earn only a fixed price. A plug-in shows that by its hashprice; a hybrid also has a part in the next block. */
+export function isPaidPerShare({ scheme, nextBlock }, coin) {
+  return scheme === "pps" || scheme === "fpps" || (coin?.hashPrice > 0 && !nextBlock);
 }
 
 /** Whether there can be no payments to list: a solo miner's block pays its finder in full. Takes the pool or an account. */
