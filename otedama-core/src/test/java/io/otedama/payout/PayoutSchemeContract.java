@@ -2,7 +2,10 @@ package io.otedama.payout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.otedama.accounting.SchemeLedger;
 import io.otedama.chain.SeededRandom;
 import io.otedama.error.ConfigurationException;
 import java.io.PrintWriter;
@@ -13,12 +16,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.IntStream;
+import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 
 /** The contract of every {@link PayoutScheme}. Extend it to test your own scheme. */
@@ -28,6 +33,19 @@ public abstract class PayoutSchemeContract {
     private static final int SHARES_PER_ROUND = 500;
     private static final int SETTLED_SHARES = 30;
     private static final long SUBSIDY = 312_500_000;
+    private static final long LARGE_RESERVE = 100_000 * SUBSIDY;
+
+    /** Leaves room for any reasonable rounding, but not for a fee that is deducted twice. */
+    private static final Percentage ROUNDING = withinPercentage(0.1);
+
+    private static final List<String> MINERS = List.of("alice", "bob", "carol", "dave");
+
+    /** Each of {@link #MINERS} submits one such share per block. It does not fit 64 bits. */
+    private static final BigInteger LARGE_SHARE =
+            NetworkBits.workOf(NetworkBits.MAINNET).divide(BigInteger.valueOf(MINERS.size()));
+
+    /** How many blocks' worth of work fills a window that does not report its length. */
+    private static final int ASSUMED_WINDOW_BLOCKS = 16;
 
     /** Boxing a smaller account number would not allocate. */
     private static final int FIRST_UNCACHED_INTEGER = 128;
@@ -353,6 +371,209 @@ public abstract class PayoutSchemeContract {
         bench.terms(NetworkBits.ofWork(1000), SUBSIDY);
         bench.terms(NetworkBits.ofWork(2000), SUBSIDY);
         return bench;
+    }
+
+    /** A block takes 2^79 hashes, so neither the work of a large share nor its product with a reward fits a long. */
+    @Test
+    void mainnetNumbersPayLikeSmallNumbers() {
+        long seed = random.nextLong();
+        int smallWork = 10_007;
+        Map<String, Long> small =
+                payouts(seed, smallWork, NetworkBits.ofWork(smallWork), NetworkBits.ofWork(2L * smallWork));
+        Map<String, Long> mainnet = payouts(seed, smallWork, NetworkBits.MAINNET, NetworkBits.TWICE_MAINNET);
+
+        Map<String, Long> either = new TreeMap<>(small);
+        either.putAll(mainnet);
+        for (String payout : either.keySet()) {
+            long expected = small.getOrDefault(payout, 0L);
+            assertThat(mainnet.getOrDefault(payout, 0L))
+                    .as("%s at mainnet difficulty, compared with the same history in small numbers", payout)
+                    .isCloseTo(expected, within(1_000 + expected / 1_000));
+        }
+    }
+
+    /**
+     * Plays a history with a restart, a difficulty change and a halving, and returns every payout by its description.
+     * Shares are multiples of 17 units and a block is a prime number of them, so no share ends exactly at the edge of a
+     * window, where rounding would decide whether it counts.
+     */
+    private Map<String, Long> payouts(long seed, int unitsPerBlock, int bits, int laterBits) {
+        Random shares = new Random(seed);
+        BigInteger unit = NetworkBits.workOf(bits).divide(BigInteger.valueOf(unitsPerBlock));
+        Map<String, Long> payouts = new TreeMap<>();
+        SchemeBench bench = bench(150);
+        bench.earn(LARGE_RESERVE);
+        for (int block = 0; block < 12; block++) {
+            bench.terms(block < 6 ? bits : laterBits, block < 9 ? SUBSIDY : SUBSIDY / 2);
+            int miner = 0;
+            for (int share = 0; share < 30; share++) {
+                miner = 4 + shares.nextInt(5);
+                bench.pass(Duration.ofSeconds(20));
+                bench.fees(shares.nextInt(50_000_000));
+                bench.share(miner, unit.multiply(BigInteger.valueOf(17L * (1 + shares.nextInt(40)))));
+                bench = share == 15 ? bench.continued() : bench;
+            }
+            String name = "block " + block + "'s part for account ";
+            SchemeBench.divide(SUBSIDY, bench.block(miner))
+                    .forEach((account, part) -> payouts.put(name + account, part));
+        }
+        bench.terms(bits, SUBSIDY / 2);
+        bench.credited().forEach((account, amount) -> payouts.put("the credit for account " + account, amount));
+        return payouts;
+    }
+
+    /**
+     * Return false for a scheme that bears the risk, but deliberately holds credits back or does not pay in proportion
+     * to the block reward. The pool's estimates are then wrong for it, and the contract does not compare them.
+     */
+    protected boolean creditsExpectedValueAtOnce() {
+        return true;
+    }
+
+    private boolean paysFixedPrice() {
+        return bench().book().bearsRisk() && creditsExpectedValueAtOnce();
+    }
+
+    /** At mainnet difficulty a typical share is worth less than one base unit. */
+    @Test
+    void smallSharesEarnAsMuchAsOneLargeShare() {
+        if (paysFixedPrice()) {
+            BigInteger work = BigInteger.ONE.shiftLeft(48); // A difficulty of 65,536.
+            assertThat(creditedFor(1_000, work))
+                    .as("credited for 1,000 small shares, compared with one share of their total work")
+                    .isCloseTo(creditedFor(1, work.multiply(BigInteger.valueOf(1_000))), within(2L));
+        }
+    }
+
+    private long creditedFor(int shares, BigInteger work) {
+        SchemeBench bench = mainnetBench();
+        for (int share = 0; share < shares; share++) {
+            bench.share(4, work);
+            if (share % 5 == 0) {
+                bench.terms(NetworkBits.MAINNET, SUBSIDY);
+            }
+        }
+        bench.book().end(bench);
+        return bench.credited().getOrDefault(4, 0L);
+    }
+
+    private SchemeBench mainnetBench() {
+        SchemeBench bench = bench(150);
+        bench.earn(LARGE_RESERVE);
+        bench.terms(NetworkBits.MAINNET, SUBSIDY);
+        bench.fees(SUBSIDY / 50);
+        return bench;
+    }
+
+    /** The hashprice and the estimated earnings per day come from {@link PayoutBook#paidFees}, not from credits. */
+    @Test
+    void estimateAgreesWithCredit() {
+        if (!paysFixedPrice()) {
+            return;
+        }
+        for (long fees : new long[] {0, SUBSIDY / 12, 30 * SUBSIDY}) {
+            try (SchemeLedger ledger = ledger(200, fees)) {
+                WindowLength window = ledger.book().windowLength();
+                int filling = ASSUMED_WINDOW_BLOCKS
+                        + (window == null ? 0 : window.blocks().intValue());
+                for (int share = 0; share < filling * MINERS.size(); share++) {
+                    ledger.share(MINERS.get(0), LARGE_SHARE);
+                }
+                mineBlock(ledger, 0, fees);
+                long before = MINERS.stream().mapToLong(ledger::balance).sum();
+                mineBlock(ledger, 0, fees);
+
+                long estimate = PayoutTerms.part(SUBSIDY + ledger.book().paidFees(SUBSIDY, fees), 9_800);
+                assertThat(MINERS.stream().mapToLong(ledger::balance).sum() - before)
+                        .as(
+                                "earned by a block's worth of work with transaction fees of %d, compared"
+                                        + " with the estimate from paidFees()",
+                                fees)
+                        .isCloseTo(estimate, ROUNDING);
+            }
+        }
+    }
+
+    /** A book may leave {@code unsettled()} at 0, which only lets the operator withdraw what it is about to credit. */
+    @Test
+    void unsettledAmountAgreesWithCredit() {
+        SchemeBench bench = mainnetBench();
+        IntStream.range(0, SETTLED_SHARES).forEach(share -> bench.share(4 + share % 3, LARGE_SHARE));
+        long unsettled = bench.book().unsettled();
+        long before = bench.balance();
+        bench.terms(NetworkBits.MAINNET, SUBSIDY);
+
+        if (unsettled != 0 && creditsExpectedValueAtOnce()) {
+            assertThat(before - bench.balance())
+                    .as("credited by the next onTerms, compared with unsettled()")
+                    .isCloseTo(unsettled, ROUNDING);
+        }
+    }
+
+    /** The engine converts from {@link SchemeContext#feeBasisPoints()}, so the book must have withheld just that. */
+    @Test
+    void accountWithItsOwnFeeEarnsAsInAPoolWithThatFee() {
+        int poolFee = 1_000;
+        Map<String, Integer> ownFees = Map.of("alice", 200, "bob", 3_000);
+        Map<String, Long> earned = earnings(poolFee, ownFees);
+
+        for (String miner : MINERS.subList(0, 3)) {
+            int fee = ownFees.getOrDefault(miner, poolFee);
+            assertThat(earned.get(miner))
+                    .as("earned at %d basis points in a pool with own fees, compared with a pool with that fee", fee)
+                    .isCloseTo(earnings(fee, Map.of()).get(miner), ROUNDING);
+        }
+    }
+
+    private Map<String, Long> earnings(int poolFee, Map<String, Integer> ownFees) {
+        try (SchemeLedger ledger = ledger(poolFee, SUBSIDY / 4)) {
+            ownFees.forEach(ledger::ownFee);
+            for (int finder = 0; finder < MINERS.size(); finder++) {
+                mineBlock(ledger, finder, SUBSIDY / 4);
+            }
+            // Own fees apply to credits from the reserve only if the scheme bears the risk.
+            boolean bearsRisk = ledger.book().bearsRisk();
+            Map<String, Long> earned = new TreeMap<>();
+            MINERS.forEach(miner -> earned.put(miner, bearsRisk ? ledger.balance(miner) : ledger.immature(miner)));
+            return earned;
+        }
+    }
+
+    /** Before an account's own fee changes, the engine calls {@code onTerms} with unchanged terms. */
+    @Test
+    void shareIsCreditedAtTheOwnFeeOfItsTime() {
+        if (!paysFixedPrice()) {
+            return;
+        }
+        try (SchemeLedger ledger = ledger(200, SUBSIDY / 50)) {
+            ledger.share("alice", LARGE_SHARE);
+            ledger.share("bob", LARGE_SHARE);
+            ledger.ownFee("alice", 5_000);
+            ledger.job(NetworkBits.TWICE_MAINNET, SUBSIDY, 0);
+
+            assertThat(ledger.payable("alice"))
+                    .as("credited for a share from before the account's own fee changed; every onTerms must credit")
+                    .isCloseTo(ledger.payable("bob"), ROUNDING);
+        }
+    }
+
+    /** Returns the pool's own ledger under the scheme, with a large reserve and a job at mainnet difficulty. */
+    private SchemeLedger ledger(int feeBasisPoints, long jobFees) {
+        SchemeLedger ledger = SchemeLedger.of(scheme(), parameters(), feeBasisPoints);
+        ledger.deposit(LARGE_RESERVE);
+        ledger.job(NetworkBits.MAINNET, SUBSIDY, jobFees);
+        return ledger;
+    }
+
+    /** Mines a block with exactly the expected work. A difficulty change then makes any book credit its shares. */
+    private static void mineBlock(SchemeLedger ledger, int finder, long fees) {
+        for (int i = 1; i < MINERS.size(); i++) {
+            ledger.pass(Duration.ofSeconds(20));
+            ledger.share(MINERS.get((finder + i) % MINERS.size()), LARGE_SHARE);
+        }
+        ledger.block(MINERS.get(finder), LARGE_SHARE);
+        ledger.job(NetworkBits.TWICE_MAINNET, SUBSIDY, fees);
+        ledger.job(NetworkBits.MAINNET, SUBSIDY, fees);
     }
 
     private static void assertSameBlocks(List<BlockWeights> found, List<BlockWeights> expected) {

@@ -3,11 +3,16 @@ package io.otedama.payout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.chain.Work;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.ledger.WorkSums;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,7 +48,7 @@ class PayoutSchemeContractTest {
         }
     }
 
-    private static final class ContractOf extends PayoutSchemeContract {
+    private static class ContractOf extends PayoutSchemeContract {
         private final Function<SchemeContext, PayoutBook> bookFactory;
 
         ContractOf(Supplier<PayoutBook> bookFactory) {
@@ -186,5 +191,273 @@ class PayoutSchemeContractTest {
                 .filter(Objects::nonNull)
                 .map(Throwable::getMessage)
                 .toList();
+    }
+
+    /** Runs the checks on amounts, and returns the names of those that fail. */
+    private static List<String> failedChecks(PayoutSchemeContract contract) {
+        Map<String, ThrowingCallable> checks = new TreeMap<>(Map.of(
+                "mainnet", contract::mainnetNumbersPayLikeSmallNumbers,
+                "small shares", contract::smallSharesEarnAsMuchAsOneLargeShare,
+                "estimate", contract::estimateAgreesWithCredit,
+                "unsettled", contract::unsettledAmountAgreesWithCredit,
+                "own fee", contract::accountWithItsOwnFeeEarnsAsInAPoolWithThatFee,
+                "change of own fee", contract::shareIsCreditedAtTheOwnFeeOfItsTime));
+        checks.values().removeIf(check -> Assertions.catchThrowable(check) == null);
+        return List.copyOf(checks.keySet());
+    }
+
+    private static List<String> failedChecks(Function<SchemeContext, PayoutBook> books) {
+        return failedChecks(new ContractOf(books));
+    }
+
+    /** A correct PPS with its own arithmetic. Subclasses add one mistake each. */
+    private static class OwnPps implements PayoutBook {
+        static final int FRACTION_BITS = 32;
+
+        final int keptBasisPoints;
+
+        /** What each account is owed, in 2^-32 base units. */
+        final Map<Integer, BigInteger> owed = new TreeMap<>();
+
+        OwnPps(SchemeContext context) {
+            keptBasisPoints = PayoutTerms.ALL_BASIS_POINTS - context.feeBasisPoints();
+        }
+
+        long price(CreditedShare share) {
+            return PayoutTerms.part(share.subsidy(), keptBasisPoints);
+        }
+
+        BigInteger value(CreditedShare share) {
+            return new Work(share.workHi(), share.workLo())
+                    .toBigInteger()
+                    .multiply(BigInteger.valueOf(price(share)))
+                    .shiftLeft(FRACTION_BITS)
+                    .divide(NetworkBits.workOf(share.bits()));
+        }
+
+        @Override
+        public void onShare(CreditedShare share) {
+            owed.merge(share.account(), value(share), BigInteger::add);
+        }
+
+        @Override
+        public void onTerms(JobTerms terms, ReserveAccount reserve) {
+            end(reserve);
+        }
+
+        @Override
+        public void end(ReserveAccount reserve) {
+            owed.replaceAll((account, value) -> {
+                BigInteger whole = value.shiftRight(FRACTION_BITS);
+                if (whole.signum() > 0) {
+                    reserve.credit(account, whole.longValueExact());
+                }
+                return value.subtract(whole.shiftLeft(FRACTION_BITS));
+            });
+        }
+
+        @Override
+        public boolean bearsRisk() {
+            return true;
+        }
+
+        @Override
+        public BlockWeights weigh(int finder) {
+            return BlockWeights.reserve();
+        }
+
+        @Override
+        public void write(StateWriter out) {
+            out.putAll(owed, (account, value) -> out.putInt(account).putBigInteger(value));
+        }
+
+        @Override
+        public void read(StateReader in) {
+            owed.putAll(in.getMap(in::getInt, in::getBigInteger));
+        }
+    }
+
+    @Test
+    void correctSchemeWithItsOwnArithmeticPassesChecksOnAmounts() {
+        assertThat(failedChecks(OwnPps::new)).isEmpty();
+    }
+
+    @Test
+    void detectsProductThatOverflowsAtMainnetNumbers() {
+        assertThat(failedChecks(context -> new OwnPps(context) {
+                    @Override
+                    BigInteger value(CreditedShare share) {
+                        return BigInteger.valueOf(share.workLo() * price(share))
+                                .shiftLeft(FRACTION_BITS)
+                                .divide(NetworkBits.workOf(share.bits()));
+                    }
+                }))
+                .contains("mainnet");
+    }
+
+    @Test
+    void detectsRoundThatDropsUpperHalfOfWork() {
+        assertThat(failedChecks(context -> new PayoutBook() {
+                    private final WorkSums round = new WorkSums();
+
+                    @Override
+                    public void onShare(CreditedShare share) {
+                        round.add(share.account(), 0, share.workLo());
+                    }
+
+                    @Override
+                    public BlockWeights weigh(int finder) {
+                        BlockWeights weights = BlockWeights.of(round);
+                        round.clear();
+                        return weights;
+                    }
+
+                    @Override
+                    public boolean isRoundBased() {
+                        return true;
+                    }
+
+                    @Override
+                    public void write(StateWriter out) {
+                        round.write(out);
+                    }
+
+                    @Override
+                    public void read(StateReader in) {
+                        round.read(in);
+                    }
+                }))
+                .containsExactly("mainnet");
+    }
+
+    @Test
+    void detectsSchemeThatRoundsEachShareDown() {
+        assertThat(failedChecks(context -> new OwnPps(context) {
+                    @Override
+                    BigInteger value(CreditedShare share) {
+                        return super.value(share).shiftRight(FRACTION_BITS).shiftLeft(FRACTION_BITS);
+                    }
+                }))
+                .containsExactly("small shares");
+    }
+
+    @Test
+    void detectsSchemeThatPaysTransactionFeesWithoutEstimatingThem() {
+        assertThat(failedChecks(context -> new OwnPps(context) {
+                    @Override
+                    long price(CreditedShare share) {
+                        return PayoutTerms.part(share.subsidy() + share.fees(), keptBasisPoints);
+                    }
+                }))
+                .containsExactly("estimate");
+    }
+
+    @Test
+    void detectsEstimateThatIgnoresLimitOnTransactionFees() {
+        assertThat(failedChecks(context -> new OwnPps(context) {
+                    @Override
+                    long price(CreditedShare share) {
+                        return PayoutTerms.part(
+                                share.subsidy() + Math.min(share.subsidy(), share.fees()), keptBasisPoints);
+                    }
+
+                    @Override
+                    public boolean paysFees() {
+                        return true;
+                    }
+                }))
+                .containsExactly("estimate");
+    }
+
+    @Test
+    void detectsWrongUnsettledAmount() {
+        assertThat(failedChecks(context -> new OwnPps(context) {
+                    @Override
+                    public long unsettled() {
+                        return owed.values()
+                                .iterator()
+                                .next()
+                                .shiftRight(FRACTION_BITS)
+                                .longValue();
+                    }
+                }))
+                .containsExactly("unsettled");
+    }
+
+    /** The engine would convert from a fee that the book has not withheld. */
+    @Test
+    void detectsSchemeWhoseMinimumFeeOverridesOwnFees() {
+        assertThat(failedChecks(context -> new OwnPps(context) {
+                    @Override
+                    long price(CreditedShare share) {
+                        return PayoutTerms.part(share.subsidy(), Math.min(keptBasisPoints, 9_500));
+                    }
+                }))
+                .contains("own fee");
+    }
+
+    @Test
+    void detectsHybridThatWithholdsFeeFromItsWindowToo() {
+        assertThat(failedChecks(context -> new OwnPps(context) {
+                    private long lastFees;
+
+                    @Override
+                    public void onShare(CreditedShare share) {
+                        super.onShare(share);
+                        lastFees = share.fees();
+                    }
+
+                    @Override
+                    public boolean isHybrid() {
+                        return true;
+                    }
+
+                    @Override
+                    public boolean paysFees() {
+                        return true;
+                    }
+
+                    @Override
+                    public BlockWeights weigh(int finder) {
+                        long net = PayoutTerms.part(lastFees, keptBasisPoints);
+                        return BlockWeights.of(
+                                Map.of(finder, BigInteger.valueOf(net)),
+                                BigInteger.valueOf(312_500_000 + lastFees - net));
+                    }
+                }))
+                .containsExactly("estimate", "own fee");
+    }
+
+    /** Credits only when the terms differ, and so ignores the call that precedes a change of an own fee. */
+    private static final class Postponing extends OwnPps {
+        private int bits;
+
+        Postponing(SchemeContext context) {
+            super(context);
+        }
+
+        @Override
+        public void onTerms(JobTerms terms, ReserveAccount reserve) {
+            if (terms.bits() != bits) {
+                bits = terms.bits();
+                end(reserve);
+            }
+        }
+    }
+
+    @Test
+    void detectsSchemeThatIgnoresChangeOfOwnFee() {
+        assertThat(failedChecks(Postponing::new)).containsExactly("change of own fee");
+    }
+
+    @Test
+    void schemeMayDeclareThatItHoldsCreditsBack() {
+        assertThat(failedChecks(new ContractOf(Postponing::new) {
+                    @Override
+                    protected boolean creditsExpectedValueAtOnce() {
+                        return false;
+                    }
+                }))
+                .isEmpty();
     }
 }

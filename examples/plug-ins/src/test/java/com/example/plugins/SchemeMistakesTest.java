@@ -80,7 +80,8 @@ class SchemeMistakesTest {
         @Override
         public void onShare(CreditedShare share) {
             long factor = lastMillis == 0 ? 1 : 1 + waitedMillis(share.epochMillis());
-            Work work = Work.of(BigInteger.valueOf(share.workLo()).multiply(BigInteger.valueOf(factor)));
+            BigInteger shareWork = new Work(share.workHi(), share.workLo()).toBigInteger();
+            Work work = Work.of(shareWork.multiply(BigInteger.valueOf(factor)));
             round.add(share.account(), work.hi(), work.lo());
             lastMillis = share.epochMillis();
         }
