@@ -1,8 +1,8 @@
 /**
- * An example of a third-party payout scheme.
+ * Examples of third-party payout schemes, registered in {@code META-INF/services/io.otedama.payout.PayoutScheme}.
  *
- * <p>{@code FinderBonusScheme} is registered in {@code META-INF/services/io.otedama.payout.PayoutScheme}. Its state
- * object receives every share and, when a block is found, returns the weights by which the reward is split.
+ * <p>The state object of {@code FinderBonusScheme} receives every share and, when a block is found, returns the weights
+ * by which the reward is split. {@code PpsPlusScheme} is assembled from the library's own parts.
  */
 @NullMarked
 package io.otedama.examples.custom;
