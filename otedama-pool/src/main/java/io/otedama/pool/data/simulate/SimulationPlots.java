@@ -45,7 +45,7 @@ record SimulationPlots(SimulationReport report, List<MinerGroup> groups, NumberT
             SchemeReport.Risk risk = operator.risk();
             SvgPlot plot = SvgPlot.ofCurve("day", numbers.ticker(), points(operator.reserve(), numbers::toCoins));
             if (risk != null && risk.chanceOfRuin().value() > 0) {
-                return Optional.of(plot.withReference(-numbers.toCoins(risk.deposit())));
+                return Optional.of(plot.withReference(-numbers.toCoins((double) risk.deposit())));
             }
             boolean moves = operator.reserve().stream().anyMatch(band -> band.p5() != 0 || band.p95() != 0);
             return moves ? Optional.of(plot) : Optional.empty();
