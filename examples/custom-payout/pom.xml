@@ -28,5 +28,10 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

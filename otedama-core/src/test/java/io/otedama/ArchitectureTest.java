@@ -61,7 +61,7 @@ class ArchitectureTest {
             Set.of("share", "block", "payout"),
             Set.of("accounting.restore"),
             Set.of("accounting", "session", "merged"),
-            Set.of("pipeline", "family"),
+            Set.of("pipeline", "family", "simulator"),
             Set.of("snapshot", "history", "watch", "upstream"),
             Set.of("payment.restore"),
             Set.of("payment"),

@@ -43,6 +43,10 @@ final class ShareEarnings {
     private long cachedSubsidy = -1;
     private long cachedBasePrice;
 
+    // Every account needs the work of a block at every tip, and it takes a 256-bit division. Not part of the state.
+    private int cachedBits;
+    private BigInteger cachedNetworkWork = BigInteger.ZERO;
+
     /** @param basePrices maps a subsidy to its base price */
     ShareEarnings(int feeBasisPoints, LongUnaryOperator basePrices) {
         this.minersBasisPoints = BASIS_POINTS.subtract(BigInteger.valueOf(feeBasisPoints));
@@ -166,8 +170,12 @@ final class ShareEarnings {
                 .add(new Work(0, fraction[account]).toBigInteger());
     }
 
-    private static BigInteger networkWork(int jobBits) {
-        return ScoreTable.networkWork(jobBits).toBigInteger();
+    private BigInteger networkWork(int jobBits) {
+        if (jobBits != cachedBits || cachedNetworkWork.signum() == 0) {
+            cachedNetworkWork = ScoreTable.networkWork(jobBits).toBigInteger();
+            cachedBits = jobBits;
+        }
+        return cachedNetworkWork;
     }
 
     private void carryFractions() {

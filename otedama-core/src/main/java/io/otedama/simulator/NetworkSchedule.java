@@ -21,6 +21,7 @@ final class NetworkSchedule {
 
     private final Network chain;
     private final int firstHeight;
+    private final int retargetBlocks;
     private final long constantSubsidy;
     private final FeeSeries fees;
     private final long endMillis;
@@ -58,12 +59,14 @@ final class NetworkSchedule {
     private record NetworkTarget(int bits, double blockWork) {}
 
     /**
+     * @param retargetBlocks 0 if the difficulty never changes
      * @param growth the change of the difficulty at each retarget, as a fraction
      * @param constantSubsidy in base units; 0 to follow the chain's schedule
      */
     NetworkSchedule(
             Network chain,
             int firstHeight,
+            int retargetBlocks,
             double difficulty,
             double growth,
             long constantSubsidy,
@@ -71,6 +74,7 @@ final class NetworkSchedule {
             int days) {
         this.chain = chain;
         this.firstHeight = firstHeight;
+        this.retargetBlocks = retargetBlocks;
         this.constantSubsidy = constantSubsidy;
         this.fees = fees;
         this.endMillis = days * DAY_MILLIS;
@@ -155,7 +159,7 @@ final class NetworkSchedule {
         if (millis < 0 || millis >= endMillis) {
             return millis < 0 ? 0 : Long.MAX_VALUE;
         }
-        long next = Math.min(endMillis, nextMultiple(millis, chain.rules().retargetBlocks()));
+        long next = Math.min(endMillis, nextMultiple(millis, retargetBlocks));
         next = Math.min(next, nextMultiple(millis, chain.subsidyHalvingInterval()));
         next = Math.min(next, nextMultiple(millis, chain.rules().extraHalving()));
         return fees.amounts().size() == 1
@@ -174,12 +178,11 @@ final class NetworkSchedule {
     }
 
     private int retargetsBefore(long millis) {
-        int interval = chain.rules().retargetBlocks();
-        return interval == 0 ? 0 : height(millis) / interval - firstHeight / interval;
+        return retargetBlocks == 0 ? 0 : height(millis) / retargetBlocks - firstHeight / retargetBlocks;
     }
 
     long retargetMillis() {
-        return chain.rules().retargetBlocks() * blockMillis;
+        return retargetBlocks * blockMillis;
     }
 
     /** Returns the time since the last retarget, on a chain that has an interval. */

@@ -126,6 +126,12 @@ public final class PayoutSimulation {
         return this;
     }
 
+    /** Replaces the chain's retarget interval, in blocks. {@link #growth} needs it where the chain's definition has none. */
+    public PayoutSimulation retarget(int blocks) {
+        scenario.retargetBlocks = blocks;
+        return this;
+    }
+
     /** Sets the transaction fees of every block, in base units. The default is 0. */
     public PayoutSimulation fees(long baseUnits) {
         return fees(List.of(baseUnits), Duration.ofDays(1));

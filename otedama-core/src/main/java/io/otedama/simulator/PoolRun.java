@@ -8,7 +8,7 @@ import io.otedama.chain.ShareTarget;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.simulator.NetworkSchedule.Conditions;
 import io.otedama.simulator.Presence.Moment;
-import java.time.Duration;
+import io.otedama.simulator.SimulatedLedger.FoundBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleToLongFunction;
@@ -44,9 +44,6 @@ final class PoolRun {
 
     /** A block that gives the participants less than this part of its reward no longer pays for their shares. */
     private static final double NEGLIGIBLE_PART = 1e-6;
-
-    /** Per-share schemes credit every account at each tip, so a tip every few minutes would dominate the running time. */
-    private static final long TIP_MILLIS = Duration.ofHours(1).toMillis();
 
     private final Scenario scenario;
     private final NetworkSchedule network;
@@ -229,16 +226,16 @@ final class PoolRun {
         }
 
         long step = stepOfBlockMillis.applyAsLong(blockMillis);
-        for (; length > step; length -= step) {
+        for (boolean isFirst = true; length > step; length -= step, isFirst = false) {
             submitShares(active, step, null);
-            endStep();
+            endStep(isFirst);
         }
         if (endsWithBlock) {
             findBlock(active, hashrate, length, conditions.reward());
         } else {
             submitShares(active, length, null);
         }
-        endStep();
+        endStep(true);
     }
 
     /**
@@ -268,10 +265,11 @@ final class PoolRun {
         boolean isInPeriod = isInPeriod();
         boolean isAfterWarmUp = now >= 0;
         submitShares(active, millis, finder);
+        FoundBlock block = ledger.blockShare(now, finder.number, finder.shareOf(millis));
         if (isInPeriod) {
             observeReserve();
         }
-        ledger.block(now, finder.number, finder.shareOf(millis), isOrphan);
+        ledger.settle(block, isOrphan);
         if (isOrphan) {
             return;
         }
@@ -299,10 +297,16 @@ final class PoolRun {
         return active.get(active.size() - 1);
     }
 
-    private void endStep() {
+    /**
+     * Per-share schemes credit every account at each tip, so a tip in every step would dominate the running time. There is one
+     * a day, and one at both edges of a stretch, where miners arrive and leave.
+     *
+     * @param isAtEdge whether this is the first or the last step of a stretch
+     */
+    private void endStep(boolean isAtEdge) {
         ledger.matureUntil(now);
         if (now > 0 && now <= network.endMillis()) {
-            if (now - tipMillis >= TIP_MILLIS) {
+            if (now - tipMillis >= (isAtEdge ? 1 : DAY_MILLIS)) {
                 newTip();
             }
             sample();

@@ -49,7 +49,7 @@ final class RetentionProbe {
                 ledger.share(now, 0, share);
             } else {
                 roundMillis = 0;
-                ledger.block(now, 0, share, false);
+                ledger.settle(ledger.blockShare(now, 0, share), false);
                 ledger.newTip(now, conditions);
             }
             ledger.matureUntil(now);

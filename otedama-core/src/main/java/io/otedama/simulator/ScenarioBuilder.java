@@ -22,6 +22,7 @@ final class ScenarioBuilder {
     private static final int BITCOIN_HEIGHT = 961_632;
 
     private static final int MAX_HEIGHT = 1_000_000_000;
+    private static final int MAX_RETARGETS = 100_000;
     private static final double MIN_DIFFICULTY = 1e-6;
     private static final double MAX_DIFFICULTY = 1e20;
     private static final double MAX_GROWTH = 3;
@@ -47,6 +48,9 @@ final class ScenarioBuilder {
 
     @Nullable
     Integer height;
+
+    @Nullable
+    Integer retargetBlocks;
 
     @Nullable
     Long subsidy;
@@ -98,6 +102,7 @@ final class ScenarioBuilder {
         NetworkSchedule network = new NetworkSchedule(
                 chain,
                 height != null ? height : isBitcoin() ? BITCOIN_HEIGHT : 0,
+                retargetBlocks(),
                 difficulty == null ? 0 : difficulty,
                 growth,
                 subsidy == null ? 0 : subsidy,
@@ -118,6 +123,10 @@ final class ScenarioBuilder {
         checkSize(checks, scenario);
         checks.throwIfAny();
         return scenario;
+    }
+
+    private int retargetBlocks() {
+        return retargetBlocks == null ? chain.rules().retargetBlocks() : retargetBlocks;
     }
 
     private boolean isBitcoin() {
@@ -144,10 +153,15 @@ final class ScenarioBuilder {
                 "is " + percent(growth),
                 "Use " + percent(MIN_GROWTH) + " to " + percent(MAX_GROWTH) + ", the limits of a retarget");
         checks.require(
-                growth == 0 || chain.rules().retargetBlocks() > 0,
+                growth == 0 || retargetBlocks() > 0,
                 "growth",
-                "needs a retarget interval, which " + chain.name() + " does not have",
-                "Leave it out");
+                "needs a retarget interval, which the definition of " + chain.name() + " does not have",
+                "Give the number of blocks between retargets too");
+        if (retargetBlocks != null) {
+            double blocks =
+                    (double) Duration.ofDays(days).toSeconds() / chain.rules().blockSeconds();
+            checks.range("retarget", retargetBlocks, Math.max(1, (long) Math.ceil(blocks / MAX_RETARGETS)), MAX_HEIGHT);
+        }
         checks.require(
                 orphanRate >= 0 && orphanRate <= MAX_ORPHAN_RATE,
                 "orphans",

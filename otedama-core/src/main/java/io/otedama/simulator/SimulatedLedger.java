@@ -67,7 +67,7 @@ final class SimulatedLedger implements AutoCloseable {
     private long jobNumber;
     private long lastHash;
 
-    private record FoundBlock(Hash256 hash, long millis, long jobNumber, int finder, long reward) {}
+    record FoundBlock(Hash256 hash, long millis, long jobNumber, int finder, long reward) {}
 
     SimulatedLedger(Scenario scenario, PayoutTerms terms, int miners) {
         this.scenario = scenario;
@@ -129,8 +129,8 @@ final class SimulatedLedger implements AutoCloseable {
         append(share.encode(bytes, stamp(millis), jobNumber, miner, 0, NO_HASH, work, conditions.bits()));
     }
 
-    /** Journals a share that is a block, and whether that block made it into the chain. */
-    void block(long millis, int miner, ShareTarget work, boolean isOrphan) {
+    /** Journals a share that is a block. Nobody is credited for the block until it is {@linkplain #settle settled}. */
+    FoundBlock blockShare(long millis, int miner, ShareTarget work) {
         FoundBlock block = new FoundBlock(nextHash(), millis, jobNumber, miner, conditions.reward());
         append(share.encode(
                 bytes,
@@ -142,7 +142,12 @@ final class SimulatedLedger implements AutoCloseable {
                 work,
                 conditions.bits()));
         setStatus(block, Status.FOUND, millis);
-        setStatus(block, isOrphan ? Status.ORPHANED : Status.IN_CHAIN, millis);
+        return block;
+    }
+
+    /** Journals whether a block has made it into the chain. */
+    void settle(FoundBlock block, boolean isOrphan) {
+        setStatus(block, isOrphan ? Status.ORPHANED : Status.IN_CHAIN, block.millis());
         if (!isOrphan) {
             immature.add(block);
         }

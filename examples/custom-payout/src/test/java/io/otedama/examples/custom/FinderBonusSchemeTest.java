@@ -1,10 +1,12 @@
 package io.otedama.examples.custom;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.payout.PayoutScheme;
 import io.otedama.payout.PayoutSchemeContract;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.test.PayoutAssertions;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -23,5 +25,15 @@ class FinderBonusSchemeTest extends PayoutSchemeContract {
     void schemeIsFoundByItsConfiguredName() {
         assertThat(PayoutTerms.parse("finder-bonus:bonus=10,fee=100").problems())
                 .isEmpty();
+    }
+
+    @Test
+    void schemeIsFairToSteadyMiners() {
+        PayoutAssertions.assertFair("finder-bonus:bonus=10,fee=1%");
+    }
+
+    @Test
+    void schemeIsNotHopProof() {
+        assertThatThrownBy(() -> PayoutAssertions.assertHopProof(scheme())).hasMessageContaining("EARLY_IN_ROUND");
     }
 }

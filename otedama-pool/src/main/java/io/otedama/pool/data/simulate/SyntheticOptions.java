@@ -59,6 +59,12 @@ final class SyntheticOptions {
     private @Nullable String growth;
 
     @Option(
+            names = "--retarget",
+            paramLabel = "BLOCKS",
+            description = "The blocks between retargets, for a chain whose definition has no interval.")
+    private @Nullable Integer retarget;
+
+    @Option(
             names = "--fees",
             paramLabel = "COINS|FILE",
             description = "The transaction fees of a block in coins, or a CSV file with a column fees, which repeats."
@@ -126,6 +132,7 @@ final class SyntheticOptions {
         apply("--subsidy", subsidy, problems, text -> simulation.subsidy(WrittenQuantities.coins(text, network)));
         apply("--growth", growth, problems, text -> simulation.growth(WrittenQuantities.percentage(text)));
         apply("--orphans", orphans, problems, text -> simulation.orphans(WrittenQuantities.percentage(text)));
+        apply("--retarget", retarget, problems, simulation::retarget);
         apply("--days", days, problems, simulation::days);
         apply("--runs", runs, problems, simulation::runs);
         apply("--seed", seed, problems, simulation::seed);
