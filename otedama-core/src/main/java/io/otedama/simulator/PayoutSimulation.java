@@ -261,7 +261,8 @@ public final class PayoutSimulation {
             SchemeRunner runner = new SchemeRunner(validated, schemes.get(i), seed, runs, threads, counter::onRun);
             reports.add(report(payouts.get(i), runner, notes));
         }
-        return new SimulationReport(setting(validated), reports, notes);
+        return new SimulationReport(
+                setting(validated), reports, notes.stream().distinct().toList());
     }
 
     private SchemeReport report(String payout, SchemeRunner runner, List<String> notes) {

@@ -106,6 +106,11 @@ final class PopulationStudy {
     /** Returns sentences about what limits these results. */
     List<String> notes(String payout) {
         List<String> notes = new ArrayList<>();
+        if (!hasEnoughBlocks) {
+            notes.add("Fewer than " + MIN_EVENTS
+                    + " runs have a block before the last day ends, so the results for the operator, for block"
+                    + " withholding and by the last day mean little. Use more runs or days.");
+        }
         long rarelyPaid = IntStream.range(0, scenario.miners().size())
                 .filter(number -> !isCommon(runs.ofAccount(number, Account::earned)))
                 .count();

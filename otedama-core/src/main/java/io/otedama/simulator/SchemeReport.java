@@ -80,7 +80,7 @@ public record SchemeReport(
      * @param chanceOfRuin that this deposit runs out before the last day ends
      * @param reserveForPeriod the deposit that lowers that chance to 1 in 1,000
      * @param reserveForever the deposit that runs out with that chance at any time, if profits stay in it; infinite if the
-     *     reserve does not grow on average
+     *     reserve does not grow on average, or no run has a block
      */
     public record Risk(long deposit, Estimate chanceOfRuin, Estimate reserveForPeriod, Estimate reserveForever) {}
 

@@ -62,7 +62,8 @@ public final class PayoutAssertions {
     public static PayoutSimulation hoppingScenario() {
         return fairnessScenario()
                 .miners(List.of(SimulatedMiner.steady("miners", 1)))
-                .growth(GROWTH).runs(RUNS / 2);
+                .growth(GROWTH)
+                .runs(RUNS / 2);
     }
 
     /**

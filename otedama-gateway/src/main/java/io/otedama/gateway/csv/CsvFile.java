@@ -86,7 +86,6 @@ public final class CsvFile {
                     .commentStrategy(CommentStrategy.READ)
                     .allowExtraFields(true)
                     .allowMissingFields(true)
-                    .allowExtraCharsAfterClosingQuote(true)
                     .trimWhitespacesAroundQuotes(true)
                     .ofCsvRecord(text)
                     .iterator();
@@ -106,7 +105,10 @@ public final class CsvFile {
                 }
             }
         } catch (CsvParseException e) {
-            throw problem(file, "is not a CSV file", "Check its quotes, or save it again as CSV");
+            String place = rows.isEmpty()
+                    ? ""
+                    : " after line " + rows.get(rows.size() - 1).line();
+            throw problem(file, "is not a CSV file" + place, "Check its quotes, or save it again as CSV");
         }
         if (rows.size() < 2) {
             throw problem(file, "has no rows below its heading", "Check that this is the right file");
@@ -213,7 +215,7 @@ public final class CsvFile {
     }
 
     /** Rejects comments below the heading, for a file in which a skipped row would be a silent loss. */
-    void requireNoComments(String remedy) {
+    public void requireNoComments(String remedy) {
         if (!commentLines.isEmpty()) {
             throw new ConfigurationException(commentLines.stream()
                     .map(line -> located(line, new ConfigProblem("", "begins with #", remedy)))

@@ -16,6 +16,7 @@ final class FeesFile {
     /** Returns the amounts in base units. */
     static List<Long> read(Path file, Network chain) {
         CsvFile csv = CsvFile.read(file, MAX_ROWS);
+        csv.requireNoComments("Give that row an amount, or delete it");
         Column fees = csv.column("fees", "fee")
                 .orElseThrow(() -> csv.headingProblem(
                         "has no column fees", "Begin the file with a heading row that has one, such as date,fees"));

@@ -60,6 +60,7 @@ final class MinersFile {
     /** @param isScaled whether the pool's hashrate is given too, so that the file may have percentages */
     static List<SimulatedMiner> read(Path file, boolean isScaled) {
         CsvFile csv = CsvFile.read(file, PayoutSimulation.MAX_MINERS);
+        csv.requireNoComments("Put such a name in quotes, or delete the row");
         return csv.map(new MinersFile(csv, isScaled)::miner);
     }
 

@@ -64,11 +64,13 @@ record NumberText(CoinUnit unit, String ticker) {
                 + unitName;
     }
 
-    /** @param ifInfinite the text for a value that no run bounds */
+    /** @param ifInfinite the text for a value that is infinite even at the lower limit */
     static Cell cell(Estimate estimate, DoubleFunction<String> format, String ifInfinite) {
         if (Double.isInfinite(estimate.value())) {
-            boolean hasLowerLimit = Double.isFinite(estimate.low()) && estimate.low() > 0;
-            return Cell.of(hasLowerLimit ? "over " + format.apply(estimate.low()) : ifInfinite);
+            if (estimate.low() <= 0) {
+                return Cell.of("?");
+            }
+            return Cell.of(Double.isFinite(estimate.low()) ? "over " + format.apply(estimate.low()) : ifInfinite);
         }
         String value = format.apply(estimate.value());
         String low = Double.isFinite(estimate.low()) ? format.apply(estimate.low()) : "?";

@@ -3,6 +3,7 @@ package io.otedama.pool.data.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
@@ -58,7 +59,19 @@ class ReplayCommandIT {
 
         Map<String, Long> simulated =
                 minersCredits(report, account -> account.at("/simulated/0").asLong());
-        assertThat(new DataCommands(data).earned()).containsAllEntriesOf(simulated);
+        JsonNode balances = new ObjectMapper()
+                .readTree(new DataCommands(data)
+                        .run("ledger", "show", "--json")
+                        .out()
+                        .get(0));
+        Map<String, Long> earned = new TreeMap<>();
+        balances.path("accounts")
+                .forEach(account -> earned.put(
+                        account.path("account").asText(),
+                        Stream.of("immature", "payable", "paying", "paid")
+                                .mapToLong(bucket -> account.path(bucket).asLong())
+                                .sum()));
+        assertThat(earned).containsAllEntriesOf(simulated);
         assertThat(simulated.values()).anyMatch(amount -> amount > 0);
         for (JsonNode account : report.path("accounts")) {
             assertThat(account.at("/simulated/0")).as("%s", account).isEqualTo(account.path("recorded"));

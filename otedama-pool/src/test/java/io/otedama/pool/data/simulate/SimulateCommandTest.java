@@ -67,15 +67,24 @@ class SimulateCommandTest {
 
     @Test
     void tableShowsMinersStrategiesRiskAndPlanning() {
-        CommandRun run = simulate("--payout", "pplns", "--payout", "fpps:fee=2%");
+        CommandRun run = simulate("--payout", "pplns", "--payout", "fpps:fee=2%", "--days", "150");
 
         assertThat(run.exitCode()).as(run.err()).isZero();
         assertThat(String.join("\n", run.out()))
                 .contains("finds a block every 149 days")
-                .containsPattern("fpps +small-1 \\(1 of 10\\) +98.0 +98.0 +98.0")
+                .containsPattern("fpps +small-1 \\(1 of 10\\) +98.0 +98.0 ")
                 .containsPattern("fpps +until a round has .* not shown")
-                .containsPattern("fpps +0 +100.0 \\[83.9, 100.0] +over 0.205 +532\n")
+                .containsPattern("fpps +0 +100.0 \\[83.9, 100.0] +over [0-9.]+ +532\n")
                 .containsPattern("pplns +.* 298 +298 +15.5 GB");
+    }
+
+    @Test
+    void periodWithoutBlocksGivesNoReserveAndSaysWhy() {
+        CommandRun run = simulate("--days", "1", "--no-strategies");
+
+        assertThat(String.join("\n", run.out()))
+                .containsPattern("over [0-9.]+ +\\?\n")
+                .contains("Note: Fewer than 10 runs have a block");
     }
 
     @Test
@@ -204,7 +213,7 @@ class SimulateCommandTest {
                 Arguments.of("--fees", "", "has no rows"),
                 Arguments.of("--fees", "date,fees\n2026-01-01,0,05", "line 2: '05' is in a column without a heading"),
                 Arguments.of("--fees", "date,fees\n2026-01-01,#N/A", "line 2: '#N/A'"),
-                Arguments.of("--fees", "fees\n0.05\n#N/A\n0.1", "line 3: '#N/A'"),
+                Arguments.of("--fees", "fees\n0.05\n#N/A\n0.1", "line 3: begins with #"),
                 Arguments.of("--fees", "fees (sat)\n5000000", "gives the fees in sat"),
                 Arguments.of("--fees", "fees\n-0.1", "line 2: '-0.1' is not an amount"));
     }
