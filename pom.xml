@@ -740,6 +740,7 @@
       <modules>
         <module>format.xml</module>
         <module>otedama-stratum-v1</module>
+        <module>otedama-pool-slim</module>
         <module>otedama-testkit</module>
         <module>otedama-spring-boot-starter</module>
         <module>examples/plain-java</module>

@@ -151,6 +151,11 @@
       </dependency>
       <dependency>
         <groupId>io.otedama</groupId>
+        <artifactId>otedama-pool-slim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
         <artifactId>otedama-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

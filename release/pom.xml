@@ -160,6 +160,19 @@
         </dependency>
         <dependency>
           <groupId>io.otedama</groupId>
+          <artifactId>otedama-pool-slim</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
           <artifactId>otedama-javadoc</artifactId>
           <version>${project.version}</version>
           <type>pom</type>

@@ -45,7 +45,7 @@ public final class Libraries {
     private static final List<String> NETTY_CLASSES =
             List.of("io.netty.util.concurrent.ThreadAwareExecutor", "io.netty.channel.MultiThreadIoEventLoopGroup");
 
-    private static final Map<String, String> NOISE_JARS = Map.of(
+    static final Map<String, String> NOISE_JARS = Map.of(
             "secp256k1-kmp", "fr.acinq.secp256k1.Secp256k1",
             "kotlin-stdlib", "kotlin.Unit",
             "bcprov-jdk18on", "org.bouncycastle.crypto.macs.Poly1305");

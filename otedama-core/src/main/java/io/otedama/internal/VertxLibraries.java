@@ -28,6 +28,9 @@ public final class VertxLibraries {
      */
     public static void require(Class<?> caller) {
         Libraries.requireNetty(caller);
+        if (!Libraries.hasClass(caller, "io.vertx.core.VertxException")) {
+            OptionalLibrary.HTTP_SERVER.require(caller, "http");
+        }
         Map<String, String> versions = versions(caller.getClassLoader());
         if (versions.values().stream().anyMatch(version -> version.matches("[0-4]\\..*"))) {
             throw new PoolException("The dashboard needs Vert.x 5, and the class path has "

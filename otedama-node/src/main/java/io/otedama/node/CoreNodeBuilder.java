@@ -10,6 +10,7 @@ import io.otedama.internal.Backoff;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.HostPorts;
+import io.otedama.internal.OptionalLibrary;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
@@ -229,6 +230,10 @@ public final class CoreNodeBuilder {
             String problem =
                     "not a valid ZMQ address: " + USER_INFO.matcher(address).replaceFirst("…@");
             checks.require(isZmqAddress(address), "zmq", problem, "Write it as tcp://127.0.0.1:28332");
+        }
+        if (!zmqAddresses.isEmpty()) {
+            checks.addAll(OptionalLibrary.ZMQ.problem(CoreNodeBuilder.class, "zmq").stream()
+                    .toList());
         }
         checkDuration(checks, "pollInterval", timing.poll());
         checkDuration(checks, "stuckAfter", timing.stuckAfter());

@@ -150,6 +150,26 @@ class ReleaseCheck {
         }
     }
 
+    /** {@code SlimPoolIT} tests its features, but with a repository of its own instead of the release. */
+    @Test
+    void theSlimArtifactBringsThePoolWithoutItsOptionalLibraries(@TempDir Path outside) throws Exception {
+        Pom sample = Modules.named("plain-java");
+        Path copy = copySources(sample, outside);
+        String pom = Files.readString(sample.file())
+                .replace("<artifactId>otedama-pool</artifactId>", "<artifactId>otedama-pool-slim</artifactId>");
+
+        try (OutsideMaven maven = new OutsideMaven(outside)) {
+            maven.run(copy, pom, "test");
+            assertThat(copy.resolve("target/surefire-reports/TEST-io.otedama.examples.ListenerTest.xml"))
+                    .content()
+                    .as("the class path on which it mined")
+                    .contains(maven.localRepository()
+                            .resolve("io/otedama/otedama-pool-slim/")
+                            .toString())
+                    .doesNotContain("sqlite-jdbc", "vertx", "postgresql", "picocli", "snakeyaml");
+        }
+    }
+
     /** Applies the changes that the sample's README lists. */
     @Test
     void theSpringSampleAlsoRunsOnBoot3(@TempDir Path outside) throws Exception {

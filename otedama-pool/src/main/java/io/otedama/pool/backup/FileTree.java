@@ -1,6 +1,7 @@
 package io.otedama.pool.backup;
 
 import io.otedama.error.StoreException;
+import io.otedama.pool.settings.DataDirectory;
 import io.otedama.storage.backup.EncryptedDisk;
 import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.storage.journal.JournalFile;
@@ -131,7 +132,7 @@ public final class FileTree extends SimpleFileVisitor<Path> {
      * the source directory, so that plaintext never reaches the target disk.
      */
     void copyStores() throws IOException {
-        try (DirectoryStream<Path> stores = Files.newDirectoryStream(from.path(), "store*.db")) {
+        try (DirectoryStream<Path> stores = Files.newDirectoryStream(from.path(), DataDirectory.STORE_FILES)) {
             for (Path store : stores) {
                 String name = store.getFileName().toString();
                 NioDisk staging = to instanceof EncryptedDisk ? from : to;

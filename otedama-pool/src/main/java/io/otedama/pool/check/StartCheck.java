@@ -9,6 +9,7 @@ import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.run.OpenPlugins;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.RequiredLibraries;
 import io.otedama.pool.store.SessionStores;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.storage.jdbc.SqliteStore;
@@ -128,7 +129,7 @@ public final class StartCheck {
     public void checkLatentProblems(@Nullable Network network) {
         new ListenCheck(settings).checkLoopbackNames(hints);
         new CertificateCheck(settings, problems, hints).check(Instant.now());
-        if (settings.data() != null) {
+        if (settings.data() != null && RequiredLibraries.hasSqlite()) {
             hints.tryStep(
                     "data",
                     SqliteStore::requireLibrary,

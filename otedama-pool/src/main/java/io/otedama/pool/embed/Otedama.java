@@ -8,9 +8,11 @@ import io.otedama.PoolLauncher;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
 import io.otedama.ShareFeed;
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.OptionalLibrary;
 import io.otedama.ledger.LedgerPosition;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutSchemes;
@@ -81,7 +83,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
 
     Otedama(PoolOptions options, PayoutSchemes.Registration schemes) {
         this.schemes = schemes;
-        settings = options.load();
+        settings = options.loadAndRequireLibraries();
         lifecycle = new PoolLife(settings, options, CommandOutput.NONE, stop);
         thread.setDaemon(false);
     }
@@ -248,11 +250,16 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * Returns the queries for balances, blocks, rounds and payments. They read the query store, which follows the
      * journal with a short delay.
      *
-     * @throws IllegalStateException if the pool has neither a data directory nor a store
+     * @throws IllegalStateException if the pool has neither a data directory nor a store, or lacks the libraries of SQLite
      */
     public PoolQuery query() {
         return pool().query()
-                .orElseThrow(() -> new IllegalStateException("This pool has no query store. Set data or store"));
+                .orElseThrow(() -> new IllegalStateException("This pool has no query store. "
+                        + OptionalLibrary.SQLITE
+                                .problem(Otedama.class, "data")
+                                .filter(problem -> settings.data() != null)
+                                .map(ConfigProblem::remedy)
+                                .orElse("Set data or store")));
     }
 
     /**

@@ -624,7 +624,7 @@ public final class OtedamaBuilder implements PoolLauncher {
      * <p>If this fails, the components that you passed as objects remain open and yours:
      * correct the settings and build again, or close them.
      *
-     * @throws ConfigurationException listing every invalid setting by its key
+     * @throws ConfigurationException listing every invalid setting by its key, or every setting whose library is missing with the Maven coordinates to add
      * @throws PoolException if the data directory is in use or damaged, or a plug-in cannot be opened
      */
     public Otedama build() {

@@ -4,6 +4,7 @@ import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NearestKey;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.OptionalLibrary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -170,9 +171,10 @@ public final class EnvironmentSettings {
             return text;
         }
         String name = text.expandsReferences() ? key : name(key);
-        return problems.attempt(
-                ignored -> name,
-                () -> YamlFile.read(Path.of(name), "value: " + bare).get("value"));
+        return problems.attempt(ignored -> name, () -> {
+            OptionalLibrary.YAML.require(EnvironmentSettings.class, name);
+            return YamlFile.read(Path.of(name), "value: " + bare).get("value");
+        });
     }
 
     /**

@@ -4,7 +4,6 @@ import io.otedama.error.ConfigurationException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import picocli.CommandLine.TypeConversionException;
 
 /**
  * Parses a file path from the settings or an option. It expands a leading {@code ~/} to the home directory, since no
@@ -57,8 +56,8 @@ public final class TypedPath {
         try {
             return parse(text);
         } catch (ConfigurationException e) {
-            throw new TypeConversionException("'" + text + "' "
-                    + e.problems().get(0).problem() + ". " + e.problems().get(0).remedy());
+            throw InvalidOption.because("'" + text + "' " + e.problems().get(0).problem() + ". "
+                    + e.problems().get(0).remedy());
         }
     }
 }

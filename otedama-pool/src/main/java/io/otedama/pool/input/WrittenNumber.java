@@ -2,7 +2,6 @@ package io.otedama.pool.input;
 
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 /**
  * Parses decimal integers in settings and options. Leading zeros do not mean octal ({@code 010} is ten), and
@@ -29,7 +28,7 @@ public final class WrittenNumber {
     public static long parseOption(long max, String text) {
         Long number = parseInteger(text);
         if (number == null || Math.abs(number) > max) {
-            throw new TypeConversionException("'" + text + "' is not a whole number. Write digits alone");
+            throw InvalidOption.because("'" + text + "' is not a whole number. Write digits alone");
         }
         return number;
     }

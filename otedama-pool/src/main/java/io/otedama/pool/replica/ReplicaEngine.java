@@ -1,7 +1,7 @@
 package io.otedama.pool.replica;
 
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.Libraries;
+import io.otedama.internal.OptionalLibrary;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -10,8 +10,6 @@ import java.util.logging.Logger;
  * clusters need them.
  */
 public final class ReplicaEngine {
-    private static final String RAFT_SERVER_CLASS = "org.apache.ratis.server.RaftServer";
-
     /**
      * Parts of Ratis log through {@code java.util.logging} instead of our log. The reference is held because Java
      * discards the level of an unreferenced logger.
@@ -26,12 +24,7 @@ public final class ReplicaEngine {
      * @throws ConfigurationException if they are missing
      */
     public static void require() {
-        if (!Libraries.hasClass(ReplicaEngine.class, RAFT_SERVER_CLASS)) {
-            throw new ConfigurationException(
-                    "replica",
-                    "needs the folder otedama-replica beside otedama-pool.jar",
-                    "Copy that folder from the distribution that the jar came from");
-        }
+        OptionalLibrary.RAFT.require(ReplicaEngine.class, "replica");
         LOG.setLevel(Level.WARNING);
     }
 }

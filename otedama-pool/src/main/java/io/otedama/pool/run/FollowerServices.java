@@ -8,6 +8,7 @@ import io.otedama.internal.Timeline;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.RequiredLibraries;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.snapshot.FollowedSnapshots;
 import io.otedama.spi.ShareJournal;
@@ -54,7 +55,7 @@ final class FollowerServices implements AutoCloseable {
         this.replica = replica;
         this.startCheck = startCheck;
         // With a database server, all nodes share one store, which only the leader writes.
-        store = settings.store() == null
+        store = settings.store() == null && RequiredLibraries.hasSqlite()
                 ? new FollowerStore(journal, CoinStore.ofPool(data, null).open())
                 : null;
         http = new GatewayRun(settings);

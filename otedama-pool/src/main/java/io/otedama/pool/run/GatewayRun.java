@@ -55,8 +55,9 @@ public final class GatewayRun implements AutoCloseable {
     private final @Nullable PayoutTerms payout;
     private final GuardConfig guard;
     private final long startedAt = System.currentTimeMillis();
-    private final PrometheusExposition exposition =
-            new PrometheusExposition(PoolCard.of("").version());
+
+    /** Null if HTTP is off, in which case its libraries may be missing. */
+    private final @Nullable PrometheusExposition exposition;
 
     /** The addresses that miners connect to; empty until the Stratum ports are open. */
     private final List<String> addresses = new CopyOnWriteArrayList<>();
@@ -95,12 +96,14 @@ public final class GatewayRun implements AutoCloseable {
         this.port = port;
         this.data = data;
         this.payout = payout;
+        this.exposition =
+                port == null ? null : new PrometheusExposition(PoolCard.of("").version());
     }
 
     /** Returns the sink for the pool's metrics, or null if HTTP is off and nothing could scrape them. */
     @Nullable
     MetricsSink metrics() {
-        return port == null ? null : exposition.metrics();
+        return exposition == null ? null : exposition.metrics();
     }
 
     /**
@@ -125,7 +128,7 @@ public final class GatewayRun implements AutoCloseable {
         if (httpPort == null || gateway != null || closed) {
             return;
         }
-        exposition.watch(pool::health);
+        Objects.requireNonNull(exposition).watch(pool::health);
         try {
             gateway = startGateway(pool, output, httpPort);
         } catch (ConfigurationException e) {
@@ -144,7 +147,7 @@ public final class GatewayRun implements AutoCloseable {
                 .listen(httpPort.listen())
                 .origins(httpPort.origins())
                 .proxies(httpPort.proxies())
-                .metrics(exposition::scrape)
+                .metrics(Objects.requireNonNull(exposition)::scrape)
                 .access(httpPort.access())
                 .requestLimit(requestLimit())
                 .oneTimeKey(key -> deliverAdminKey(key, output));
@@ -323,6 +326,8 @@ public final class GatewayRun implements AutoCloseable {
             gateway = null;
             running.close();
         }
-        exposition.close();
+        if (exposition != null) {
+            exposition.close();
+        }
     }
 }

@@ -19,6 +19,7 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.FederationSettings;
 import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.RequiredLibraries;
 import io.otedama.pool.settings.ShareDifficulty;
 import io.otedama.pool.settings.WalletSettings;
 import io.otedama.pool.store.CoinStore;
@@ -293,7 +294,7 @@ public record PoolAssembly(
                     .guardStore(opened.add(FileGuardStore.open(DataDirectory.GUARD.in(settings.data()))))
                     .sessionStore(opened.add(SessionStores.open(settings.sessionStore(), settings.data())))
                     .ledgerStore(opened.add(FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(settings.data()))));
-            if (settings.custom().store() == null) {
+            if (settings.custom().store() == null && (settings.store() != null || RequiredLibraries.hasSqlite())) {
                 builder.store(opened.add(
                         CoinStore.ofPool(settings.data(), settings.store()).open()));
             }

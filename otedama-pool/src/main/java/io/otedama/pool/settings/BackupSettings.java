@@ -1,8 +1,9 @@
 package io.otedama.pool.settings;
 
 import io.otedama.chain.Hex;
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.Libraries;
+import io.otedama.internal.OptionalLibrary;
 import io.otedama.pool.input.Section;
 import io.otedama.s3.S3Config;
 import io.otedama.s3.S3Target;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -136,9 +138,10 @@ public record BackupSettings(
 
     private static @Nullable Supplier<BackupTarget> readS3(Section section, String to) {
         section.require("key", "A backup on S3 is always encrypted. " + KEY_REMEDY);
-        if (!Libraries.hasClass(BackupSettings.class, "io.otedama.s3.S3Target")) {
+        Optional<ConfigProblem> missing = OptionalLibrary.S3.problem(BackupSettings.class, section.key("to"));
+        if (missing.isPresent()) {
             section.skip(S3_KEYS.toArray(String[]::new));
-            section.addProblem("to", "needs the S3 adapter", "Depend on io.otedama:otedama-s3");
+            section.addProblem("to", missing.get().problem(), missing.get().remedy());
             return null;
         }
         return Bucket.read(section, to);

@@ -59,6 +59,9 @@ public enum DataDirectory {
     /** The parameters of the demo's chain. */
     CHAIN_TERMS("demo.properties");
 
+    /** A glob for the SQLite query stores of all coins. */
+    public static final String STORE_FILES = "store*.db";
+
     /** The data directory of a pool that has payouts but no {@code --data}, relative to the working directory. */
     public static final Path DEFAULT_PATH = Path.of("otedama-data");
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,8 @@ public record HttpPort(
     private static final String ORIGINS = "httpOrigins";
     private static final String PROXIES = "httpProxies";
     static final String LINKS = "httpLinks";
+    private static final List<String> DEPENDENT_KEYS =
+            List.of("httpAccess", TLS, ORIGINS, PROXIES, LINKS, DashboardSettings.KEY);
     private static final List<String> ACCESS = List.of(DEFAULT_ACCESS, "pool", "none");
 
     public HttpPort {
@@ -88,7 +91,7 @@ public record HttpPort(
         PublicAccess access = PublicAccess.valueOf(accessName.toUpperCase(Locale.ROOT));
         boolean tls = root.flag(TLS);
         if (root.isOff("http")) {
-            for (String ignoredKey : List.of("httpAccess", TLS, ORIGINS, PROXIES, LINKS, DashboardSettings.KEY)) {
+            for (String ignoredKey : DEPENDENT_KEYS) {
                 if (root.has(ignoredKey) && !isOverridden(ignoredKey, root.problems())) {
                     root.addProblem(ignoredKey, "has no effect when http is off", "Leave one of them out");
                 }
@@ -117,6 +120,15 @@ public record HttpPort(
                         PoolSettings::key,
                         () -> new GatewayConfig(listen, null, access, origins, null, HttpLimits.DEFAULT, proxies));
         return new HttpPort(listen, text != null, access, tls ? certificate : null, origins, proxies, links, dashboard);
+    }
+
+    /** Returns a key that shows that the settings ask for HTTP; empty if they turn it off or leave it to the default. */
+    static Optional<String> firstKeySet(Section root) {
+        return root.isOff("http") || "off".equalsIgnoreCase(root.text("http"))
+                ? Optional.empty()
+                : Stream.concat(Stream.of("http"), DEPENDENT_KEYS.stream())
+                        .filter(root::has)
+                        .findFirst();
     }
 
     private static List<PoolCard.Link> readLinks(Section root) {

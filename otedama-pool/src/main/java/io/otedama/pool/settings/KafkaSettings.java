@@ -1,7 +1,7 @@
 package io.otedama.pool.settings;
 
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.Libraries;
+import io.otedama.internal.OptionalLibrary;
 import io.otedama.kafka.KafkaTransport;
 import io.otedama.pool.input.Section;
 import io.otedama.spi.ComponentHealth;
@@ -89,13 +89,7 @@ public record KafkaSettings(
     public RegionTransport open() {
         Map<String, String> properties =
                 propertiesFile == null ? Map.of() : KafkaProperties.read(section + "." + PROPERTIES, propertiesFile);
-        if (!Libraries.hasClass(KafkaSettings.class, "io.otedama.kafka.KafkaTransport")
-                || !Libraries.hasClass(KafkaSettings.class, "org.apache.kafka.clients.producer.Producer")) {
-            throw new ConfigurationException(
-                    section + "." + BROKERS,
-                    "needs the folder otedama-kafka beside otedama-pool.jar",
-                    "Copy that folder from the distribution. In an application, depend on io.otedama:otedama-kafka");
-        }
+        OptionalLibrary.KAFKA.require(KafkaSettings.class, section + "." + BROKERS);
         return new KafkaTransport(String.join(",", brokers), properties, topicPrefix);
     }
 }

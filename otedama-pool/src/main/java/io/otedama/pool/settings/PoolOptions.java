@@ -1,5 +1,6 @@
 package io.otedama.pool.settings;
 
+import io.otedama.internal.OptionalLibrary;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.pool.input.CodeSettings;
 import io.otedama.pool.input.EnvironmentSettings;
@@ -141,6 +142,9 @@ public final class PoolOptions extends SharedOptions {
     /** The settings of an embedding application; null for a command. */
     private @Nullable Map<?, ?> hosted;
 
+    /** An application has no options, and may lack picocli, whose annotations mark them. */
+    private boolean isEmbedded;
+
     private PluginSettings.@Nullable HostObjects host = PluginSettings.HostObjects.NONE;
     private Map<String, String> processVariables = System.getenv();
     private CodeSettings code = new CodeSettings();
@@ -156,6 +160,7 @@ public final class PoolOptions extends SharedOptions {
         PoolOptions options = new PoolOptions();
         options.config = file;
         options.hosted = file == null ? settings : null;
+        options.isEmbedded = true;
         options.processVariables = variables;
         options.host = host;
         return options;
@@ -196,9 +201,24 @@ public final class PoolOptions extends SharedOptions {
 
     /** Loads the settings with the given values for <code>${NAME}</code> references. */
     public PoolSettings load(EnvironmentText references) {
+        return load(references, false);
+    }
+
+    /**
+     * Like {@link #load()}, for an application that is about to open the pool with its own class path.
+     *
+     * @throws io.otedama.error.ConfigurationException listing every setting whose library is missing, or else every error
+     */
+    public PoolSettings loadAndRequireLibraries() {
+        return load(new EnvironmentText(processVariables::get), true);
+    }
+
+    private PoolSettings load(EnvironmentText references, boolean requireLibraries) {
         Problems problems = new Problems(this::written);
-        Map<String, Object> document =
-                hosted == null ? YamlFile.document(config) : FlatSettings.document(hosted, problems);
+        Path unreadFile = requireLibraries && !OptionalLibrary.YAML.isPresent(PoolOptions.class) ? config : null;
+        Map<String, Object> document = hosted != null
+                ? FlatSettings.document(hosted, problems)
+                : config == null || unreadFile != null ? new LinkedHashMap<>() : YamlFile.document(config);
         FileWarnings.warnAboutSecrets(config, document);
         document.putAll(options());
         code.applyTo(document, processVariables, problems);
@@ -210,6 +230,10 @@ public final class PoolOptions extends SharedOptions {
         }
         EnvironmentSettings variables = variables();
         EnvironmentText environment = references.with(variables);
+        if (requireLibraries) {
+            new RequiredLibraries(new Section("", document, new Problems(key -> key), environment), custom)
+                    .require(unreadFile, this::written);
+        }
         PoolSettings settings =
                 new SettingsReader(new Section("", document, problems, environment), problems).read(host, custom);
         variables.typoWarnings().forEach(unknown -> LOG.warn("Unknown environment variable {}", unknown));
@@ -291,10 +315,11 @@ public final class PoolOptions extends SharedOptions {
     }
 
     private String inFileOrOption(String key) {
+        if (isEmbedded) {
+            return key;
+        }
         String root = topLevelKey(key);
-        if ((config != null || hosted != null)
-                && !root.equals("cookie")
-                && !options().containsKey(root)) {
+        if (config != null && !root.equals("cookie") && !options().containsKey(root)) {
             return key;
         }
         if (isConfiguredByVariables() && !root.equals("cookie")) {
@@ -313,6 +338,9 @@ public final class PoolOptions extends SharedOptions {
 
     @Override
     public Map<String, Object> options() {
+        if (isEmbedded) {
+            return new LinkedHashMap<>();
+        }
         Map<String, Object> options = super.options();
         options.remove("config");
         options.remove("cookie");

@@ -152,7 +152,7 @@ public final class SettingsReader {
     }
 
     private void readPortsAndStorage(PoolSettingsBuilder builder, VardiffConfig vardiff, CustomParts custom) {
-        Path data = !root.has("data") && root.has("payout") ? defaultDataDirectory : root.path("data");
+        Path data = data(root, defaultDataDirectory);
         if (data == null && !root.has("data")) {
             root.rejectWithout("a journal on disk", "Set data to a directory", "durability", "journal", "sessionStore");
         }
@@ -163,6 +163,9 @@ public final class SettingsReader {
         PortSettings ports = PortSettings.read(root, difficulty);
         Sv2Port sv2 = sv2(listen, data);
         HttpPort http = HttpPort.read(root, ports.tls());
+        if (http != null && !http.explicit() && !new RequiredLibraries(root, custom).hasDashboard()) {
+            http = null;
+        }
         FederationSettings federation = FederationSettings.read(root, data);
         builder.data(data)
                 .backup(BackupSettings.read(root, data))
@@ -177,6 +180,11 @@ public final class SettingsReader {
                 .region(RegionSettings.read(root, data, custom))
                 .regions(MainPoolSettings.read(root, data, custom))
                 .notifyTargets(notifyTargets(data != null));
+    }
+
+    /** Returns the data directory; null if the journal is in memory. */
+    static @Nullable Path data(Section root, @Nullable Path defaultWithPayout) {
+        return !root.has("data") && root.has("payout") ? defaultWithPayout : root.path("data");
     }
 
     private PoolConfig engine(PoolSize size) {

@@ -1,7 +1,7 @@
 package io.otedama.pool.store;
 
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.Libraries;
+import io.otedama.internal.OptionalLibrary;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.SessionStoreType;
 import io.otedama.spi.SessionStore;
@@ -46,13 +46,7 @@ public final class SessionStores {
         if (type != SessionStoreType.CHRONICLE) {
             return;
         }
-        if (!Libraries.hasClass(SessionStores.class, "net.openhft.chronicle.map.ChronicleMapBuilder")) {
-            throw new ConfigurationException(
-                    KEY,
-                    "is chronicle, but Chronicle Map is not on the class path",
-                    "Copy the directory otedama-chronicle next to otedama-pool.jar, or in an application add"
-                            + " net.openhft:chronicle-map");
-        }
+        OptionalLibrary.CHRONICLE.require(SessionStores.class, KEY);
         if (ModuleLayer.boot().findModule(COMPILER).isEmpty()) {
             throw new ConfigurationException(
                     KEY,

@@ -1,5 +1,6 @@
 package io.otedama.stratum.upstream;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Calls;
@@ -105,6 +106,12 @@ public record StratumUpstream(
             case "stratum+tls", "stratum+tcps", "ssl", "tls" -> V1_TLS + rest;
             default -> scheme + "://" + rest;
         };
+    }
+
+    /** Returns whether a URL has the form of a Stratum V2 upstream. It does not need the libraries of Stratum V2. */
+    @Internal
+    public static boolean isV2(String url) {
+        return V2_FORM.matcher(normalised(url)).matches();
     }
 
     private static boolean isV1(String url) {

@@ -1,0 +1,191 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.otedama</groupId>
+    <artifactId>otedama-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>otedama-pool-slim</artifactId>
+  <name>Otedama Pool Slim</name>
+  <description>otedama-pool with only the libraries that a Stratum V1 pool needs to keep a ledger and pay.</description>
+
+  <properties>
+    <!-- has no classes, but is packaged as a jar so that a dependency on it needs no type element -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-pool</artifactId>
+      <exclusions>
+        <!-- only for the command line and its demo -->
+        <exclusion>
+          <groupId>info.picocli</groupId>
+          <artifactId>picocli</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-regtest</artifactId>
+        </exclusion>
+        <!-- HTTP. The gateway itself stays, because the builder and the notifications use its types -->
+        <exclusion>
+          <groupId>io.vertx</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-codec-http</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-codec-http2</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-handler-proxy</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-resolver-dns</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.micrometer</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.nimbusds</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>de.siegmar</groupId>
+          <artifactId>fastcsv</artifactId>
+        </exclusion>
+        <!-- Stratum V2, federation and Monero -->
+        <exclusion>
+          <groupId>fr.acinq.secp256k1</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-p2p</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-monero</artifactId>
+        </exclusion>
+        <!-- the query stores -->
+        <exclusion>
+          <groupId>org.xerial</groupId>
+          <artifactId>sqlite-jdbc</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.postgresql</groupId>
+          <artifactId>postgresql</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.zaxxer</groupId>
+          <artifactId>HikariCP</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.github.ben-manes.caffeine</groupId>
+          <artifactId>caffeine</artifactId>
+        </exclusion>
+        <!-- ZMQ, YAML and e-mail -->
+        <exclusion>
+          <groupId>org.zeromq</groupId>
+          <artifactId>jeromq</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.yaml</groupId>
+          <artifactId>snakeyaml</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.eclipse.angus</groupId>
+          <artifactId>jakarta.mail</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Repeated here so that they are as near to an application as the test kit's copies. Maven would otherwise choose
+         those, and put the excluded libraries on the application's runtime class path. -->
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-node</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-regtest</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.zeromq</groupId>
+          <artifactId>jeromq</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-stratum</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>fr.acinq.secp256k1</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>io.otedama.pool.slim</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Maven Central requires a Javadoc jar for every jar -->
+                <id>javadoc-placeholder</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>
