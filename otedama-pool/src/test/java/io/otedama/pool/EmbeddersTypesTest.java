@@ -27,7 +27,7 @@ class EmbeddersTypesTest {
 
     static List<Group> groups() {
         return new ManualTables("embedding.md")
-                .rowsBelow("The fifty types that you need")
+                .rowsBelow("The types that you need")
                 .skip(2)
                 .map(row -> {
                     var first = FIRST.matcher(row.get(2)).results().findFirst().orElseThrow();
@@ -40,10 +40,10 @@ class EmbeddersTypesTest {
     }
 
     @Test
-    void manualListsFiftyDistinctTypes() {
+    void manualListsEachTypeOnce() {
         assertThat(groups().stream().flatMap(group -> group.types().stream()))
-                .doesNotHaveDuplicates()
-                .hasSize(50);
+                .isNotEmpty()
+                .doesNotHaveDuplicates();
     }
 
     @Test

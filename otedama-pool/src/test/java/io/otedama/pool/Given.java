@@ -1,7 +1,9 @@
 package io.otedama.pool;
 
 import io.otedama.Pool;
+import io.otedama.PoolCoin;
 import io.otedama.chain.Hash256;
+import io.otedama.ledger.LedgerEntry;
 import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.pool.embed.Otedama;
@@ -43,5 +45,18 @@ public abstract class Given {
 
     protected Hash256 blockHash;
 
+    /** Payout addresses of a customer and of the hosting company. */
+    protected String hers;
+
+    protected String hosts;
+
+    protected PoolCoin coin;
+
+    /** A ledger position that the application has stored. */
+    protected String savedPosition;
+
     protected Given() {}
+
+    /** Stores an entry in the application's database. */
+    protected void save(LedgerEntry entry, String position) {}
 }

@@ -2,13 +2,18 @@ package io.otedama.examples.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.pool.testkit.OutsideBuild;
 import org.junit.jupiter.api.Test;
 
 @NeedsBitcoind
 class ReadmeGuideIT extends GuideRunner {
     private final Excerpt demo = block("demo --blocks");
     private final Excerpt demoOutput = block("demo: blocks=");
-    private final Excerpt embedded = block("Otedama.builder");
+    private final Excerpt pom = block("<project");
+    private final Excerpt program = block("class MyPool");
+    private final Excerpt build = command("^mvn ");
+    private final Excerpt run = command("java -cp .* MyPool");
+    private final Excerpt output = block("admin key was written");
     private final Excerpt initAndRun = block("otedama init");
 
     ReadmeGuideIT() {
@@ -25,23 +30,23 @@ class ReadmeGuideIT extends GuideRunner {
         Daemon node = Daemon.bitcoind(host, "rpcauth=user:SALT$HASH\n");
         host.fillIn("user:password", "user:secret");
         host.fillIn("bc1q…", node.createWallet("pool"));
-        host.save("Main.java", """
-                import io.otedama.event.PoolEvent;
-                import io.otedama.pool.embed.Otedama;
-                import java.nio.file.Path;
-
-                class Main {
-                    public static void main(String[] args) throws Exception {
-                        var log = org.slf4j.LoggerFactory.getLogger("application");
-                        %s
-                    }
-                }
-                """.formatted(embedded.text()));
-        Command application = host.start("java -cp examples/target/otedama-pool.jar Main.java");
+        host.save("my-pool/pom.xml", pom.text());
+        host.save("my-pool/" + page.inline("src/main/java/"), program.text());
+        try (OutsideBuild maven = new OutsideBuild(host.path("maven"))) {
+            maven.run(
+                    host.path("my-pool"),
+                    build.text().strip().replaceFirst("^mvn ", "").split(" "));
+        }
+        Command application = host.start("cd my-pool\n" + run.text());
         RunningPool embeddedPool = new RunningPool(host, application);
+        application.awaitOutput("Miners connect to ");
         embeddedPool.awaitReady();
         embeddedPool.mineBlock(node, MINER);
         application.awaitOutput("Found " + node.cli("getbestblockhash"));
+        // Which thread opens the dashboard depends on how long the start takes.
+        application.assertShows(output.text().replaceAll("(?m)^\\[[\\w-]+] ", ""));
+        assertThat(host.path("my-pool/pool/first-admin-key.txt")).isNotEmptyFile();
+        assertThat(pom.text()).contains("<version>" + Page.pomValue("slf4j.version") + "<");
         application.kill();
 
         host.startPool(initAndRun.text(), "", "").mineBlock(node, MINER);
