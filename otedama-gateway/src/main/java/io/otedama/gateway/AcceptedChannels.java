@@ -6,6 +6,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ServerChannel;
 import io.otedama.gateway.http.ConnectionChannels;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.spi.transport.Transport;
@@ -26,6 +28,11 @@ final class AcceptedChannels implements ConnectionChannels, io.vertx.core.transp
 
     private final Transport nio = NIO.implementation();
     private final Map<Endpoints, Channel> open = new ConcurrentHashMap<>();
+
+    /** Creates a Vert.x with this transport. It is here so that {@link Gateway} loads, and can report a missing Vert.x. */
+    Vertx newVertx(VertxOptions options) {
+        return Vertx.builder().with(options).withTransport(this).build();
+    }
 
     @Override
     public @Nullable Channel of(HttpConnection connection) {

@@ -110,8 +110,7 @@ public final class Gateway implements PoolComponent {
         certificate = keeper;
         try {
             AcceptedChannels channels = new AcceptedChannels();
-            Vertx ownVertx =
-                    Vertx.builder().with(vertxOptions()).withTransport(channels).build();
+            Vertx ownVertx = channels.newVertx(vertxOptions());
             vertx = ownVertx;
             GuardedRequests guard = new GuardedRequests(parts.pool());
             Addresses addresses = config.addresses();

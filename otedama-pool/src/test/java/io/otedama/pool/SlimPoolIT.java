@@ -292,6 +292,12 @@ class SlimPoolIT {
                     .contains("sv2: needs ", "http: needs ", "sessionStore: needs ");
             assertThat(application.ask(startCommand("pool", List.of("payments.threshold=0.5", "cookie=x"))))
                     .contains("payments.threshold: is not a whole number", "cookie: is not a setting");
+            Path store = Files.createFile(
+                    Files.createDirectory(directory.resolve("earlier")).resolve("store.db"));
+            assertThat(application.ask(startCommand("earlier", List.of())))
+                    .contains(
+                            "data: has the query store " + store,
+                            Variant.SQLITE.coordinates().get(0));
             assertThat(application.ask("reflect")).isEqualTo("reflected");
             assertThat(coordinatesIn(application.ask("zmq", node.url(), "tcp://127.0.0.1:" + node.port())))
                     .isEqualTo(Variant.ZMQ.coordinates());
@@ -398,7 +404,8 @@ class SlimPoolIT {
     // ---- With the libraries that the errors name
 
     @Test
-    void dashboardWorksAndItsQueryStoreIsNeverLeftBehind() throws Exception {
+    @Tag(Tags.GUIDE)
+    void dashboardShowsBalances() throws Exception {
         try (Running application = project.start(Variant.HTTP, directory)) {
             start(application, "pool", "http=" + FREE_PORT);
             mineBlock(application);
@@ -412,6 +419,16 @@ class SlimPoolIT {
             assertThat(get(dashboard, "/")).containsIgnoringCase("<!doctype html>");
             assertThat(get(dashboard, "/metrics")).contains("otedama_");
             assertThat(directory.resolve("pool/first-admin-key.txt")).isNotEmptyFile();
+        }
+    }
+
+    @Test
+    @Tag(Tags.LONG)
+    void queryStoreIsNeverLeftBehindAndCatchesUpFromTheJournal() throws Exception {
+        try (Running application = project.start(Variant.SQLITE, directory)) {
+            start(application, "pool");
+            mineBlock(application);
+            eventually().until(() -> application.ask("blocks").equals("1"));
         }
         try (Running application = project.start(Variant.SLIM, directory)) {
             String error = application.ask(startCommand("pool", List.of()));
@@ -429,6 +446,7 @@ class SlimPoolIT {
     }
 
     @Test
+    @Tag(Tags.LONG)
     void stratumV2ServesMinersReachesUpstreamsAndTakesTemplates() throws Exception {
         AuthorityKeyPair authority = AuthorityKeyPair.generate(new SecureRandom());
         try (FakeTemplateProvider provider = FakeTemplateProvider.encrypted(authority);
@@ -446,6 +464,7 @@ class SlimPoolIT {
     }
 
     @Test
+    @Tag(Tags.LONG)
     void yamlSettingsAreRead() throws Exception {
         Path yaml = Files.writeString(
                 directory.resolve("pool.yaml"), "coinbaseTag: 'more than the forty characters that fit in it'\n");
@@ -459,6 +478,7 @@ class SlimPoolIT {
     }
 
     @Test
+    @Tag(Tags.LONG)
     void zmqSubscribesToBlocks() throws Exception {
         try (ZContext context = new ZContext();
                 Running application = project.start(Variant.ZMQ, directory)) {
@@ -473,6 +493,7 @@ class SlimPoolIT {
     }
 
     @Test
+    @Tag(Tags.LONG)
     void mailIsDelivered() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
                 Running application = project.start(Variant.MAIL, directory)) {
@@ -485,6 +506,7 @@ class SlimPoolIT {
     }
 
     @Test
+    @Tag(Tags.LONG)
     void federatedPoolsConnect() throws Exception {
         String first = FederationSettings.key(
                 Files.createDirectory(directory.resolve("a")).resolve("federation.key"));

@@ -31,7 +31,8 @@ final class SlimProject implements AutoCloseable {
     /** What a module declares after {@code otedama-pool-slim}, beside an SLF4J binding. */
     enum Variant {
         SLIM,
-        FULL(module("pool")),
+        /** Declares {@code otedama-pool} instead. */
+        FULL,
         TEST_KIT(module("testkit")),
         HTTP(module("gateway"), SQLITE_JDBC, CAFFEINE),
         SQLITE(SQLITE_JDBC, CAFFEINE),
@@ -93,7 +94,9 @@ final class SlimProject implements AutoCloseable {
         for (Variant variant : Variant.values()) {
             modules.append("<module>").append(variant.directory()).append("</module>");
             String dependencies = Stream.concat(
-                            Stream.of(module("pool-slim"), library("org.slf4j:slf4j-simple", "slf4j")),
+                            Stream.of(
+                                    module(variant == Variant.FULL ? "pool" : "pool-slim"),
+                                    library("org.slf4j:slf4j-simple", "slf4j")),
                             variant.coordinates().stream())
                     .map(SlimProject::dependency)
                     .collect(Collectors.joining("", "<dependencies>", "</dependencies>"));
@@ -140,11 +143,10 @@ final class SlimProject implements AutoCloseable {
         return Stream.of(text.strip().split(File.pathSeparator)).map(Path::of).toList();
     }
 
-    /** Returns what Maven has resolved, without the SLF4J binding; for the full pool, also without the slim artifact. */
+    /** Returns what Maven has resolved, without the SLF4J binding. */
     List<Path> jars(Variant variant) throws IOException {
         return classPath(variant).stream()
                 .filter(jar -> !artifactId(jar).equals("slf4j-simple"))
-                .filter(jar -> variant != Variant.FULL || !artifactId(jar).equals("otedama-pool-slim"))
                 .toList();
     }
 
