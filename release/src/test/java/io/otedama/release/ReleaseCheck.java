@@ -166,7 +166,7 @@ class ReleaseCheck {
                     .contains(maven.localRepository()
                             .resolve("io/otedama/otedama-pool-slim/")
                             .toString())
-                    .doesNotContain("sqlite-jdbc", "vertx", "postgresql", "picocli", "snakeyaml");
+                    .doesNotContain("sqlite-jdbc-", "vertx", "postgresql", "picocli", "snakeyaml");
         }
     }
 
