@@ -892,7 +892,7 @@
                     <requireProperty>
                       <property>groups</property>
                       <regex>(?x)(\W | slow | ${tags.ci})+</regex>
-                      <regexMessage>-Dgroups takes the tags slow | ${tags.ci}. For the others, see "Longer runs" in docs/testing.md.</regexMessage>
+                      <regexMessage>-Dgroups takes the tags slow | ${tags.ci}. For the others, see "Longer runs" in docs/project/testing.md.</regexMessage>
                     </requireProperty>
                   </rules>
                 </configuration>
@@ -988,7 +988,7 @@
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
       </properties>
     </profile>
-    <!-- the real daemons of all coins; writes their table in docs/chains.md: ./mvnw -Pdaemons-test verify -pl examples -am -->
+    <!-- the real daemons of all coins; writes their table in docs/reference/chains.md: ./mvnw -Pdaemons-test verify -pl examples -am -->
     <profile>
       <id>daemons-test</id>
       <properties>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures everything in the tables of docs/performance.md and writes one JSON file per measurement, the saturation curve as
+# Measures everything in the tables of docs/project/performance.md and writes one JSON file per measurement, the saturation curve as
 # a picture, and the tables. About 80 minutes; keep the host otherwise idle.
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
@@ -8,7 +8,7 @@
 # --quick: seconds instead of minutes, as a smoke test whose numbers are meaningless.
 # POOL: the start script of the pool to measure, such as that of an unpacked archive; the default is the build's.
 # POOL_FLAGS: JVM flags of the baseline server and of pools inside the benchmark's process; by default the cheapest collector.
-# CKPOOL: path of a ckpool (docs/benchmarks.md) to measure beside Otedama in the steps realistic, memory and ckpool.
+# CKPOOL: path of a ckpool (docs/project/benchmarks.md) to measure beside Otedama in the steps realistic, memory and ckpool.
 # CKPOOL_DIFFICULTY: the difficulty at which it accepts every hash; -1 if it supports only whole numbers.
 # GROWTH_DAYS: the ages at which the step growth measures a pool; the default is 1,30, and 365 needs 50 GB of disk.
 # TRANSLATOR: path of a release build of translator_sv2 to measure beside Otedama in the step upstream.

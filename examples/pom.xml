@@ -254,7 +254,7 @@
               <target>
                 <copy todir="${distribution}">
                   <fileset dir="${project.basedir}/packaging/otedama" />
-                  <fileset dir="${project.basedir}/.." includes="README.md SECURITY.md docs/*.md docs/images/*.png" />
+                  <fileset dir="${project.basedir}/.." includes="README.md SECURITY.md docs/**/*.md docs/images/*.png" />
                   <fileset dir="${runnable}" includes="otedama-replica/* otedama-kafka/* otedama-chronicle/*" />
                 </copy>
                 <copy file="${runnable}/otedama-pool.jar" todir="${distribution}" />

@@ -1,4 +1,4 @@
-# Otedama settings; docs/settings.md is the full reference.
+# Otedama settings; docs/reference/settings.md is the full reference.
 #   Check them:     java -jar otedama-pool.jar check --config pool.yaml
 #   Run the pool:   java -jar otedama-pool.jar run --config pool.yaml
 #
@@ -18,7 +18,7 @@ nodes:
 # zmq:
 #   - tcp://127.0.0.1:28332
 
-# Definitions of chains that are not built in (docs/chains.md). Default: none.
+# Definitions of chains that are not built in (docs/reference/chains.md). Default: none.
 # chains: mycoin.txt
 
 # A Stratum V2 Template Provider that supplies templates and receives solutions. Without the authority key after the slash, it
@@ -71,7 +71,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # proxy preserve the Host header. Default: none.
 # httpOrigins: [https://pool.example.org]
 
-# To mine a coin that is not derived from Bitcoin, add a line such as "family: monero"; see docs/monero.md.
+# To mine a coin that is not derived from Bitcoin, add a line such as "family: monero"; see docs/guides/monero.md.
 
 # Proof-of-work algorithm, such as sha256d or scrypt. Default: detected from the nodes' chain.
 # algorithm: sha256d
@@ -120,7 +120,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # data: /var/lib/otedama
 
 # Continuous backup of the journal, which payments wait for. A mainnet pool that keeps balances is degraded until it has a target,
-# or "backup: none". The target is an existing directory on another disk, or s3://BUCKET/PREFIX; see docs/backup.md.
+# or "backup: none". The target is an existing directory on another disk, or s3://BUCKET/PREFIX; see docs/guides/backup.md.
 # backup:
 #   to: /mnt/backup/otedama
 #   interval: 10       # seconds between uploads, 1 to 60

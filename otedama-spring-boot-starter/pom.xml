@@ -111,7 +111,7 @@
               <target>
                 <java classname="io.otedama.spring.MetadataGenerator" classpathref="maven.test.classpath" fork="true" failonerror="true">
                   <jvmarg value="-XX:TieredStopAtLevel=1" />
-                  <arg file="../docs/settings.md" />
+                  <arg file="../docs/reference/settings.md" />
                   <arg file="${project.build.outputDirectory}/META-INF/spring-configuration-metadata.json" />
                 </java>
               </target>

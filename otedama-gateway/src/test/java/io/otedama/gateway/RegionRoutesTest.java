@@ -52,7 +52,7 @@ class RegionRoutesTest {
 
     @Test
     void eachServerHasDocumentedMetrics() throws IOException {
-        String manual = Files.readString(Path.of("../docs/metrics.md"));
+        String manual = Files.readString(Path.of("../docs/reference/metrics.md"));
         List<String> lines = rig.main.get("/metrics").body().lines().toList();
 
         assertThat(lines)

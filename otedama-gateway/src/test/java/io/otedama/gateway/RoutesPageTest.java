@@ -25,7 +25,7 @@ class RoutesPageTest {
     @Test
     void manualListsEveryRouteWithItsPermission() throws IOException {
         Map<String, String> listed = new TreeMap<>();
-        Matcher row = ROW.matcher(Files.readString(Path.of("../docs/http.md")));
+        Matcher row = ROW.matcher(Files.readString(Path.of("../docs/reference/http.md")));
         while (row.find()) {
             assertThat(listed.put(row.group(1), row.group(2))).as(row.group(1)).isNull();
         }

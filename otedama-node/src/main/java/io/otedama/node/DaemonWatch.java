@@ -41,7 +41,7 @@ final class DaemonWatch {
      */
     private static final String STALLED_CHAIN_HINT =
             "; it knows of no newer block: unless it has just started, it has no good peers, enforces a"
-                    + " rule that other nodes do not, or the whole chain has stalled (docs/chains.md)";
+                    + " rule that other nodes do not, or the whole chain has stalled (docs/reference/chains.md)";
 
     private final DaemonGroup daemons;
 

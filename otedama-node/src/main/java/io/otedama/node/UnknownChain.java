@@ -65,7 +65,7 @@ public final class UnknownChain {
         } catch (NodeException e) {
             reportedValues.add("test: no");
         }
-        return "Describe it in a chain definition file and set chains to that file (docs/chains.md). The"
+        return "Describe it in a chain definition file and set chains to that file (docs/reference/chains.md). The"
                 + " daemon reports " + String.join(", ", reportedValues)
                 + "; from the coin's chainparams.cpp you need name, ticker, algorithm, pubkeyAddress,"
                 + " scriptAddress, and where it has them bech32, cashaddr, rules, maturity, chainId, payees";

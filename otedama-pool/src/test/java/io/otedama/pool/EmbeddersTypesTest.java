@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 class EmbeddersTypesTest {
     private static final SourceTree TREE = SourceTree.ofRepository();
     private static final Pattern LISTED = Pattern.compile("<h2>To (.*)</h2>|<li>\\{@link [a-z0-9.]+(\\w+)}");
-    private static final Pattern FIRST = Pattern.compile("\\[(\\w+)]\\(\\.\\./(.*?)\\)");
+    private static final Pattern FIRST = Pattern.compile("\\[(\\w+)]\\(\\.\\./\\.\\./(.*?)\\)");
 
     /** A row of the manual's table. */
     record Group(String purpose, String module, Path first, List<String> types) {}
 
     static List<Group> groups() {
-        return new ManualTables("embedding.md")
+        return new ManualTables("guides/embedding.md")
                 .rowsBelow("The types that you need")
                 .skip(2)
                 .map(row -> {

@@ -37,7 +37,7 @@ class ExtensionChecklistTest {
         }
 
         assertThat(Network.known()).extracting(Network::name).containsAll(coins);
-        assertThat(new ManualTables("chains.md")
+        assertThat(new ManualTables("reference/chains.md")
                         .tables().get(0).rows().stream()
                                 .flatMap(row -> Stream.of(row.get(0).split(", ")))
                                 .map(coin -> coin.toLowerCase(Locale.ROOT).replace(' ', '-')))
@@ -46,7 +46,7 @@ class ExtensionChecklistTest {
 
     @Test
     void everyAlgorithmIsListedInTheSettingsReference() {
-        assertThat(new ManualTables("settings.md")
+        assertThat(new ManualTables("reference/settings.md")
                         .rows()
                         .filter(row -> row.get(0).startsWith("`algorithm`")))
                 .singleElement()
@@ -58,13 +58,13 @@ class ExtensionChecklistTest {
 
     @Test
     void everyPayoutSchemeIsDocumented() {
-        assertThat(ReferenceTablesTest.names("payouts.md", "scheme"))
+        assertThat(ReferenceTablesTest.names("concepts/payouts.md", "scheme"))
                 .containsExactlyInAnyOrderElementsOf(PayoutSchemes.builtIn());
     }
 
     @Test
     void everyEventIsDocumented() {
-        assertThat(ReferenceTablesTest.names("embedding.md", "event"))
+        assertThat(ReferenceTablesTest.names("guides/embedding.md", "event"))
                 .containsExactlyInAnyOrderElementsOf(
                         SampleEvents.types().stream().map(Class::getSimpleName).toList());
     }

@@ -28,10 +28,10 @@ class ManualTablesTest {
     @Test
     void everyDaemonRpcCallIsListed() {
         Set<String> listed = Stream.concat(
-                        new ManualTables("nodes.md")
+                        new ManualTables("guides/nodes.md")
                                 .rowsBelow("What the pool needs of it")
                                 .map(row -> row.get(1)),
-                        SourceTree.read(TREE.root().resolve(Path.of("docs", "merged-mining.md")))
+                        SourceTree.read(TREE.root().resolve(Path.of("docs", "guides/merged-mining.md")))
                                 .lines())
                 .flatMap(text -> NAME.matcher(text).results())
                 .map(name -> name.group(1))
@@ -72,7 +72,7 @@ class ManualTablesTest {
     void everyAlertHasItsRemedy() {
         String rules = SourceTree.read(TREE.root().resolve(Path.of("examples", "monitoring", "alerts.yaml")));
 
-        assertThat(firstCells("health.md", "Alerts").filter(name -> !name.equals("alert")))
+        assertThat(firstCells("reference/health.md", "Alerts").filter(name -> !name.equals("alert")))
                 .containsExactlyElementsOf(ALERT.matcher(rules)
                         .results()
                         .map(rule -> rule.group(1))
@@ -81,7 +81,7 @@ class ManualTablesTest {
 
     @Test
     void everyFlightRecorderEventIsListed() {
-        assertThat(firstCells("metrics.md", "Flight recordings").filter(name -> name.startsWith("io.")))
+        assertThat(firstCells("reference/metrics.md", "Flight recordings").filter(name -> name.startsWith("io.")))
                 .containsExactlyInAnyOrderElementsOf(TREE.main().stream()
                         .flatMap(file -> EVENT.matcher(file.text()).results())
                         .map(event -> event.group(1))

@@ -71,7 +71,7 @@ class MoneroCommandsIT {
                                     "--node",
                                     daemon.url().toString())
                             .err())
-                    .contains("belongs to a monero daemon", "docs/monero.md");
+                    .contains("belongs to a monero daemon", "docs/guides/monero.md");
             String config = settings(daemon.url(), "family: monero\npayout: solo:direct=no\ndifficulty: 1");
 
             CommandRun check = CommandRun.of("check", "--config", config);

@@ -85,7 +85,7 @@ class MonitoringPagesIT {
     @Test
     void everyMetricIsDocumented() throws Exception {
         Map<String, String> documented = new TreeMap<>();
-        new ManualTables("metrics.md").rows().forEach(row -> {
+        new ManualTables("reference/metrics.md").rows().forEach(row -> {
             Matcher metric = METRIC.matcher(row.get(0));
             if (metric.matches()) {
                 String labels = metric.group(2) == null ? "" : metric.group(2);
@@ -159,10 +159,10 @@ class MonitoringPagesIT {
     @Test
     void everyHealthComponentIsDocumented() throws Exception {
         Set<String> documented = new HashSet<>();
-        new ManualTables("health.md")
+        new ManualTables("reference/health.md")
                 .rowsBelow("Components")
                 .forEach(row -> row.forEach(cell -> documented.addAll(ManualTables.code(cell))));
-        new ManualTables("health.md")
+        new ManualTables("reference/health.md")
                 .rowsBelow("Outcome checks")
                 .forEach(row -> ManualTables.code(row.get(0)).forEach(check -> documented.add("outcomes/" + check)));
         Set<String> reported = new TreeSet<>();

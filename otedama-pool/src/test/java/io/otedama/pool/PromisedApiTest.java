@@ -185,7 +185,7 @@ class PromisedApiTest {
                 .as(
                         "The next release would promise these public types for good. If users need one, add its name as"
                                 + " a line to otedama-pool/%s. Otherwise make it package-private, move it to a package that"
-                                + " docs/compatibility.md does not promise, or mark it @Internal",
+                                + " docs/project/compatibility.md does not promise, or mark it @Internal",
                         NEW_TYPES)
                 .isEmpty();
         assertThat(listed.stream().filter(type -> !newTypes.offered().contains(type)))
@@ -215,7 +215,7 @@ class PromisedApiTest {
         if (!first) {
             assertThat(incompatibilities(module))
                     .as("Embedders compile against this. Keep the old member, deprecated, beside the new one, and"
-                            + " give a new method of an interface a default; docs/compatibility.md says how"
+                            + " give a new method of an interface a default; docs/project/compatibility.md says how"
                             + " something is retired")
                     .isEmpty();
         }

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 final class PromisedList {
     private static final Path DIRECTORY = Path.of("src/test/resources/promise");
     private static final String REMEDY = "Users rely on this. Let the old form go on working beside the new one;"
-            + " docs/compatibility.md says how something is retired. Gone or changed:";
+            + " docs/project/compatibility.md says how something is retired. Gone or changed:";
 
     private final Path file;
     private final String title;

@@ -15,7 +15,7 @@ class ReadmeTest {
 
     @Test
     void embeddingPageMatchesTheTestedExample() throws IOException {
-        List<String> page = Files.readAllLines(Path.of("../docs/embedding.md"));
+        List<String> page = Files.readAllLines(Path.of("../docs/guides/embedding.md"));
 
         assertThat(between(page, "```java", "```"))
                 .isEqualTo(tagged(SOURCE.resolveSibling("CompletePool.java")))

@@ -243,7 +243,7 @@ class RealDaemonsIT {
      * daemon version.
      */
     private static void checkManualRow(String daemon, String result) throws IOException {
-        Path page = SourceTree.ofRepository().root().resolve("docs/chains.md");
+        Path page = SourceTree.ofRepository().root().resolve("docs/reference/chains.md");
         List<String> lines = new ArrayList<>(Files.readAllLines(page));
         String row = daemon + result.replace("|  |", "| |");
         if (COINS.equals("all")) {

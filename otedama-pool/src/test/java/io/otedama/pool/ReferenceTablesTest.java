@@ -34,7 +34,7 @@ class ReferenceTablesTest {
         List<String> actual = new ArrayList<>();
         collect("", new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine(""), actual);
 
-        assertThat(names("commands.md", "command").stream().map(name -> name.replaceAll(" [A-Z\\[].*", "")))
+        assertThat(names("reference/commands.md", "command").stream().map(name -> name.replaceAll(" [A-Z\\[].*", "")))
                 .containsExactlyInAnyOrderElementsOf(actual);
     }
 
@@ -48,7 +48,7 @@ class ReferenceTablesTest {
     /** Covers the lines meant for scripts, with all their fields. */
     @Test
     void everyOutputLineIsDocumented() throws IOException {
-        List<String> listed = names("commands.md", "line");
+        List<String> listed = names("reference/commands.md", "line");
 
         assertThat(Files.readAllLines(PromisedList.file("output.txt")).stream()
                         .filter(fact -> !fact.startsWith("#") && !fact.contains("--json"))
@@ -61,13 +61,13 @@ class ReferenceTablesTest {
 
     @Test
     void everyShareVerdictIsDocumented() {
-        assertThat(names("metrics.md", "verdict"))
+        assertThat(names("reference/metrics.md", "verdict"))
                 .containsExactlyInAnyOrderElementsOf(lowerCase(ShareVerdict.values()));
     }
 
     @Test
     void everyAlarmKindIsDocumented() {
-        assertThat(names("guard.md", "kind"))
+        assertThat(names("concepts/guard.md", "kind"))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(AlarmKind.values()).map(Enum::name).toList());
     }
@@ -75,7 +75,7 @@ class ReferenceTablesTest {
     @Test
     void everyFirmwareClassIsDocumentedWithItsCoinbaseSize() {
         Map<String, String> listed = new TreeMap<>();
-        rows("plug-ins.md", "class")
+        rows("guides/plug-ins.md", "class")
                 .forEach(row -> ManualTables.code(row.get(0))
                         .forEach(name ->
                                 assertThat(listed.put(name, digits(row.get(1)))).isNull()));
@@ -88,14 +88,14 @@ class ReferenceTablesTest {
     /** The parser's error message lists the keys that it knows. */
     @Test
     void everyChainFileKeyIsDocumented() {
-        String listed = String.join(", ", names("chains.md", "key"));
+        String listed = String.join(", ", names("reference/chains.md", "key"));
 
         assertThatThrownBy(() -> Chains.add("mycoin.txt", "nothing: 1")).hasMessageContaining("Write one of " + listed);
     }
 
     @Test
     void everyBuilderSettingIsDocumented() {
-        assertThat(names("embedding.md", "setting"))
+        assertThat(names("guides/embedding.md", "setting"))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(setters(PoolBuilder.class), setters(StratumConfig.Builder.class))
                                 .toList());
@@ -113,10 +113,10 @@ class ReferenceTablesTest {
     @Test
     void documentedStratumDefaultsMatchTheCode() throws ReflectiveOperationException {
         assertDefaultsDocumented(
-                "embedding.md", "setting", StratumConfig.builder().build());
-        assertDefaultsDocumented("stratum.md", "setting (`Sv2Settings`)", Sv2Settings.defaults());
+                "guides/embedding.md", "setting", StratumConfig.builder().build());
+        assertDefaultsDocumented("reference/stratum.md", "setting (`Sv2Settings`)", Sv2Settings.defaults());
         assertDefaultsDocumented(
-                "stratum.md", "setting (`TemplateProviderConfig`)", TemplateProviderConfig.parse("127.0.0.1:8442"));
+                "reference/stratum.md", "setting (`TemplateProviderConfig`)", TemplateProviderConfig.parse("127.0.0.1:8442"));
     }
 
     /**

@@ -95,7 +95,7 @@ class ReleasedDataIT extends ReleasedDirectories {
         Path data = unpack(name.replaceFirst("/.*", "")).resolveSibling(name);
         Path manual = SourceTree.ofRepository().root().resolve("docs");
         String manualText =
-                Files.readString(manual.resolve("backup.md")) + Files.readString(manual.resolve("storage.md"));
+                Files.readString(manual.resolve("guides/backup.md")) + Files.readString(manual.resolve("concepts/storage.md"));
         try (Stream<Path> files = Files.list(data)) {
             assertThat(files.map(file -> file.getFileName() + (Files.isDirectory(file) ? "/" : ""))
                             .map(file -> file.replaceFirst("(-wal|-shm|\\.lock)$", "")

@@ -43,7 +43,7 @@ class SettingsPageTest {
     @BeforeAll
     static void readTables() {
         collect("", new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine(""));
-        Stream.of("settings.md", "commands.md")
+        Stream.of("reference/settings.md", "reference/commands.md")
                 .map(ManualTables::new)
                 .forEach(page ->
                         page.tables().forEach(table -> table.rows().forEach(cells -> read(table.header(), cells))));
@@ -113,7 +113,7 @@ class SettingsPageTest {
 
     @Test
     void everyShortOptionIsDocumented() {
-        String pages = SourceTree.read(MANUAL.resolve("settings.md")) + SourceTree.read(MANUAL.resolve("commands.md"));
+        String pages = SourceTree.read(MANUAL.resolve("reference/settings.md")) + SourceTree.read(MANUAL.resolve("reference/commands.md"));
         assertThat(ACTUAL_OPTIONS.values())
                 .allSatisfy(option -> assertThat(option.names())
                         .allSatisfy(form -> assertThat(pages).contains("`" + form + "`")));

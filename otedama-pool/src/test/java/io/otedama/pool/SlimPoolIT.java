@@ -131,7 +131,7 @@ class SlimPoolIT {
                 .formatted(slim.size(), megabytes(slim), full.size(), megabytes(full));
         System.out.println(measured + ": " + artifactIds(slim));
         MatchResult stated = Pattern.compile("(\\d+) jars with (\\d+) MB instead of (\\d+) with (\\d+) MB")
-                .matcher(Files.readString(Path.of("../docs/embedding.md")).replace('\n', ' '))
+                .matcher(Files.readString(Path.of("../docs/guides/embedding.md")).replace('\n', ' '))
                 .results()
                 .findFirst()
                 .orElseThrow();
@@ -256,7 +256,7 @@ class SlimPoolIT {
                 .map(SlimPoolIT::topLevel)
                 .collect(Collectors.toSet());
 
-        assertThat(new ManualTables("settings.md")
+        assertThat(new ManualTables("reference/settings.md")
                         .tables().stream()
                                 .flatMap(table -> table.rows().stream())
                                 .flatMap(row -> ManualTables.code(row.get(0)).stream())
@@ -768,7 +768,7 @@ class SlimPoolIT {
 
     /** Returns the code spans in one column of the slim artifact's table with this first heading. */
     private static List<String> manualColumn(String heading, int column) {
-        return new ManualTables("embedding.md")
+        return new ManualTables("guides/embedding.md")
                 .tables().stream()
                         .filter(table -> table.header().get(0).equals(heading))
                         .flatMap(table -> table.rows().stream())

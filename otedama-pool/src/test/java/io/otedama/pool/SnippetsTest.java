@@ -46,7 +46,7 @@ class SnippetsTest {
     private static final String STARTER = "otedama-spring-boot-starter";
 
     /** Its snippet needs JMH, so {@code OwnSuiteIT} compiles and runs it instead. */
-    private static final String BENCHMARKS = "docs/benchmarks.md";
+    private static final String BENCHMARKS = "docs/project/benchmarks.md";
 
     private static final Pattern EXAMPLE = Pattern.compile("(?s)<pre>\\{@code\\R(.*?) \\* }</pre>");
 

@@ -160,7 +160,7 @@ class SpringSettingsTest {
 
     @Test
     void everyListSettingAcceptsIndexedVariables() throws IOException {
-        String known = Files.readString(Path.of("../docs/settings.md"))
+        String known = Files.readString(Path.of("../docs/reference/settings.md"))
                 + Files.readString(Path.of("../otedama-pool/src/test/resources/promise/settings.txt"));
         Map<String, Object> variables = new HashMap<>();
         Pattern.compile("(?m)^(?:\\| `)?([\\w.]+)(?:\\[]| takes a list|`.*[,;] a list)")

@@ -172,7 +172,7 @@ class ClassPathIT {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-XX:SoftRefLRUPolicyMSPerMB=0", // Makes the JDK's soft-reference caches clear immediately.
-                "-Dio.netty.jfr.enabled=false", // as docs/embedding.md advises application servers
+                "-Dio.netty.jfr.enabled=false", // as docs/guides/embedding.md advises application servers
                 "-Djavax.net.ssl.trustStore=" + directory.resolve("trusted.jks"),
                 "-cp",
                 String.join(":", jars)));

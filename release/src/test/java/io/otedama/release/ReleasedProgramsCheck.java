@@ -39,7 +39,7 @@ class ReleasedProgramsCheck {
 
     static List<String> releases() throws IOException {
         return Pattern.compile("`([0-9a-f]{7,40})`")
-                .matcher(Files.readString(Modules.CHECKOUT.resolve("docs/compatibility.md")))
+                .matcher(Files.readString(Modules.CHECKOUT.resolve("docs/project/compatibility.md")))
                 .results()
                 .map(commit -> commit.group(1))
                 .toList();

@@ -7,7 +7,7 @@
  * </pre>
  *
  * A suite extends {@link io.otedama.bench.jmh.ShortRuns} and takes its data from {@link
- * io.otedama.bench.jmh.SampleWork}. {@code docs/benchmarks.md} shows how to add one.
+ * io.otedama.bench.jmh.SampleWork}. {@code docs/project/benchmarks.md} shows how to add one.
  */
 @NullMarked
 package io.otedama.bench.jmh;

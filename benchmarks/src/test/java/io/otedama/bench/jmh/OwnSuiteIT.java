@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The suite that the manual shows compiles with plain {@code javac} and is found beside the built-in ones. */
 @Tag(Tags.BENCHMARK)
 class OwnSuiteIT {
-    private static final Path PAGE = Path.of("../docs/benchmarks.md");
+    private static final Path PAGE = Path.of("../docs/project/benchmarks.md");
     private static final Pattern SNIPPET = Pattern.compile("(?s)```java\\R(.*?)```");
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The published numbers must be exactly those of the files in {@code benchmarks/results}. */
 class PublishedResultsTest {
     private static final Path ROOT = root();
-    private static final Path PAGE = ROOT.resolve("docs/performance.md");
+    private static final Path PAGE = ROOT.resolve("docs/project/performance.md");
 
     private static Path root() {
         Path directory = Path.of("").toAbsolutePath();

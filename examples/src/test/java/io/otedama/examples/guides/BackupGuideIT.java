@@ -25,7 +25,7 @@ class BackupGuideIT extends GuideRunner {
     private final Excerpt backUpAndRestore = block("restore backups");
 
     BackupGuideIT() {
-        super("docs/backup.md");
+        super("docs/guides/backup.md");
     }
 
     @Test

@@ -11,7 +11,7 @@ class DashboardGuideIT extends GuideRunner {
     private final List<Excerpt> settings = blocks("yaml");
 
     DashboardGuideIT() {
-        super("docs/dashboard.md");
+        super("docs/guides/dashboard.md");
     }
 
     @Test

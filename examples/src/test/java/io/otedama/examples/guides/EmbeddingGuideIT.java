@@ -16,7 +16,7 @@ class EmbeddingGuideIT extends GuideRunner {
     private final Excerpt nettyImport = block("netty-bom");
 
     EmbeddingGuideIT() {
-        super("docs/embedding.md");
+        super("docs/guides/embedding.md");
     }
 
     @Test

@@ -62,7 +62,7 @@ record Exemption(String command, String reason, String file, String reference) {
             new Exemption(
                     "monerod --rpc-bind-ip 127.0.0.1 --rpc-login pool:DAEMON_PASSWORD --detach",
                     "It joins the main network. The guide's regtest command, which is run, has the same options.",
-                    "docs/monero.md",
+                    "docs/guides/monero.md",
                     "\\\n    --rpc-bind-ip 127.0.0.1 --rpc-login pool:DAEMON_PASSWORD --detach"));
 
     static boolean covers(String line) {

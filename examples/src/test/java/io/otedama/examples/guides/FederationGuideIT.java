@@ -21,7 +21,7 @@ class FederationGuideIT extends GuideRunner {
     private final Excerpt advertisement = block("publicHost");
 
     FederationGuideIT() {
-        super("docs/federation.md");
+        super("docs/guides/federation.md");
     }
 
     @Test

@@ -12,7 +12,7 @@ class FirstPayoutGuideIT extends GuideRunner {
     private final List<Excerpt> outputs = blocks("text");
 
     FirstPayoutGuideIT() {
-        super("docs/first-payout.md");
+        super("docs/start/first-payout.md");
     }
 
     @Test

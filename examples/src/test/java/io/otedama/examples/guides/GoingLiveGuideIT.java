@@ -24,7 +24,7 @@ class GoingLiveGuideIT extends GuideRunner {
     private final Excerpt checklist = block("check: missing");
 
     GoingLiveGuideIT() {
-        super("docs/going-live.md");
+        super("docs/start/going-live.md");
     }
 
     private Host hostWithOtedama(String name) throws IOException {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuideCoverageTest {
     private static final Page README = Page.read("README.md");
     private static final List<String> FOR_DEVELOPERS =
-            List.of("docs/embedding.md", "docs/plug-ins.md", "docs/coin-families.md");
+            List.of("docs/guides/embedding.md", "docs/guides/plug-ins.md", "docs/guides/coin-families.md");
 
     static Stream<String> guides() {
         List<Page> forOperators = README.linkedFromTable("guides");
@@ -85,7 +85,7 @@ class GuideCoverageTest {
                 .toList();
     }
 
-    /** Returns the name of a guide's test, such as {@code FirstPayoutGuideIT} for {@code docs/first-payout.md}. */
+    /** Returns the name of a guide's test, such as {@code FirstPayoutGuideIT} for {@code docs/start/first-payout.md}. */
     private static String testName(String guide) {
         String file = Path.of(guide).getFileName().toString().toLowerCase(Locale.ROOT);
         return Pattern.compile("(?:^|-)(\\w)")

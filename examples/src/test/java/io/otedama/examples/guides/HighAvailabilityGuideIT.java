@@ -21,7 +21,7 @@ class HighAvailabilityGuideIT extends GuideRunner {
     private String key = "";
 
     HighAvailabilityGuideIT() {
-        super("docs/high-availability.md");
+        super("docs/guides/high-availability.md");
     }
 
     @Test

@@ -15,7 +15,7 @@ class HostingGuideIT extends GuideRunner {
     private final List<Excerpt> steps = blocks("bash");
 
     HostingGuideIT() {
-        super("docs/hosting.md");
+        super("docs/guides/hosting.md");
     }
 
     @Test

@@ -26,7 +26,7 @@ class MergedMiningGuideIT extends GuideRunner {
     private final Excerpt settings = block("merged:");
 
     MergedMiningGuideIT() {
-        super("docs/merged-mining.md");
+        super("docs/guides/merged-mining.md");
     }
 
     @Test

@@ -34,7 +34,7 @@ class MoneroGuideIT extends GuideRunner {
     private Host host;
 
     MoneroGuideIT() {
-        super("docs/monero.md");
+        super("docs/guides/monero.md");
     }
 
     @Test

@@ -17,7 +17,7 @@ class NodesGuideIT extends GuideRunner {
     private final Excerpt runWithTrustStore = block("keytool");
 
     NodesGuideIT() {
-        super("docs/nodes.md");
+        super("docs/guides/nodes.md");
     }
 
     @Test

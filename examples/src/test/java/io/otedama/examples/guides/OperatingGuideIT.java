@@ -29,7 +29,7 @@ class OperatingGuideIT extends GuideRunner {
     private final Excerpt profile = block("profile --seconds");
 
     OperatingGuideIT() {
-        super("docs/operating.md");
+        super("docs/guides/operating.md");
     }
 
     @Test

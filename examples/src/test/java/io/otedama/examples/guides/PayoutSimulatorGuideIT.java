@@ -30,7 +30,7 @@ class PayoutSimulatorGuideIT extends GuideRunner {
     private final Excerpt ownOutput = block("finder-bonus +until");
 
     PayoutSimulatorGuideIT() {
-        super("docs/payout-simulator.md");
+        super("docs/guides/payout-simulator.md");
     }
 
     @Test

@@ -12,7 +12,7 @@ class PlugInsGuideIT extends GuideRunner {
     private final Excerpt workedExample = block("finder-bonus");
 
     PlugInsGuideIT() {
-        super("docs/plug-ins.md");
+        super("docs/guides/plug-ins.md");
     }
 
     @Test

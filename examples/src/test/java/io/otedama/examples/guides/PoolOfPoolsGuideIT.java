@@ -17,7 +17,7 @@ class PoolOfPoolsGuideIT extends GuideRunner {
     private final Excerpt startMember = block("^\\S+ check ");
 
     PoolOfPoolsGuideIT() {
-        super("docs/pool-of-pools.md");
+        super("docs/guides/pool-of-pools.md");
     }
 
     @Test

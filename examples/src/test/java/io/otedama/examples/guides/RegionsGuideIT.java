@@ -31,7 +31,7 @@ class RegionsGuideIT extends GuideRunner {
     private final Excerpt acceptLoss = block("accept-loss");
 
     RegionsGuideIT() {
-        super("docs/regions.md");
+        super("docs/guides/regions.md");
     }
 
     @Test

@@ -18,7 +18,7 @@ class SoloGuideIT extends GuideRunner {
     private final Excerpt foundBlock = block("^found block");
 
     SoloGuideIT() {
-        super("docs/solo.md");
+        super("docs/start/solo.md");
     }
 
     @Test

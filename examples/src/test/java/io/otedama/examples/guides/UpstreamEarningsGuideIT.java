@@ -17,7 +17,7 @@ class UpstreamEarningsGuideIT extends GuideRunner {
     private final Excerpt writeOff = block("ledger write-off");
 
     UpstreamEarningsGuideIT() {
-        super("docs/upstream-earnings.md");
+        super("docs/guides/upstream-earnings.md");
     }
 
     @Test

@@ -18,7 +18,7 @@ class UpstreamsGuideIT extends GuideRunner {
     private final Excerpt split = block("weight:");
 
     UpstreamsGuideIT() {
-        super("docs/upstreams.md");
+        super("docs/guides/upstreams.md");
     }
 
     @Test

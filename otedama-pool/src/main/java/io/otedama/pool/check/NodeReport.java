@@ -47,7 +47,7 @@ record NodeReport(
     private static final Logger LOG = LoggerFactory.getLogger(NodeReport.class);
     private static final String ISOLATED_HINT =
             ". If it never finishes syncing, it has no good peers, enforces a rule that other nodes "
-                    + "do not, or its chain has stalled (docs/chains.md)";
+                    + "do not, or its chain has stalled (docs/reference/chains.md)";
 
     /** Returns the failure for an RPC user that may not call some of the methods that the pool needs. */
     static NodeException missingPermissions(List<String> forbidden, Collection<String> needed) {

@@ -100,7 +100,7 @@ public final class UpstreamCheck {
                     key,
                     "sends a coinbase of " + trial.coinbaseBytes() + " bytes, more than most firmware takes",
                     "Miners whose firmware cannot handle a coinbase of that size are disconnected while the pool"
-                            + " mines for this upstream; see docs/miners.md");
+                            + " mines for this upstream; see docs/reference/miners.md");
         }
     }
 }

@@ -20,7 +20,7 @@ final class BackupQuestion {
     private static final String LATER = "later";
 
     private static final List<String> UNDECIDED = List.of(
-            "# Copy the ledger continuously to another disk or to S3; see docs/backup.md.",
+            "# Copy the ledger continuously to another disk or to S3; see docs/guides/backup.md.",
             "# backup:",
             "#   to: /mnt/backup/otedama");
 
@@ -51,13 +51,13 @@ final class BackupQuestion {
             return UNDECIDED;
         }
         if (answer.equalsIgnoreCase("none")) {
-            return List.of("# The ledger has no continuous backup; see docs/backup.md.", "backup: none");
+            return List.of("# The ledger has no continuous backup; see docs/guides/backup.md.", "backup: none");
         }
         if (BackupSettings.isS3(answer)) {
             throw new ConfigurationException(
                     OPTION,
                     "cannot set up S3, which needs credentials",
-                    "Answer " + LATER + ", and follow docs/backup.md");
+                    "Answer " + LATER + ", and follow docs/guides/backup.md");
         }
         Path directory = InitCommand.asOption(OPTION, () -> TypedPath.parse(answer));
         if (!Files.isDirectory(directory)) {

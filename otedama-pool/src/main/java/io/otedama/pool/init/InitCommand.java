@@ -302,7 +302,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                 .orElseThrow(() -> new ConfigurationException(
                         "--chain",
                         "'" + name + "' is not a known Bitcoin-like chain",
-                        "Use a name from docs/chains.md, such as litecoin"));
+                        "Use a name from docs/reference/chains.md, such as litecoin"));
     }
 
     private PoolPlan planWithNode(Dialogue dialogue, InetSocketAddress stratum, @Nullable InetSocketAddress dashboard) {
@@ -317,7 +317,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
             throw new ConfigurationException(
                     "--backup",
                     "would pay you, not the miners that mode " + chosen + " pays",
-                    "Use --mode own, or share the backup pool's payments as in docs/upstream-earnings.md");
+                    "Use --mode own, or share the backup pool's payments as in docs/guides/upstream-earnings.md");
         }
         if (chosen == Mode.OWN && fee != null && PoolPlan.parseFee(fee.strip()).signum() > 0) {
             throw new ConfigurationException(

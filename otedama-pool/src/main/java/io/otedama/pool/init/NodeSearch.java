@@ -229,7 +229,7 @@ final class NodeSearch {
         UnsupportedChain(NodeEndpoint node) {
             super(
                     "the node at " + node.name() + " is on a chain that is not built in",
-                    "Describe the chain as in docs/chains.md",
+                    "Describe the chain as in docs/reference/chains.md",
                     null);
         }
     }

@@ -53,6 +53,6 @@ final class OtherFamilies {
                 option,
                 "belongs to a " + family + " daemon, and init sets up only Bitcoin-like coins",
                 "Write pool.yaml yourself with family: " + family + ", as in docs/"
-                        + (family.equals("monero") ? "monero.md" : "coin-families.md"));
+                        + (family.equals("monero") ? "guides/monero.md" : "guides/coin-families.md"));
     }
 }

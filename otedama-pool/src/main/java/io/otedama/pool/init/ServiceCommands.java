@@ -74,7 +74,7 @@ public final class ServiceCommands extends CommandGroup {
                 throw new ConfigurationException(
                         option,
                         "the service has no directory " + directory,
-                        "Install the package first, as in docs/operating.md");
+                        "Install the package first, as in docs/guides/operating.md");
             }
             if (!Files.isWritable(directory)) {
                 throw new ConfigurationException(

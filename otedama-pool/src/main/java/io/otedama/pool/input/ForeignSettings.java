@@ -17,13 +17,13 @@ final class ForeignSettings {
      */
     private record Program(Pattern signature, String name, String remedy) {}
 
-    private static final String WRITE_POOL_YAML = "Write a pool.yaml (docs/settings.md)";
+    private static final String WRITE_POOL_YAML = "Write a pool.yaml (docs/reference/settings.md)";
 
     private static final List<Program> PROGRAMS = List.of(
             new Program(
                     jsonKeys("btcd|btcaddress"),
                     "a ckpool.conf",
-                    "See docs/operating.md#coming-from-ckpool for the equivalent of each key"),
+                    "See docs/guides/operating.md#coming-from-ckpool for the equivalent of each key"),
             new Program(
                     jsonKeys("rewardRecipients|paymentProcessing|clusterName"),
                     "a file of Miningcore or NOMP",

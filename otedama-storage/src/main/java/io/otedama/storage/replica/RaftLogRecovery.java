@@ -67,7 +67,7 @@ final class RaftLogRecovery {
                     + ". Check the disk. While a quorum of the other nodes is running, move " + file.getParent()
                     + " out of the data directory and start this node again: it keeps its journal and fetches the"
                     + " rest from the leader. Without such a quorum, see \"Failures and recovery\" in"
-                    + " docs/high-availability.md");
+                    + " docs/guides/high-availability.md");
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(intactBytes);

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
- * A pool on three servers, set up and operated as in {@code docs/high-availability.md}. Raft runs in real time, so each
+ * A pool on three servers, set up and operated as in {@code docs/guides/high-availability.md}. Raft runs in real time, so each
  * change of the cluster waits until a leader serves miners and its health names exactly the node that is down. At most
  * one node is down while the pool is up.
  */

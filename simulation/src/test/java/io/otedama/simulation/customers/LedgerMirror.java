@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * The application's copy of one coin's balances, which it builds from the ledger feed as {@code docs/ledger-feed.md}
+ * The application's copy of one coin's balances, which it builds from the ledger feed as {@code docs/reference/ledger-feed.md}
  * describes. It often stops in the middle of a record's entries, and must still end with the ledger's balances.
  */
 final class LedgerMirror {

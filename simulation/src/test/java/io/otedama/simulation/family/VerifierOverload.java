@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A farm whose rigs send shares faster than the pool can verify them. As {@code docs/miners.md} promises, the pool must
+ * A farm whose rigs send shares faster than the pool can verify them. As {@code docs/reference/miners.md} promises, the pool must
  * report that, and raise difficulties until it rejects no more shares.
  */
 final class VerifierOverload implements Feature {

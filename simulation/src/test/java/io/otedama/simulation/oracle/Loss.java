@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The mature blocks that one reorganisation has removed. As {@code docs/payouts.md} says, miners keep what was paid of
+ * The mature blocks that one reorganisation has removed. As {@code docs/concepts/payouts.md} says, miners keep what was paid of
  * them before the loss was dealt with, and are not paid the rest.
  */
 final class Loss {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The shares that one regional server has acknowledged. As {@code docs/regions.md} says, they count in the order in which
+ * The shares that one regional server has acknowledged. As {@code docs/guides/regions.md} says, they count in the order in which
  * the main pool books them, and a restored main pool books again what its backup lacks.
  */
 public final class RegionalShares implements ShareLog {

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Divides a block reward as {@code docs/payouts.md} and {@code docs/merged-mining.md} describe it. Every part is rounded
+ * Divides a block reward as {@code docs/concepts/payouts.md} and {@code docs/guides/merged-mining.md} describe it. Every part is rounded
  * down.
  *
  * @param blockWork the primary coin's current work per block, in which the window of {@code tides} is measured

@@ -9,7 +9,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** What miners have earned from one upstream pool that pays once a day, as {@code docs/upstream-earnings.md} describes. */
+/** What miners have earned from one upstream pool that pays once a day, as {@code docs/guides/upstream-earnings.md} describes. */
 public final class UpstreamEarnings {
     private static final long ROUNDING = 16;
 
