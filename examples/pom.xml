@@ -120,6 +120,8 @@
                     <include>otedama-chronicle/*</include>
                     <include>otedama/otedama-pool.jar</include>
                     <include>otedama/otedama-*/*</include>
+                    <include>otedama/docs/**</include>
+                    <include>otedama/examples/**</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -252,9 +254,11 @@
             </goals>
             <configuration>
               <target>
-                <copy todir="${distribution}">
+                <copy todir="${distribution}" includeEmptyDirs="false">
                   <fileset dir="${project.basedir}/packaging/otedama" />
-                  <fileset dir="${project.basedir}/.." includes="README.md SECURITY.md docs/**/*.md docs/images/*.png" />
+                  <fileset dir="${project.basedir}/.." includes="README.md SECURITY.md docs/**/*.md docs/images/*.png benchmarks/results/curve.svg" />
+                  <!-- what the manual tells an operator to copy, at the paths of its links -->
+                  <fileset dir="${project.basedir}/.." includes="examples/pool.yaml examples/monitoring/* examples/solo-beside-shared/* examples/packaging/* examples/packaging/debian/** examples/packaging/otedama/*" />
                   <fileset dir="${runnable}" includes="otedama-replica/* otedama-kafka/* otedama-chronicle/*" />
                 </copy>
                 <copy file="${runnable}/otedama-pool.jar" todir="${distribution}" />
@@ -659,13 +663,20 @@
                   <symlink>true</symlink>
                 </data>
                 <data>
-                  <src>${project.basedir}/packaging/debian/otedama-pool</src>
+                  <src>${project.basedir}/packaging/debian/otedama</src>
                   <type>file</type>
-                  <dst>/usr/bin/otedama-pool</dst>
+                  <dst>/usr/bin/otedama</dst>
                   <mapper>
                     <type>perm</type>
                     <filemode>755</filemode>
                   </mapper>
+                </data>
+                <data>
+                  <!-- scripts for released packages use this name -->
+                  <type>link</type>
+                  <linkName>/usr/bin/otedama-pool</linkName>
+                  <linkTarget>/usr/bin/otedama</linkTarget>
+                  <symlink>true</symlink>
                 </data>
                 <data>
                   <src>${project.basedir}/packaging/otedama/jvm.options</src>

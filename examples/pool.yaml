@@ -1,6 +1,6 @@
 # Otedama settings; docs/reference/settings.md is the full reference.
-#   Check them:     java -jar otedama-pool.jar check --config pool.yaml
-#   Run the pool:   java -jar otedama-pool.jar run --config pool.yaml
+#   Check them:     otedama check --config pool.yaml
+#   Run the pool:   otedama run --config pool.yaml
 #
 # Commented-out keys show their default, unless the comment above them gives another. ${NAME} in a value is replaced by that
 # environment variable. Unknown keys are errors, so typos do not go unnoticed.
@@ -241,7 +241,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   maxWorkers: 131072
 #   maxBans: 16384
 
-# Plug-ins from the plugins folder next to otedama-pool.jar; these examples are from examples/plug-ins. Default: none.
+# Plug-ins from the plugins folder of the installation; these examples are from examples/plug-ins. Default: none.
 # login: customers:url=jdbc:sqlite:shop.db,every=10
 # listeners:
 #   - block-table:url=jdbc:sqlite:shop.db

@@ -1,5 +1,5 @@
 # The regional servers of one region; see docs/guides/regions.md. Create their key and secret, then apply this file:
-#   otedama-pool regions key --data eu
+#   otedama regions key --data eu
 #   kubectl create secret generic otedama-eu --from-file=eu/region.key --from-file=client.properties \
 #     --from-literal=nodes=NODE_URL --from-literal=kafka=HOST:PORT --from-literal=mainKey=PUBLIC_KEY_OF_THE_MAIN_POOL
 apiVersion: apps/v1

@@ -224,7 +224,7 @@ class PackagesCheck {
         succeed("/opt/otedama/bin/otedama", "--version"); // As postinst does.
         writable.remove("/opt/otedama");
 
-        List<String> command = List.of("otedama-pool", "run", "--config", "/etc/otedama/pool.yaml");
+        List<String> command = List.of("otedama", "run", "--config", "/etc/otedama/pool.yaml");
         try (PoolProcess pool = start(command, Map.of())) {
             assertThat(pool.awaitExit()).as(pool.err()).isEqualTo(2);
             assertThat(pool.err()).contains("address");
@@ -233,7 +233,7 @@ class PackagesCheck {
         Files.writeString(inRoot("/etc/otedama/jvm.options"), LOG_CLASSES + "\n", StandardOpenOption.APPEND);
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 PoolProcess pool = start(command, settings(node))) {
-            mineAShare("otedama-pool", pool);
+            mineAShare("otedama-pool", pool); // The name in released packages.
             stop(pool);
         }
         assertClassesCameFromTheArchive();

@@ -111,7 +111,7 @@ class StartScriptIT {
     @Test
     void sizeComesFromThePackagesSettingsUnlessTheWorkingDirectoryHasItsOwn() throws Exception {
         Path installed = Files.writeString(directory.resolve("installed.yaml"), "size: small");
-        String wrapperOptions = "-Dotedama.command=otedama-pool -Dotedama.config=" + installed;
+        String wrapperOptions = "-Dotedama.command=otedama -Dotedama.config=" + installed;
 
         assertThat(jvmFlags(wrapperOptions, "run")).contains(SMALL_FLAGS);
 

@@ -297,8 +297,8 @@ final class MineCommand extends PoolCommand {
                     && TLS.matcher(address).find()) {
                 fatalError.complete(address + ": " + RepeatLog.clean(detail)
                         + ". Use a host name that the certificate covers. To trust a self-signed certificate, "
-                        + "import it with keytool -importcert and run java with -Djavax.net.ssl.trustStore=FILE "
-                        + "-Djavax.net.ssl.trustStorePassword=PASSWORD");
+                        + "import it with keytool -importcert and start Java with -Djavax.net.ssl.trustStore=FILE "
+                        + "-Djavax.net.ssl.trustStorePassword=PASSWORD. The otedama command takes these in JAVA_OPTS");
             } else if (rejected && !everConnected) {
                 fatalError.complete(address + " rejected this miner: " + RepeatLog.clean(detail));
             } else if (reason != DisconnectReason.CLOSED_BY_CALLER) {

@@ -72,7 +72,7 @@ import picocli.CommandLine.ScopeType;
  * maps exceptions to exit codes.
  */
 @Command(
-        name = "otedama-pool",
+        name = "otedama",
         mixinStandardHelpOptions = true,
         versionProvider = PoolMain.Version.class,
         scope = ScopeType.INHERIT,

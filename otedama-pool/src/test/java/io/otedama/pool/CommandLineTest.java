@@ -34,8 +34,7 @@ class CommandLineTest {
     void usageErrorDoesNotPrintTheFullOptionList() {
         assertThat(CommandRun.of("run", "--address").err().lines())
                 .containsExactly(
-                        "Missing required parameter for option '--address' (ADDR)",
-                        "All options: otedama-pool run --help");
+                        "Missing required parameter for option '--address' (ADDR)", "All options: otedama run --help");
         assertThat(CommandRun.of("payout").err()).contains("Missing command: plan", "Lists who would be paid");
     }
 

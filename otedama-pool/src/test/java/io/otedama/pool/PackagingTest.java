@@ -80,7 +80,7 @@ class PackagingTest {
                 D=of the file
                 no variable
                 E=last""");
-        String script = Files.readString(FILES.resolve("debian/otedama-pool"))
+        String script = Files.readString(FILES.resolve("debian/otedama"))
                 .replace("/etc/otedama", directory.toString())
                 .replaceFirst("exec /opt/otedama/bin/otedama.*", "printenv A B C D E");
         ProcessBuilder command = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true);
@@ -95,12 +95,12 @@ class PackagingTest {
     void commandsReadTheSettingsOfTheService(@TempDir Path directory) throws Exception {
         Path etc = Files.createDirectory(directory.resolve("etc"));
         Files.writeString(etc.resolve("pool.yaml"), "data: " + directory.resolve("service-data"));
-        String script = Files.readString(FILES.resolve("debian/otedama-pool"))
+        String script = Files.readString(FILES.resolve("debian/otedama"))
                 .replace("/etc/otedama", etc.toString())
                 .replace(
                         "/opt/otedama/bin/otedama",
                         "'" + String.join("' '", PoolProcess.java()) + "' $JAVA_OPTS " + PoolMain.class.getName());
-        Path wrapper = Files.writeString(directory.resolve("otedama-pool"), script);
+        Path wrapper = Files.writeString(directory.resolve("otedama"), script);
 
         try (PoolProcess show = PoolProcess.startProgram(List.of("sh", wrapper.toString(), "ledger", "show"))) {
             assertThat(show.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);

@@ -28,7 +28,7 @@ final class Outage {
 
     private static final String TLS_REMEDY =
             "The daemon itself uses plain http. For a TLS proxy in front of it, Java must trust the"
-                    + " certificate (keytool -importcert, then java -Djavax.net.ssl.trustStore=FILE)";
+                    + " certificate (keytool -importcert, then start Java with -Djavax.net.ssl.trustStore=FILE)";
 
     /** Maps the default peer-to-peer port of each daemon to its RPC port. */
     private static final Map<String, String> RPC_OF_PEER_PORT = Map.of(

@@ -430,7 +430,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         }
         String classPath = System.getProperty("java.class.path", "");
         boolean isJar = classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator);
-        return isJar ? "java -jar " + shellQuote(classPath) : "otedama-pool";
+        return isJar ? "java -jar " + shellQuote(classPath) : "otedama";
     }
 
     private static String shellQuote(String path) {

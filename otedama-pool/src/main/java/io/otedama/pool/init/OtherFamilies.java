@@ -52,7 +52,7 @@ final class OtherFamilies {
         return new ConfigurationException(
                 option,
                 "belongs to a " + family + " daemon, and init sets up only Bitcoin-like coins",
-                "Write pool.yaml yourself with family: " + family + ", as in docs/"
-                        + (family.equals("monero") ? "guides/monero.md" : "guides/coin-families.md"));
+                "Write pool.yaml yourself with family: " + family + ", as in "
+                        + (family.equals("monero") ? "docs/guides/monero.md" : "docs/guides/coin-families.md"));
     }
 }

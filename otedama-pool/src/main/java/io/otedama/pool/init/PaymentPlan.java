@@ -39,7 +39,7 @@ record PaymentPlan(@Nullable String address, @Nullable String wallet, boolean is
                 lines.add("  " + entry("fee", "miners"));
             }
         } else if (isManual) {
-            lines.add("# You pay those miners yourself; see \"Payment by hand\" in docs/concepts/payments.md.");
+            lines.add("# You pay those miners yourself; see docs/concepts/payments.md#payment-by-hand.");
             lines.add(entry("manualPayments", "true"));
         }
         return lines;

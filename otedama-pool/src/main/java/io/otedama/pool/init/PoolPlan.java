@@ -66,7 +66,8 @@ record PoolPlan(
 
     String yaml() {
         List<String> lines = new ArrayList<>();
-        lines.add("# Otedama settings, written by init. docs/reference/settings.md lists every key; run check after a change.");
+        lines.add(
+                "# Otedama settings, written by init. docs/reference/settings.md lists every key; run check after a change.");
         lines.add("");
         if (node != null) {
             addNode(lines, node);

@@ -24,7 +24,7 @@ public final class ServiceCommands extends CommandGroup {
                 "The originals are kept under names that end in .imported. A node's cookie, which the service cannot"
                         + " read, is replaced by a new RPC user.",
                 "",
-                "Example:  sudo otedama-pool service import"
+                "Example:  sudo otedama service import"
             })
     static final class Import extends PoolCommand {
         @Option(
@@ -74,7 +74,7 @@ public final class ServiceCommands extends CommandGroup {
                 throw new ConfigurationException(
                         option,
                         "the service has no directory " + directory,
-                        "Install the package first, as in docs/guides/operating.md");
+                        "Install the package first, as in docs/guides/operating.md#as-a-service");
             }
             if (!Files.isWritable(directory)) {
                 throw new ConfigurationException(
@@ -106,7 +106,7 @@ public final class ServiceCommands extends CommandGroup {
             }
             settings.backupDirectory().ifPresent(this::printBackupSteps);
             output().printResult("Then check and start the service:");
-            output().printResult("    sudo -u otedama otedama-pool check");
+            output().printResult("    sudo -u otedama otedama check");
             output().printResult("    sudo systemctl enable --now otedama");
         }
     }

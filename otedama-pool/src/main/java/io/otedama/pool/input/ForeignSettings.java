@@ -23,7 +23,7 @@ final class ForeignSettings {
             new Program(
                     jsonKeys("btcd|btcaddress"),
                     "a ckpool.conf",
-                    "See docs/guides/operating.md#coming-from-ckpool for the equivalent of each key"),
+                    "See docs/reference/ckpool.md for the equivalent of each key"),
             new Program(
                     jsonKeys("rewardRecipients|paymentProcessing|clusterName"),
                     "a file of Miningcore or NOMP",

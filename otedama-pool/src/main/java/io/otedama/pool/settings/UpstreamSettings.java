@@ -83,7 +83,9 @@ public record UpstreamSettings(
         Network chain = name == null ? null : Network.named(name).orElse(null);
         if (name != null && chain == null) {
             root.addProblem(
-                    "upstreamChain", "is not a known chain", "Write a name from docs/reference/chains.md, such as litecoin");
+                    "upstreamChain",
+                    "is not a known chain",
+                    "Write a name from docs/reference/chains.md, such as litecoin");
         }
         return chain;
     }
