@@ -1,4 +1,4 @@
-# Prometheus alert rules; docs/reference/health.md has the runbook.
+# Prometheus alert rules; docs/runbooks/alerts.md has the runbook.
 # Scrape /metrics with one job per pool, named otedama or otedama-NAME. All nodes of a cluster belong to the same job.
 groups:
   - name: otedama

@@ -27,7 +27,8 @@ class HealthCodesTest {
                 .flatMap(file -> CODE_LITERAL.matcher(file.text()).results())
                 .map(code -> code.group(1))
                 .collect(Collectors.toSet());
-        List<String> listed = CODE_ROW.matcher(SourceTree.read(TREE.root().resolve(Path.of("docs", "reference/health-codes.md"))))
+        List<String> listed = CODE_ROW.matcher(
+                        SourceTree.read(TREE.root().resolve(Path.of("docs", "reference/health-codes.md"))))
                 .results()
                 .map(row -> row.group(1))
                 .toList();

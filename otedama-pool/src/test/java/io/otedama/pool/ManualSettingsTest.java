@@ -28,7 +28,14 @@ class ManualSettingsTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"project/benchmarks.md", "reference/stratum.md", "guides/nodes.md", "guides/operating.md", "concepts/payouts.md"})
+    @ValueSource(
+            strings = {
+                "project/benchmarks.md",
+                "reference/stratum.md",
+                "guides/nodes.md",
+                "guides/operating.md",
+                "concepts/payouts.md"
+            })
     void yamlFragmentsOfAPageFormValidSettings(String page) throws IOException {
         String text =
                 SourceTree.read(SourceTree.ofRepository().root().resolve("docs").resolve(page));

@@ -72,7 +72,7 @@ class ManualTablesTest {
     void everyAlertHasItsRemedy() {
         String rules = SourceTree.read(TREE.root().resolve(Path.of("examples", "monitoring", "alerts.yaml")));
 
-        assertThat(firstCells("reference/health.md", "Alerts").filter(name -> !name.equals("alert")))
+        assertThat(ReferenceTablesTest.names("runbooks/alerts.md", "alert"))
                 .containsExactlyElementsOf(ALERT.matcher(rules)
                         .results()
                         .map(rule -> rule.group(1))

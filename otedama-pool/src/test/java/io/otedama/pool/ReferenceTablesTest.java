@@ -10,6 +10,7 @@ import io.otedama.pool.console.StopSignal;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.ClientClass;
+import io.otedama.spi.RecordType;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.template.TemplateProviderConfig;
 import io.otedama.stratum.v2.Sv2Settings;
@@ -66,6 +67,15 @@ class ReferenceTablesTest {
     }
 
     @Test
+    void everyJournalRecordTypeIsDocumentedWithItsCode() {
+        String page = SourceTree.read(SourceTree.ofRepository().root().resolve("docs/concepts/storage.md"));
+
+        assertThat(RecordType.values())
+                .allSatisfy(type -> assertThat(page)
+                        .containsPattern("\\[`" + type + "`]\\S+ (records )?\\(" + type.code() + "\\)"));
+    }
+
+    @Test
     void everyAlarmKindIsDocumented() {
         assertThat(names("concepts/guard.md", "kind"))
                 .containsExactlyInAnyOrderElementsOf(
@@ -116,7 +126,9 @@ class ReferenceTablesTest {
                 "guides/embedding.md", "setting", StratumConfig.builder().build());
         assertDefaultsDocumented("reference/stratum.md", "setting (`Sv2Settings`)", Sv2Settings.defaults());
         assertDefaultsDocumented(
-                "reference/stratum.md", "setting (`TemplateProviderConfig`)", TemplateProviderConfig.parse("127.0.0.1:8442"));
+                "reference/stratum.md",
+                "setting (`TemplateProviderConfig`)",
+                TemplateProviderConfig.parse("127.0.0.1:8442"));
     }
 
     /**

@@ -94,8 +94,8 @@ class ReleasedDataIT extends ReleasedDirectories {
     void manualDocumentsEveryFileInTheDataDirectory(String name) throws IOException {
         Path data = unpack(name.replaceFirst("/.*", "")).resolveSibling(name);
         Path manual = SourceTree.ofRepository().root().resolve("docs");
-        String manualText =
-                Files.readString(manual.resolve("guides/backup.md")) + Files.readString(manual.resolve("concepts/storage.md"));
+        String manualText = Files.readString(manual.resolve("reference/data-directory.md"))
+                + Files.readString(manual.resolve("concepts/storage.md"));
         try (Stream<Path> files = Files.list(data)) {
             assertThat(files.map(file -> file.getFileName() + (Files.isDirectory(file) ? "/" : ""))
                             .map(file -> file.replaceFirst("(-wal|-shm|\\.lock)$", "")

@@ -113,7 +113,8 @@ class SettingsPageTest {
 
     @Test
     void everyShortOptionIsDocumented() {
-        String pages = SourceTree.read(MANUAL.resolve("reference/settings.md")) + SourceTree.read(MANUAL.resolve("reference/commands.md"));
+        String pages = SourceTree.read(MANUAL.resolve("reference/settings.md"))
+                + SourceTree.read(MANUAL.resolve("reference/commands.md"));
         assertThat(ACTUAL_OPTIONS.values())
                 .allSatisfy(option -> assertThat(option.names())
                         .allSatisfy(form -> assertThat(pages).contains("`" + form + "`")));

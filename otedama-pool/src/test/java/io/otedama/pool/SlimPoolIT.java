@@ -131,7 +131,8 @@ class SlimPoolIT {
                 .formatted(slim.size(), megabytes(slim), full.size(), megabytes(full));
         System.out.println(measured + ": " + artifactIds(slim));
         MatchResult stated = Pattern.compile("(\\d+) jars with (\\d+) MB instead of (\\d+) with (\\d+) MB")
-                .matcher(Files.readString(Path.of("../docs/guides/embedding.md")).replace('\n', ' '))
+                .matcher(
+                        Files.readString(Path.of("../docs/guides/embedding.md")).replace('\n', ' '))
                 .results()
                 .findFirst()
                 .orElseThrow();

@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
@@ -99,6 +101,24 @@ final class SourceTree {
                 .filter(file -> file.toString().endsWith(".md"))
                 .map(file -> new ManualPage(root.relativize(file), read(file)))
                 .toList();
+    }
+
+    /**
+     * Returns the text of every file, by its path relative to the repository. Binary files are decoded too, one
+     * character for each byte. The fixtures of tests are left out, because those of releases never change.
+     */
+    Map<Path, String> texts() {
+        Map<Path, String> texts = new TreeMap<>();
+        for (Path file : files) {
+            if (!relative(file).contains("/src/test/resources/")) {
+                try {
+                    texts.put(root.relativize(file), Files.readString(file, StandardCharsets.ISO_8859_1));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        }
+        return texts;
     }
 
     /** Returns the matches in hand-written text files, each as {@code file: match}. */

@@ -124,6 +124,22 @@ class TidyTest {
                 .isEmpty();
     }
 
+    /** The install page says where the command is. The output of {@code replica found} is a released line. */
+    @Test
+    void everyPageSpellsTheCommandTheSame() {
+        Pattern other = Pattern.compile("(?:-jar \\S*otedama-pool\\.jar|bin/otedama|(?<!-pl )(?<![\\w/])otedama-pool)"
+                + " (?!replica join …)[a-zA-Z]+");
+
+        assertThat(TREE.pages().stream()
+                        .flatMap(page -> Stream.concat(
+                                        page.code().stream(),
+                                        page.blocks().stream().map(ManualPage.Block::text))
+                                .flatMap(code -> other.matcher(code).results())
+                                .map(found -> page.path() + ": " + found.group())))
+                .as("commands that are not spelled otedama")
+                .isEmpty();
+    }
+
     @Test
     void documentedCommandsReferToExistingFiles() {
         List<String> broken = new ArrayList<>();

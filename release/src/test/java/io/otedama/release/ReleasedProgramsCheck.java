@@ -42,6 +42,7 @@ class ReleasedProgramsCheck {
                 .matcher(Files.readString(Modules.CHECKOUT.resolve("docs/project/compatibility.md")))
                 .results()
                 .map(commit -> commit.group(1))
+                .distinct()
                 .toList();
     }
 

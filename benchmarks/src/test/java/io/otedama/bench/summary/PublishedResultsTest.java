@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 class PublishedResultsTest {
     private static final Path ROOT = root();
     private static final Path PAGE = ROOT.resolve("docs/project/performance.md");
+    private static final Path PROFILES = ROOT.resolve("benchmarks/PROFILES.md");
 
     private static Path root() {
         Path directory = Path.of("").toAbsolutePath();
@@ -25,8 +26,9 @@ class PublishedResultsTest {
     void publishedTablesMatchResultFiles() throws IOException {
         Results results = new Results(ROOT.resolve("benchmarks/results"));
         String table = new Summary(results).markdown();
-        // The page groups the summary's rows by topic, and omits those that repeat a measurement.
-        assertThat(Files.readAllLines(PAGE).stream().filter(line -> line.matches("\\|.*\\| `\\w+` \\|")))
+        String pages = Files.readString(PAGE) + Files.readString(PROFILES);
+        // The pages group the summary's rows by topic, and omit those that repeat a measurement.
+        assertThat(pages.lines().filter(line -> line.matches("\\|.*\\| `\\w+` \\|")))
                 .as("run: java -jar benchmarks/target/otedama-bench.jar summary benchmarks/results")
                 .hasSizeGreaterThan(25)
                 .doesNotHaveDuplicates()

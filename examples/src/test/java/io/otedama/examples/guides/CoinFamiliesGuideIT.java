@@ -22,13 +22,13 @@ class CoinFamiliesGuideIT extends GuideRunner {
     @Test
     void theRunnablePoolMinesAFamilyFromThePlugInsFolder() throws Exception {
         Host host = host("server");
-        host.copyJar();
+        host.copyDistribution();
         host.link(
-                "examples/target/plugins/toycoin.jar",
+                "examples/target/otedama/plugins/toycoin.jar",
                 "examples/custom-family/target/custom-family-" + Page.pomValue("version") + ".jar");
         host.listenIfUnused(8332); // the example's node is in memory
         host.saveSettings("family: toycoin:difficulty=1\nnodes: 127.0.0.1:8332\naddress: toypool\npayout: prop\n");
-        RunningPool pool = host.startPool("java -jar examples/target/otedama-pool.jar run");
+        RunningPool pool = host.startPool("otedama run");
 
         try (Socket socket = new Socket("127.0.0.1", host.port(3333))) {
             BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));

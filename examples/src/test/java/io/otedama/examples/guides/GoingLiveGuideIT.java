@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.testkit.Tags;
-import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,15 +26,9 @@ class GoingLiveGuideIT extends GuideRunner {
         super("docs/start/going-live.md");
     }
 
-    private Host hostWithOtedama(String name) throws IOException {
-        Host host = host(name);
-        host.putOnPath("examples/target/otedama/bin");
-        return host;
-    }
-
     @Test
     void signetAcceptsATrialAndABlockAndMainnetListsWhatIsMissing() throws Exception {
-        Host rehearsal = hostWithOtedama("rehearsal");
+        Host rehearsal = host("rehearsal");
         Daemon node = Daemon.bitcoindOn(rehearsal, signet.text(), "signet", SIGNET_RPC);
         RunningPool pool = rehearsal.startPool(run.text());
         assertThat(pool.command().output()).contains("chain=bitcoin-signet");
@@ -48,7 +41,7 @@ class GoingLiveGuideIT extends GuideRunner {
         miner.kill();
         pool.command().stop();
 
-        Host production = hostWithOtedama("production");
+        Host production = host("production");
         Daemon.bitcoindOn(production, "server=1\n", "main", Daemon.BITCOIN_RPC);
         production.run("otedama init --yes --mode shared --wallet pool");
         production.run(check.text()).assertShows(checklist.text());

@@ -3,6 +3,7 @@ package io.otedama.examples.guides;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -13,18 +14,23 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every guide has a test, and that test accounts for every line of code on the page. It runs no guide itself. */
 class GuideCoverageTest {
-    private static final Page README = Page.read("README.md");
-    private static final List<String> FOR_DEVELOPERS =
-            List.of("docs/guides/embedding.md", "docs/guides/plug-ins.md", "docs/guides/coin-families.md");
+    private static final List<String> GUIDE_TABLES = List.of("tutorial", "guide for operators", "guide for developers");
 
+    /** Returns the README, the index's tutorials and guides, and those of its runbooks that have code. */
     static Stream<String> guides() {
-        List<Page> forOperators = README.linkedFromTable("guides");
-        assertThat(forOperators).isNotEmpty();
-        return Stream.of(Stream.of(README.path()), forOperators.stream().map(Page::path), FOR_DEVELOPERS.stream())
-                .flatMap(paths -> paths);
+        Stream<Page> runbooks =
+                listed(List.of("runbook")).filter(page -> !page.blocks().isEmpty());
+        return Stream.of(Stream.of(Page.read("README.md")), listed(GUIDE_TABLES), runbooks)
+                .flatMap(pages -> pages)
+                .map(Page::path);
+    }
+
+    private static Stream<Page> listed(List<String> tables) {
+        return tables.stream().flatMap(table -> Page.INDEX.linkedFromTable(table).stream());
     }
 
     static List<Exemption> exemptions() {
@@ -43,6 +49,18 @@ class GuideCoverageTest {
         assertThat(uncovered(test.page, test.claimed()))
                 .as("code in %s that %s must run, or that needs an Exemption", guide, testName(guide))
                 .isEmpty();
+    }
+
+    /** A page that the index lists only elsewhere would need no test. */
+    @ParameterizedTest
+    @ValueSource(strings = {"start", "guides", "runbooks"})
+    void theIndexListsEveryGuideAsOne(String folder) throws IOException {
+        List<Path> listed = Stream.concat(listed(GUIDE_TABLES), listed(List.of("runbook")))
+                .map(page -> Page.REPOSITORY.resolve(page.path()))
+                .toList();
+        try (Stream<Path> pages = Files.list(Page.REPOSITORY.resolve("docs").resolve(folder))) {
+            assertThat(pages).isNotEmpty().isSubsetOf(listed);
+        }
     }
 
     @Test

@@ -27,9 +27,6 @@ class HighAvailabilityGuideIT extends GuideRunner {
     @Test
     void theFollowerTakesOverWithTheLeadersBlock() throws Exception {
         Map<String, Host> hosts = Map.of("a", host("10.0.0.1"), "b", host("10.0.0.2"), "w", host("10.0.0.3"));
-        for (Host host : hosts.values()) {
-            host.link("otedama", "examples/target/otedama");
-        }
         Daemon node = Daemon.bitcoind(hosts.get("a"), Daemon.LOGIN);
         hosts.get("b").shareNodeOf(hosts.get("a"));
         hosts.get("a").saveSettings(settings.text());

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,11 +25,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One of a guide's hosts: a home and working directory with a build of Otedama in it, and its own set of ports. All
- * text passes through {@link Substitutions} on its way in. Not thread-safe.
+ * One of a guide's hosts: a home and working directory with a build of Otedama in it and on its {@code PATH}, and its
+ * own set of ports. All text passes through {@link Substitutions} on its way in. Not thread-safe.
  */
 final class Host {
-    static final String OTEDAMA = "examples/target/otedama/bin/otedama";
+    static final String OTEDAMA = "otedama";
+
+    /** The built distribution, in the repository and on every host. */
+    static final String DISTRIBUTION = "examples/target/otedama";
 
     /** The directories of the programs that the tests' environment names, then the usual ones. */
     private static final List<String> PATH = Stream.of(
@@ -69,10 +73,10 @@ final class Host {
         this.ports = ports;
         Files.createDirectory(path("pids"));
         Files.createDirectory(path("logs"));
-        link("examples/target/otedama", "examples/target/otedama");
+        link(DISTRIBUTION, DISTRIBUTION);
         link("examples/target/otedama-pool.jar", "examples/target/otedama-pool.jar");
         export("HOME", this.home.toString());
-        export("PATH", String.join(File.pathSeparator, PATH));
+        export("PATH", path(DISTRIBUTION + "/bin") + File.pathSeparator + String.join(File.pathSeparator, PATH));
         export("LANG", "C.UTF-8");
         String day = System.getProperty("otedama.lastDay");
         export("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1" + (day == null ? "" : " -Dotedama.lastDay=" + day));
@@ -101,17 +105,20 @@ final class Host {
         Files.createSymbolicLink(path(here), Page.REPOSITORY.resolve(inRepository));
     }
 
-    /** Lets scripts on this host run the programs in a directory of its home by name. */
-    void putOnPath(String directory) {
-        export("PATH", path(directory) + File.pathSeparator + String.join(File.pathSeparator, PATH));
+    /** Makes this a host on which Otedama is built, but not installed yet. */
+    void removeOtedamaFromPath() {
+        export("PATH", String.join(File.pathSeparator, PATH));
     }
 
-    /** Gives this host its own runnable jar, and so its own plug-ins folder. */
-    void copyJar() throws IOException {
-        Path jar = path("examples/target/otedama-pool.jar");
-        Path built = jar.toRealPath();
-        Files.delete(jar);
-        Files.copy(built, jar);
+    /** Gives this host its own start script and runnable jar, and so its own, empty plug-ins folder. */
+    void copyDistribution() throws IOException {
+        Path built = path(DISTRIBUTION).toRealPath();
+        Files.delete(path(DISTRIBUTION));
+        Files.createDirectories(path(DISTRIBUTION + "/bin"));
+        Files.createDirectory(path(DISTRIBUTION + "/plugins"));
+        for (String file : List.of("bin/otedama", "jvm.options", "jvm-small.options", "otedama-pool.jar")) {
+            Files.copy(built.resolve(file), path(DISTRIBUTION).resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+        }
     }
 
     /** Returns the loopback port that stands for one of this host's ports. */

@@ -21,7 +21,7 @@ class OperatingGuideIT extends GuideRunner {
 
     private final Excerpt initAndRun = block("init --mode shared");
     private final Excerpt importIntoService = block("service import");
-    private final Excerpt checkService = block("otedama-pool check");
+    private final Excerpt checkService = block("otedama check");
     private final Excerpt ports = block("ports:");
     private final Excerpt tls = block("httpTls");
     private final Excerpt renewalHook = block("RENEWED_LINEAGE");

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 record Page(String path, String text) {
     static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
 
+    /** The manual's index, whose tables list its pages by kind. */
+    static final Page INDEX = read("docs/README.md");
+
     private static final Pattern LINK = Pattern.compile("]\\(([^)#]+)");
 
     static Page read(String path) {
@@ -34,14 +37,17 @@ record Page(String path, String text) {
         return read("pom.xml").text().split("</?" + element + ">", 3)[1];
     }
 
-    /** Returns the pages in the first column of the table with this heading. */
+    /** Returns the pages in the first column of the table with this heading, which must exist. */
     List<Page> linkedFromTable(String heading) {
-        return text.lines()
+        List<Page> pages = text.lines()
                 .dropWhile(line -> !line.startsWith("| " + heading + " |"))
                 .takeWhile(line -> line.startsWith("|"))
                 .flatMap(row -> LINK.matcher(row.split("\\|", -1)[1]).results())
-                .map(link -> read(link.group(1)))
+                .map(link -> read(
+                        Path.of(path).resolveSibling(link.group(1)).normalize().toString()))
                 .toList();
+        assertThat(pages).as("the table '%s' of %s", heading, path).isNotEmpty();
+        return pages;
     }
 
     List<Excerpt> blocks() {

@@ -36,7 +36,7 @@ class PayoutSimulatorGuideIT extends GuideRunner {
     @Test
     void commandsGiveTheFiguresOfThePage() throws Exception {
         Host host = host("laptop");
-        host.copyJar();
+        host.copyDistribution();
         host.link("examples/custom-payout", "examples/custom-payout");
         host.save("miners.csv", minersFile.text());
 

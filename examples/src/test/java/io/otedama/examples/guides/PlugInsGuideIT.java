@@ -25,7 +25,7 @@ class PlugInsGuideIT extends GuideRunner {
                 .containsIgnoringWhitespaces(contractDependency.text().replace(version, ""));
 
         Host host = host("laptop");
-        host.copyJar();
+        host.copyDistribution();
         host.link("examples/custom-payout", "examples/custom-payout");
 
         assertThat(host.run(workedExample.text()).output()).containsPattern("demo: blocks=12 .* paid=[1-9]");

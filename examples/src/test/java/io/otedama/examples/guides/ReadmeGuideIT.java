@@ -22,11 +22,13 @@ class ReadmeGuideIT extends GuideRunner {
 
     @Test
     void theDemoTheEmbeddedPoolAndTheSoloPoolFindBlocks() throws Exception {
-        Host host = host("laptop");
-        Command finished = host.run(demo.text());
+        Host checkout = host("checkout");
+        checkout.removeOtedamaFromPath();
+        Command finished = checkout.run(demo.text());
         finished.assertShows(demoOutput.text());
         assertThat(finished.output()).contains("demo: blocks=3 ");
 
+        Host host = host("laptop");
         Daemon node = Daemon.bitcoind(host, "rpcauth=user:SALT$HASH\n");
         host.fillIn("user:password", "user:secret");
         host.fillIn("bc1q…", node.createWallet("pool"));

@@ -4,19 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.testkit.Tags;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the blocks marked {@code sh} on the reference pages. They need nothing but the demo. */
+/** Runs the blocks marked {@code sh} on the concept and reference pages. They need nothing but the demo. */
 @Tag(Tags.LONG)
 class ReferencePagesIT extends GuideRunner {
     ReferencePagesIT() {
-        super("README.md");
+        super(Page.INDEX.path());
     }
 
     @Test
     void everyMarkedCommandSucceeds() throws Exception {
-        List<Excerpt> blocks = page.linkedFromTable("reference").stream()
+        List<Excerpt> blocks = Stream.of("concept", "reference")
+                .flatMap(table -> page.linkedFromTable(table).stream())
                 .flatMap(reference -> reference.blocks().stream())
                 .filter(block -> block.language().equals("sh"))
                 .toList();
@@ -26,8 +28,7 @@ class ReferencePagesIT extends GuideRunner {
         host.fillIn("ADDRESS", MINER);
         host.save(".curlrc", "fail-with-body\n");
 
-        RunningPool demo =
-                host.startPool("java -jar examples/target/otedama-pool.jar demo --data pool --miners 0 --payout pplns");
+        RunningPool demo = host.startPool("otedama demo --data pool --miners 0 --payout pplns");
         host.export("KEY", demo.adminKey());
         demo.awaitReady();
         blocks.stream().filter(ReferencePagesIT::usesHttp).forEach(block -> host.run(block.text()));

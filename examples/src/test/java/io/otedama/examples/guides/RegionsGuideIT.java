@@ -43,7 +43,6 @@ class RegionsGuideIT extends GuideRunner {
         Command broker = startBroker(main);
         Daemon node = Daemon.bitcoind(main, Daemon.LOGIN);
         node.generate(1);
-        List.of(main, eu, us).forEach(host -> host.fillIn("otedama-pool", Host.OTEDAMA));
         String key = key(main, mainKey);
         main.fillIn("PUBLIC_KEY_OF_EU1", key(eu, euKey));
         main.fillIn("PUBLIC_KEY_OF_US1", key(us, usKey));
@@ -51,8 +50,8 @@ class RegionsGuideIT extends GuideRunner {
 
         main.saveSettings("nodes: " + Daemon.URL + "\naddress: bc1q…\npayout: pplns\nmanualPayments: true\ndata: pool\n"
                 + mainSettings.text());
-        main.run(page.inline("otedama-pool check --config pool")).assertShows(mainCheck.text());
-        RunningPool pool = main.startPool("otedama-pool run");
+        main.run(page.inline("otedama check --config pool")).assertShows(mainCheck.text());
+        RunningPool pool = main.startPool("otedama run");
 
         eu.fillIn("127.0.0.1:9092", "pool.example:9093");
         eu.save("client.properties", clientProperties.text());
@@ -67,9 +66,9 @@ class RegionsGuideIT extends GuideRunner {
         String settings = "http: 127.0.0.1:8080\n" + serverSettings.text();
         eu.save("eu1.yaml", settings + "  kafkaProperties: client.properties\n");
         us.save("us1.yaml", settings);
-        eu.run(page.inline("otedama-pool check --config eu1")).assertShows(serverCheck.text());
+        eu.run(page.inline("otedama check --config eu1")).assertShows(serverCheck.text());
         for (Host server : List.of(eu, us)) {
-            server.startPool(page.inline("otedama-pool run")).mineBlock(node, MINER);
+            server.startPool(page.inline("otedama run")).mineBlock(node, MINER);
         }
 
         await().until(() -> pool.get("blocks").findValuesAsText("status"), List.of("IN_CHAIN", "IN_CHAIN")::equals);

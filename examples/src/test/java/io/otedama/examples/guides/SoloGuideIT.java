@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
 @NeedsBitcoind
@@ -12,7 +11,7 @@ class SoloGuideIT extends GuideRunner {
     private final Excerpt init = block("otedama init");
     private final Excerpt initOutput = block("Found a node");
     private final Excerpt writtenSettings = block("written by init");
-    private final Excerpt run = block("^otedama/bin/otedama run");
+    private final Excerpt run = block("^otedama run");
     private final Excerpt runOutput = block("stratum: listening");
     private final Excerpt mine = block("otedama mine");
     private final Excerpt foundBlock = block("^found block");
@@ -25,8 +24,6 @@ class SoloGuideIT extends GuideRunner {
     void aBlockPaysItsWholeRewardToTheMiner() throws Exception {
         Host home = host("192.168.1.10");
         home.fillIn("127.0.0.1:18443", "127.0.0.1:8332");
-        // The distribution stands in for the unpacked archive, which PackagesCheck runs.
-        Files.createSymbolicLink(home.path("otedama"), Page.REPOSITORY.resolve("examples/target/otedama"));
         Daemon node = Daemon.bitcoind(home, "");
 
         home.run(init.text(), "", "").assertShows(home.substitute(initOutput.text()));

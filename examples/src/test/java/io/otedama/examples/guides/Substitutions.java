@@ -33,7 +33,7 @@ final class Substitutions {
     /** The pool's default ports, which are added to a settings file that names none so that they can be moved. */
     static final String DEFAULT_SETTINGS = "listen: 127.0.0.1:3333\nhttp: 127.0.0.1:8080\n";
 
-    private static final String POOL = "(?<=otedama |otedama-pool\\.jar )";
+    private static final String POOL = "(?<=otedama )";
     private static final String DEFAULT_OPTIONS = " --listen 127.0.0.1:3333 --http 127.0.0.1:8080";
 
     /** The shell expands this to a file from which {@link Host} learns the process ID of a daemon that detaches. */
@@ -85,10 +85,10 @@ final class Substitutions {
 
             // The Debian package's command, user and directories, without installing it.
             new Rule(
-                    "sudo otedama-pool service import",
+                    "sudo otedama service import",
                     Host.OTEDAMA + " service import --service-config /etc/otedama/pool.yaml"
                             + " --service-data /var/lib/otedama"),
-            new Rule("sudo -u otedama otedama-pool (\\w+)", Host.OTEDAMA + " $1 --config /etc/otedama/pool.yaml"),
+            new Rule("sudo -u otedama otedama (\\w+)", Host.OTEDAMA + " $1 --config /etc/otedama/pool.yaml"),
             new Rule("-o otedama", "-o \\$(id -u)"));
 
     private static final Pattern SYSTEM_DIRECTORY = Pattern.compile("/srv/alice|(?<![\\w/])(?=/etc/|/var/lib/)");

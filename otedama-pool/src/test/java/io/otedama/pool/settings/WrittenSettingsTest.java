@@ -97,7 +97,7 @@ class WrittenSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        { "btcd" : [ { "url" : "localhost:8332" } ], "btcaddress" : "1x" } Comments are ignored. | is a ckpool.conf. See docs/guides/operating.md#coming-from-ckpool
+        { "btcd" : [ { "url" : "localhost:8332" } ], "btcaddress" : "1x" } Comments are ignored. | is a ckpool.conf. See docs/reference/ckpool.md
         { "coin": "litecoin.json", "rewardRecipients": {} } | is a file of Miningcore or NOMP. Write a pool.yaml
         BITCOIN_RPC_URL=http://192.168.1.100                | is the .env file of public-pool
         rpcuser=otedama                                     | is the configuration file of a node. The pool does not read it
