@@ -110,6 +110,7 @@ class ModuleArchitectureTest {
             "io.otedama.pool.init",
             "io.otedama.pool.input",
             "io.otedama.pool.data.payout",
+            "io.otedama.pool.data.simulate",
             "io.otedama.pool.run",
             "io.otedama.pool.replica",
             "io.otedama.pool.request",

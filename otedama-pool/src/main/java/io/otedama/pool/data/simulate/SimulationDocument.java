@@ -107,8 +107,8 @@ final class SimulationDocument {
         return section(
                 "What a pool hopper gains over a steady miner, in percent",
                 "Each threshold is chosen on one half of the runs and measured on the other. A gain is not shown if its"
-                        + " interval includes zero. The plots show a hopper who leaves once a round has that many blocks' worth"
-                        + " of work, with the 95 % interval.",
+                        + " interval includes zero. The plots show a hopper who leaves when a round reaches that effort,"
+                        + " with the 95 % interval. At an effort of 100 %, a round has the expected work of a block.",
                 List.of("the hopper mines", ">gain"),
                 scheme -> Stream.ofNullable(scheme.strategies())
                         .flatMap(strategies -> strategies.hoppers().stream()
@@ -117,11 +117,11 @@ final class SimulationDocument {
     }
 
     private String describe(Hopper hopper, Strategies all) {
-        String percent = NumberText.fixed(hopper.threshold() * 100, 0) + " %";
+        String percent = significant(hopper.threshold() * 100) + " %";
         String fees = coins.apply(hopper.threshold()) + " " + numbers.ticker();
         String when = switch (hopper.strategy()) {
-            case EARLY_IN_ROUND -> "until a round has " + significant(hopper.threshold()) + " blocks' work";
-            case LATE_IN_ROUND -> "once a round has " + significant(hopper.threshold()) + " blocks' work";
+            case EARLY_IN_ROUND -> "until a round's effort is " + percent;
+            case LATE_IN_ROUND -> "once a round's effort is " + percent;
             case AFTER_RETARGET -> "until " + percent + " of a retarget interval";
             case BEFORE_RETARGET -> "from " + percent + " of a retarget interval";
             case HIGH_FEES -> "while fees exceed " + fees;

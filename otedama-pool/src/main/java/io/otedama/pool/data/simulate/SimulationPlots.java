@@ -60,12 +60,12 @@ record SimulationPlots(SimulationReport report, List<MinerGroup> groups, NumberT
                 .findFirst()
                 .map(hopper -> hopper.trials().stream()
                         .map(trial -> new Point(
-                                trial.threshold(),
+                                PERCENT * trial.threshold(),
                                 PERCENT * trial.gain().low(),
                                 PERCENT * trial.gain().value(),
                                 PERCENT * trial.gain().high()))
                         .toList())
-                .map(points -> SvgPlot.ofCurve("blocks' worth of work in the round", "gain in percent", points)
+                .map(points -> SvgPlot.ofCurve("effort of the round, in percent", "gain in percent", points)
                         .withReference(0)));
     }
 

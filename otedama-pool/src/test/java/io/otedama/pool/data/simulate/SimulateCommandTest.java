@@ -73,7 +73,7 @@ class SimulateCommandTest {
         assertThat(String.join("\n", run.out()))
                 .contains("finds a block every 149 days")
                 .containsPattern("fpps +small-1 \\(1 of 10\\) +98.0 +98.0 ")
-                .containsPattern("fpps +until a round has .* not shown")
+                .containsPattern("fpps +until a round's effort is .* not shown")
                 .containsPattern("fpps +0 +100.0 \\[83.9, 100.0] +over [0-9.]+ +532\n")
                 .containsPattern("pplns +.* 298 +298 +15.5 GB");
     }
