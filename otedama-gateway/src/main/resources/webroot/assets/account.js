@@ -26,7 +26,7 @@ export function accountPanels(context, name) {
   };
   refresh();
   context.every(REFRESH_MS, refresh);
-  return [body, h("p", { class: "more" }, h("a", { href: "#/operator" }, "Back to the Operator page"))];
+  return body;
 }
 
 function pendingChange(account, coin, coins, refresh) {

@@ -1,4 +1,4 @@
-// A panel of the Operator page that lists an admin resource and has a button to add to it.
+// A panel of the console that lists an admin resource and has a button to add to it.
 import { get } from "./api.js";
 import { sectionWithControls } from "./parts.js";
 import { DataTable } from "./table.js";
@@ -7,7 +7,7 @@ const REFRESH_MS = 15_000;
 
 /** `addButton(refresh)` and `rowButton(row, refresh)` create the buttons. */
 export function adminList(context, { title, path, empty, columns, addButton, rowButton }) {
-  const actions = { label: "Actions", spot: "f", number: true, cell: (row) => rowButton(row, refresh) };
+  const actions = { label: "Actions", scope: "admin:write", spot: "f", number: true, cell: (row) => rowButton(row, refresh) };
   const table = new DataTable({ caption: "List of " + title, empty, columns: [...columns, actions] });
   let latestRequest = 0;
   const refresh = async () => {

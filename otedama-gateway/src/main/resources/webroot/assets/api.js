@@ -87,9 +87,12 @@ export async function loadOwnCredential() {
   }
 }
 
-/** For the two scopes that change something. True while the scopes are unknown, which leaves the decision to the pool. */
+/**
+ * Whether the visitor has `admin:read`, `admin:write` or `accounts:write`. Buttons, table columns and the console's pages name the scope
+ * that they need, and are hidden without it. True while a credential's scopes are unknown, which leaves the decision to the pool.
+ */
 export function hasScope(scope) {
-  return ownCredential?.scopes.some((own) => own === scope || own === "admin:write") ?? true;
+  return hasKeyOrToken() && (ownCredential?.scopes.some((own) => own === scope || (own === "admin:write" && scope === "accounts:write")) ?? true);
 }
 
 export function isOwnCredential(id) {

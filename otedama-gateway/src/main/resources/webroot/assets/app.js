@@ -17,8 +17,8 @@ import { INVALID_LINK, watchPage } from "./watch.js";
 import { workerPage, workersPage } from "./workers.js";
 
 const PAGES = new Map([["", overviewPage], ["blocks", blocksPage], ["workers", workersPage], ["payments", paymentsPage], ["events", eventsPage], ["operator", operatorPage]]);
-/** Pages about the account or worker that follows in the URL. */
-const SUBJECT_PAGES = new Map([["miner", minerPage], ["worker", workerPage], ["statement", statementPage], ["watch", watchPage], ["account", accountPage]]);
+/** Pages about the account, worker or sub-page that follows in the URL. */
+const SUBJECT_PAGES = new Map([["miner", minerPage], ["worker", workerPage], ["statement", statementPage], ["watch", watchPage], ["account", accountPage], ["operator", operatorPage]]);
 const WATCH_ROUTE = "#/watch/";
 const CONNECTION_LABELS = { connecting: "Connecting", live: "Live", reconnecting: "Reconnecting", polling: "Polling" };
 const THEMES = ["auto", "dark", "light"];
@@ -188,8 +188,9 @@ function route(navigated) {
   const account = rememberedAccount();
   byId("nav-miner").hidden = !account && !watcherSecret();
   byId("nav-miner").setAttribute("href", watcherSecret() ? WATCH_ROUTE + watcherSecret() : minerHref(account));
+  const current = ["operator", "account"].includes(kind) ? "#/operator" : location.hash || "#/";
   for (const link of byId("nav").children) {
-    if (link.getAttribute("href") === (location.hash || "#/")) {
+    if (link.getAttribute("href") === current) {
       link.setAttribute("aria-current", "page");
     } else {
       link.removeAttribute("aria-current");
@@ -219,13 +220,13 @@ function withOwnCredential(imported) {
   return Promise.all([imported, loadOwnCredential()]).then(([module]) => module);
 }
 
-function operatorPage(context) {
-  return { title: "Operator", node: loadOnDemand(context, withOwnCredential(import("./operator.js")), ({ operatorPanels }) => operatorPanels(context)) };
+function operatorPage(context, path) {
+  return { title: "Operator", node: loadOnDemand(context, withOwnCredential(import("./operator.js")), ({ consolePage }) => consolePage(context, path)) };
 }
 
 function accountPage(context, name) {
   const subject = h("p", { class: "subject" }, h("strong", null, safeName(name)));
-  return { title: "Account", subject, node: loadOnDemand(context, withOwnCredential(import("./account.js")), ({ accountPanels }) => accountPanels(context, name)) };
+  return { title: "Account", subject, node: loadOnDemand(context, withOwnCredential(import("./operator.js")), (module) => module.accountPage(context, name)) };
 }
 
 // theme and token

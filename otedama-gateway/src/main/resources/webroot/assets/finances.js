@@ -15,7 +15,8 @@ export function financesPanel({ balances, coin, lostBlocks }, refresh) {
     lostBlocks.items.map((block) => h("div", { class: "toolbar trouble" }, "Block " + integer(block.height) + " left the chain after it had matured.", reverseButton(block, coin, refresh))));
 }
 
-function financeTiles(balances, coin) {
+/** `keys` selects some of the figures. */
+export function financeTiles(balances, coin, keys) {
   const tiles = figures("Finances of " + sanitize(balances.ticker), "boxed");
   const hasShortfall = toBaseUnits(balances.surplus) < 0n;
   tiles.show([
@@ -25,7 +26,7 @@ function financeTiles(balances, coin) {
     ["immature", "Immature", amount(balances.immature, coin), "owed once blocks mature"],
     ["fees", "Fees available", amount(balances.fees, coin), amount(balances.feesEarned, coin) + " earned, net of network fees"],
     ["reserve", "Reserve", amount(balances.reserve, coin)],
-  ]);
+  ].filter((entry) => !keys || keys.includes(entry[0])));
   return tiles.node;
 }
 

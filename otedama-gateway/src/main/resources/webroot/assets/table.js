@@ -1,5 +1,5 @@
 // Accessible tables that become compact rows on a phone, and paging through the API's lists.
-import { get, NO_STORE_MESSAGE, query } from "./api.js";
+import { get, hasScope, NO_STORE_MESSAGE, query } from "./api.js";
 import { fill, h, setText, uniqueId } from "./dom.js";
 import { signInPrompt } from "./parts.js";
 
@@ -8,6 +8,7 @@ export const PAGE_SIZES = [25, 50, 100];
 /**
  * A table with a caption. A column is `{label, cell(row)}` and optionally:
  * - `number`, `wide` or `text`: right-aligned, truncated, or wrapping.
+ * - `scope`: the column is left out for a credential that lacks it.
  * - `sort` and `initialOrder`: the API's name for sorting by it, and the initial direction.
  * - `question(row)` and `explain(row)`: a "Why?" button, and the text that it opens below the row.
  * - `spot`: its grid area in the phone layout. a|b, c|d and e|f are lines with a left and a right half, and g is a full line; a column without a
@@ -20,13 +21,13 @@ export class DataTable {
   #empty;
 
   constructor({ caption, columns, empty, onSort }) {
-    this.#columns = columns;
+    this.#columns = columns.filter(({ scope }) => !scope || hasScope(scope));
     this.#empty = empty;
     const captionId = uniqueId("caption");
     this.#body = h("tbody", { role: "rowgroup" });
     this.table = h("table", { class: "data cards", role: "table", "aria-labelledby": captionId },
       h("caption", { id: captionId, class: "hidden" }, caption),
-      h("thead", { role: "rowgroup" }, h("tr", { role: "row" }, columns.map((column) => this.#header(column, onSort)))),
+      h("thead", { role: "rowgroup" }, h("tr", { role: "row" }, this.#columns.map((column) => this.#header(column, onSort)))),
       this.#body);
     this.node = h("div", { class: "table-scroll", role: "group", tabindex: "0", "aria-labelledby": captionId }, this.table);
     this.showMessage("Loading…");

@@ -46,7 +46,7 @@ function accountTable(accounts, coin, refresh) {
       { label: "Unsettled days", spot: "c", cell: (account) => dayRange(account.unsettledDays) },
       { label: "Unsettled value", spot: "b", number: true, cell: (account) => about(account.unsettled, coin) },
       { label: "Shared", spot: "e", hint: true, number: true, cell: (account) => amount(account.shared, coin) },
-      { label: "Actions", spot: "g", number: true, cell: (account) => account.unsettledDays.length > 0 && writeOffButton(account, coin, refresh) },
+      { label: "Actions", scope: "admin:write", spot: "g", number: true, cell: (account) => account.unsettledDays.length > 0 && writeOffButton(account, coin, refresh) },
     ],
   });
   table.show(accounts);
@@ -61,7 +61,7 @@ function receiptTable(receipts, accounts, coin, refresh) {
       { label: "Paid to", cell: (receipt) => safeName(receipt.address, null, shortHash(receipt.address)) },
       { label: "Amount", spot: "c", number: true, cell: (receipt) => coins(receipt.amount, coin) },
       { label: "Received", spot: "d", number: true, cell: (receipt) => time(receipt.blockMillis) },
-      { label: "Actions", spot: "g", number: true, cell: (receipt) => assignButton(receipt, accounts.find((account) => account.address === receipt.address), coin, refresh) },
+      { label: "Actions", scope: "admin:write", spot: "g", number: true, cell: (receipt) => assignButton(receipt, accounts.find((account) => account.address === receipt.address), coin, refresh) },
     ],
   });
   table.show(receipts);

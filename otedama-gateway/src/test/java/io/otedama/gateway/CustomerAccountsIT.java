@@ -49,7 +49,7 @@ class CustomerAccountsIT extends BrowserSession {
     void operatorCreatesASplitAndUndoesAnAddressChangeWithoutOverwritingOthers() {
         start(new FaultyJournal(), PublicAccess.MINERS);
         page.phone(false);
-        page.signIn(url(), rig.adminKey);
+        page.signIn(url(), rig.adminKey, "customers");
         DashboardDialog creation = DashboardDialog.open(page, "create-account")
                 .type(Map.of("name", CUSTOMER, "feeBasisPoints", "1,15 %", "threshold", "0.005"))
                 .click(".add")
@@ -104,6 +104,7 @@ class CustomerAccountsIT extends BrowserSession {
                         .withVersion(5));
 
         page.find("#nav-operator").click();
+        page.openTab("customers");
         page.awaitText("td[data-label=Status]", "Payouts on hold");
         page.screenshot("accounts-list");
         page.type("#account-search", "nobody");
@@ -115,7 +116,7 @@ class CustomerAccountsIT extends BrowserSession {
         start(new FaultyJournal(), PublicAccess.NONE);
         accounts.put(Account.named(CUSTOMER)).join();
         pool.mineMature(CUSTOMER + ".rig");
-        page.signIn(url(), rig.adminKey);
+        page.signIn(url(), rig.adminKey, "customers");
         page.find("td[data-label=Account] a").sendKeys(Keys.ENTER);
 
         DashboardDialog settlement = DashboardDialog.open(page, "settle")
@@ -164,7 +165,7 @@ class CustomerAccountsIT extends BrowserSession {
         journal.append(PaymentNoteRecord.restored(1));
         journal.flush();
         start(journal, PublicAccess.MINERS);
-        page.signIn(url(), rig.adminKey);
+        page.signIn(url(), rig.adminKey, "customers");
         DashboardDialog.open(page, "resume").finish();
         page.awaitText("main", text -> !text.contains("Resume them"));
         assertThat(accounts.resumeTransfers().join()).as("still suspended").isFalse();

@@ -426,6 +426,7 @@ class DashboardIT extends BrowserSession {
             page.find("main .empty .primary").click();
             page.type("#token-input", "otk_secret");
             page.press(Keys.ENTER);
+            page.openTab("workers");
             page.awaitText("main", "203.0.113.7/32");
             assertThat(page.script("return JSON.stringify(localStorage) + location.href + document.cookie"))
                     .asString()

@@ -50,6 +50,23 @@ final class DashboardPage {
         press(Keys.ENTER);
     }
 
+    /** Signs in, and opens one of the console's pages, such as {@code payouts}. */
+    void signIn(String url, String credential, String consolePage) {
+        signIn(url, credential);
+        openTab(consolePage);
+    }
+
+    /** Follows the console's tab to one of its pages. */
+    void openTab(String consolePage) {
+        String tab = ".tabs [href='#/operator/" + consolePage + "']";
+        await(tab)
+                .atMost(TIMEOUT)
+                .until(() -> script(
+                                "document.querySelector(arguments[0])?.click(); return document.querySelector(arguments[0])?.hasAttribute('aria-current')",
+                                tab)
+                        .equals(true));
+    }
+
     /** Lets the next request that changes something reach the pool, and then fails it as a broken connection would. */
     void loseNextResponse() {
         script("""

@@ -28,16 +28,18 @@ class DashboardResponsesIT extends BrowserSession {
                     items(new JsonObject().put("ticker", "LTC").put("nextPayout", running)));
             gateway.respondWith(
                     "admin/payout", new JsonObject().put("status", running).put("plan", new JsonObject()));
-            page.signIn(gateway.url(), "otk_secret");
+            page.signIn(gateway.url(), "otk_secret", "finances");
             page.awaitText("main", "Block 77 left the chain");
             assertThat(page.count("[data-order=reverse]")).isOne();
+            page.openTab("payouts");
+            page.awaitText("main", "Unconfirmed payments");
             assertThat(page.column("Payment"))
                     .as("the newest and the oldest")
                     .endsWith("#77")
                     .hasSize(2);
 
             gateway.disableStore();
-            page.open(gateway.url() + "#/operator");
+            page.open(gateway.url() + "#/operator/payouts");
             page.awaitText("main", "Failed to list unconfirmed payments: The pool keeps no store.");
         }
     }

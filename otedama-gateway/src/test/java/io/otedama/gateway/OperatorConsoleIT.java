@@ -40,16 +40,16 @@ class OperatorConsoleIT extends BrowserSession {
         pool.pool.close();
     }
 
-    private void signIn(GatewayRig gateway) {
+    private void signIn(GatewayRig gateway, String consolePage) {
         rig = gateway;
-        page.signIn(rig.uri("/").toString(), rig.adminKey);
+        page.signIn(rig.uri("/").toString(), rig.adminKey, consolePage);
     }
 
     /** Serves a pool without a wallet, whose only block Alice has found. */
     private void signInToPoolWithFees() {
         pool = new RigPool(false, builder -> builder.payout(ONE_PERCENT_FEE).store(new InMemoryQueryStore()));
         pool.mineMature(RigPool.ALICE_RIG);
-        signIn(new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool))));
+        signIn(new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool))), "finances");
     }
 
     private Finances finances() {
@@ -91,6 +91,7 @@ class OperatorConsoleIT extends BrowserSession {
         withdrawal.finish();
         assertThat(finances().withdrawn()).isEqualTo(10_000_000);
 
+        page.openTab("payouts");
         DashboardDialog payment = DashboardDialog.open(page, "paid")
                 .type(Map.of("txid", "ab".repeat(32), "amounts", RigPool.ALICE + " 1 000"));
         assertThat(payment.submitForError()).contains("is not an account followed by an amount");
@@ -123,7 +124,7 @@ class OperatorConsoleIT extends BrowserSession {
                 1_700_086_400_000L, Hash256.ofDisplay("2e".repeat(32)), 1_700_000_000_000L, 300_000_000, 25_000_000));
         journal.flush();
         pool = new RigPool(false, builder -> builder.journal(journal).store(new InMemoryQueryStore()));
-        signIn(new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool))));
+        signIn(new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool))), "finances");
         assertThat(MinerNotice.of(pool.pool.health()))
                 .anyMatch(notice ->
                         notice.text().contains("from 2023-11-14T22:13:20Z to 2023-11-15T22:13:20Z are incomplete"));
@@ -143,7 +144,7 @@ class OperatorConsoleIT extends BrowserSession {
         pool = RigPool.withWallet(builder -> builder.payout(ONE_PERCENT_FEE));
         pool.wallet.now = System::currentTimeMillis;
         pool.mineMature(RigPool.ALICE_RIG);
-        signIn(new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool))));
+        signIn(new GatewayRig(pool, builder -> builder.pool(PoolSource.of(pool.pool))), "payouts");
         return pool.pool.payouts().orElseThrow();
     }
 
@@ -219,7 +220,7 @@ class OperatorConsoleIT extends BrowserSession {
     @Test
     void upstreamDayIsWrittenOffAndALatePaymentIsAssignedToIt() {
         pool = new RigPool(false, builder -> builder.payout(ONE_PERCENT_FEE).journal(EarningsJournal.create()));
-        signIn(GatewayRig.over(pool));
+        signIn(GatewayRig.over(pool), "finances");
         page.awaitText("main", "Unassigned payments");
         assertThat(page.accessibilityViolations()).isEmpty();
         page.screenshot("console-operator");
@@ -252,7 +253,7 @@ class OperatorConsoleIT extends BrowserSession {
     void operatorManagesBansDifficultiesAndCredentials() {
         pool = new RigPool(false);
         pool.connect(RigPool.HOSTILE_RIG);
-        signIn(GatewayRig.over(pool));
+        signIn(GatewayRig.over(pool), "workers");
 
         DashboardDialog.open(page, "ban")
                 .type(Map.of("network", "203.0.113.0/24"))
@@ -270,6 +271,7 @@ class OperatorConsoleIT extends BrowserSession {
                 .finish();
         assertThat(pool.pool.snapshot().workers().get(0).fixedDifficulty()).isNull();
 
+        page.openTab("system");
         DashboardDialog key = DashboardDialog.open(page, "create-key").type(Map.of("name", "monitoring"));
         assertThat(page.accessibilityViolations()).isEmpty();
         page.screenshot("console-create-key");
@@ -294,10 +296,12 @@ class OperatorConsoleIT extends BrowserSession {
     @Test
     void onlyAdminKeyIsKeptAndAReadOnlyKeyGetsNoButtons() {
         signInToPoolWithFees();
+        page.openTab("system");
         DashboardDialog revocation = DashboardDialog.open(page, "revoke-key");
         assertThat(page.text(DashboardDialog.ROOT)).contains("You are signed in with this key");
         assertThat(revocation.submitForError()).contains("no admin key would remain");
         revocation.back();
+        page.openTab("customers");
         DashboardDialog creation = DashboardDialog.open(page, "create-account");
         assertThat(page.text(DashboardDialog.ROOT)).contains("accounts.logins").doesNotContain("NAME.WORKER");
         creation.back();
@@ -308,9 +312,24 @@ class OperatorConsoleIT extends BrowserSession {
                 .asText();
         page.script("sessionStorage.setItem('token', arguments[0]); location.reload()", readOnly);
 
-        page.awaitText(
-                "main",
-                text -> text.contains("is read-only") && text.contains("0.5 BTC") && text.contains("admin:read"));
-        assertThat(page.count("[data-order]:not([hidden])")).isZero();
+        page.awaitText("main", "is read-only");
+        Map.of(
+                        "customers",
+                        "No accounts yet",
+                        "payouts",
+                        "49.5 BTC",
+                        "finances",
+                        "0.5 BTC",
+                        "workers",
+                        "No active bans",
+                        "system",
+                        "admin:read")
+                .forEach((consolePage, content) -> {
+                    page.openTab(consolePage);
+                    page.awaitText("main", text -> text.contains("is read-only") && text.contains(content));
+                    assertThat(page.count("[data-order]:not([hidden])"))
+                            .as(consolePage)
+                            .isZero();
+                });
     }
 }

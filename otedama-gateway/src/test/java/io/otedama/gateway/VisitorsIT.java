@@ -164,7 +164,7 @@ class VisitorsIT extends BrowserSession {
     }
 
     private void signIn() {
-        page.signIn(rig.uri("/").toString(), rig.adminKey);
+        page.signIn(rig.uri("/").toString(), rig.adminKey, "payouts");
     }
 
     @Test
@@ -268,8 +268,10 @@ class VisitorsIT extends BrowserSession {
                 "main",
                 text -> text.matches(
                         "(?s).*Owed to miners\\s+50 BTC.*Wallet balance\\s+100 BTC.*After operator approval.*"));
+        page.openTab("system");
         page.awaitText(
                 ".group", text -> text.matches("(?s).*a\\s+Up\\s+leader\\s+b\\s+Up\\s+follower · 3 entries behind.*"));
+        page.openTab("payouts");
 
         wallet.before = call -> {
             throw new WalletException(WalletException.Reason.LOCKED, "the wallet is encrypted");
@@ -289,7 +291,7 @@ class VisitorsIT extends BrowserSession {
         page.awaitText("#troubles", text -> !text.contains("wallet"));
         await().until(() -> wallet.transactions().size() == 1
                 && rig.get("/api/v1/payments").body().contains("BROADCAST"));
-        open("operator");
+        open("operator/payouts");
         assertThat(DashboardDialog.open(page, "cancel").submitForError()).isNotEmpty();
         page.press(Keys.ESCAPE);
         DashboardDialog.open(page, "raise").submit();
@@ -316,8 +318,10 @@ class VisitorsIT extends BrowserSession {
         page.phone(false);
         signIn();
 
+        page.openTab("finances");
         decide("withdraw", Map.of("amount", "0.125", "reason", "rent"));
         page.awaitText("[data-tile=fees]", "0.375 BTC");
+        page.openTab("payouts");
         decide("hold", Map.of());
         decide("release", Map.of());
 
@@ -336,7 +340,7 @@ class VisitorsIT extends BrowserSession {
         await().until(() -> pool.pool.payouts().orElseThrow().status().openPayments() == 0);
         pool.loseMature();
         await().until(() -> rig.get("/api/v1/blocks").body().contains("LOST"));
-        open("operator");
+        open("operator/finances");
         decide("reverse", Map.of("reason", "deep reorg"));
         page.awaitText("[data-tile=owed]", text -> text.startsWith("0 BTC"));
     }
@@ -348,7 +352,7 @@ class VisitorsIT extends BrowserSession {
                         Address.parse(RigPool.ALICE, pool.node.network()).script(), amount),
                 0);
         assertThat(pool.pool.payouts().orElseThrow().runNow().join().state()).isEqualTo(PayoutStatus.State.HELD);
-        open("operator");
+        open("operator/payouts");
         page.find(".unknown[open]");
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StaticPages {
     /** Files kept; there are no more. */
-    public static final int MAX_FILES = 64;
+    public static final int MAX_FILES = 96;
 
     private static final String ROOT = "/webroot/";
     private static final String LOGO = "/assets/logo";
