@@ -1,5 +1,6 @@
 package io.otedama.chain;
 
+import io.otedama.annotation.Internal;
 import java.math.BigDecimal;
 import java.util.Optional;
 
@@ -31,6 +32,12 @@ public record CoinUnit(int decimals) {
     /** Formats base units as coins with all decimals, such as {@code 50.00000000}. */
     public String format(long baseUnits) {
         return BigDecimal.valueOf(baseUnits, decimals).toPlainString();
+    }
+
+    /** Formats base units for a message, such as {@code 12.5 LTC}. */
+    @Internal
+    public String format(long baseUnits, String ticker) {
+        return BigDecimal.valueOf(baseUnits, decimals).stripTrailingZeros().toPlainString() + " " + ticker;
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.otedama.error;
 
+import java.util.function.LongFunction;
+
 /**
  * Thrown if the fee of a payment would exceed a limit of its plan or of the daemon. No payee is at fault, and splitting
  * the payment would only cost more in total, so the pool retries it unchanged until fees fall or the limit is raised.
@@ -12,7 +14,12 @@ public class PaymentTooDearException extends PaymentRefusedException {
      * @param maxFee the fee that the plan allows, in base units
      */
     public PaymentTooDearException(long fee, long maxFee) {
-        super("the payment needs a fee of " + fee + " base units, more than the " + maxFee
+        this(fee, maxFee, amount -> amount + " base units");
+    }
+
+    /** @param coins formats base units for the message */
+    public PaymentTooDearException(long fee, long maxFee, LongFunction<String> coins) {
+        super("the payment needs a fee of " + coins.apply(fee) + ", more than the " + coins.apply(maxFee)
                 + " allowed; wait for lower fees or raise maxFee");
     }
 

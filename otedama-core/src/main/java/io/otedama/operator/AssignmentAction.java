@@ -15,7 +15,7 @@ import java.util.List;
 public record AssignmentAction(Assignment assignment) implements OperatorAction<ReceiptStatement> {
     @Override
     public ReceiptStatement preview(CoinLedger ledger) {
-        return ledger.gate().ask(this::check);
+        return ledger.gate().ask(accounting -> check(accounting, new CoinText(ledger.chain())));
     }
 
     @Override
@@ -31,7 +31,7 @@ public record AssignmentAction(Assignment assignment) implements OperatorAction<
         return Receipts.withRecord(plan, ledger.write(assignment.additional() ? record.asAdditional() : record));
     }
 
-    private ReceiptStatement check(Accounting accounting) {
+    private ReceiptStatement check(Accounting accounting, CoinText coins) {
         WalletReceipt paid = unassigned(accounting);
         if (assignment.additional()) {
             JournalFormat.require(accounting.tracksRestores(), "additional credits");
@@ -41,8 +41,9 @@ public record AssignmentAction(Assignment assignment) implements OperatorAction<
         }
         long available = accounting.earnings().unassigned();
         if (paid.amount() > available) {
-            throw new PoolException("receipt " + paid.txid() + " is " + paid.amount() + " base units, but only "
-                    + available + " are left in pool:unassigned. Move the money back with `ledger correct` first");
+            throw new PoolException(
+                    "receipt " + paid.txid() + " is " + coins.of(paid.amount()) + ", but only " + coins.of(available)
+                            + " are left in pool:unassigned. Move the money back with `ledger correct` first");
         }
         PayoutTerms terms = accounting
                 .terms()

@@ -53,7 +53,7 @@ public record SettlementAction(String account, long total) implements OperatorAc
             throw new PoolException("a total of " + unit.format(total) + " " + ticker + " settles "
                     + unit.format(plan.amount()) + " more, but " + account + " has only "
                     + unit.format(plan.payable() + plan.amount()) + " payable. Use a total of at most "
-                    + maximum + " base units (" + unit.format(maximum) + " " + ticker + ")"
+                    + unit.format(maximum) + " " + ticker + " (" + maximum + " base units)"
                     + ". If a restore has lost credits that you have settled, credit them again with a correction");
         }
         return plan;

@@ -4,6 +4,7 @@ import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.accounting.CoinbaseClaims.RecordedSplit;
 import io.otedama.chain.Address;
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.Owner;
@@ -70,13 +71,17 @@ public final class OutputAudit {
             Optional<PaymentOutput> output =
                     unmatched.stream().filter(due::isPaidBy).findFirst();
             if (output.isEmpty()) {
-                return Optional.of("no output pays " + due.amount + " base units to " + due.payee);
+                return Optional.of("no output pays " + coins(due.amount) + " to " + due.payee);
             }
             unmatched.remove(output.get());
         }
         return unmatched.stream()
                 .findFirst()
-                .map(extra -> "an output of " + extra.amount() + " base units is not in the ledger's split");
+                .map(extra -> "an output of " + coins(extra.amount()) + " is not in the ledger's split");
+    }
+
+    private String coins(long baseUnits) {
+        return CoinUnit.of(chain).format(baseUnits, chain.rules().ticker());
     }
 
     private Optional<RecordedSplit> splitOf(long splitId) {

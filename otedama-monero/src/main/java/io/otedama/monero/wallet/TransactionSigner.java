@@ -2,6 +2,7 @@ package io.otedama.monero.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.AddressFormat;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooDearException;
@@ -43,6 +44,7 @@ final class TransactionSigner {
     private static final int EXACT_FEE_ATTEMPTS = 3;
 
     private static final int MAX_FEE_ATTEMPTS = 8;
+    private static final String TICKER = "XMR";
 
     private final WalletRpc wallet;
     private final Daemons daemons;
@@ -75,6 +77,10 @@ final class TransactionSigner {
         this.addresses = addresses;
     }
 
+    private static String inCoins(long baseUnits) {
+        return CoinUnit.ofTicker(TICKER).format(baseUnits, TICKER);
+    }
+
     /** Signs the plan with inputs of the wallet's choice. */
     Signed sign(TransactionPlan plan) {
         requireFewInputs(plan.total());
@@ -82,7 +88,7 @@ final class TransactionSigner {
         Signed signed =
                 plan.feePayer() == FeePayer.WALLET ? transfer(plan.outputs(), priority) : deductFee(plan, priority);
         if (signed.fee() > plan.maxFee()) {
-            throw new PaymentTooDearException(signed.fee(), plan.maxFee());
+            throw new PaymentTooDearException(signed.fee(), plan.maxFee(), TransactionSigner::inCoins);
         }
         long rate = Math.multiplyExact(signed.fee(), BYTES_PER_KILOBYTE) / signed.weight();
         if (!plan.allowsFeeRate(rate)) {
@@ -156,8 +162,8 @@ final class TransactionSigner {
         for (int attempt = 1; attempt <= MAX_FEE_ATTEMPTS; attempt++) {
             Signed signed = transfer(plan.afterFee(deduction), priority);
             if (signed.fee() > plan.total() / 2) {
-                throw new PaymentTooDearException("the fee of " + signed.fee()
-                        + " base units would take more than half of the payment; raise the payout threshold");
+                throw new PaymentTooDearException("the fee of " + inCoins(signed.fee())
+                        + " would take more than half of the payment; raise the payout threshold");
             }
             if (signed.fee() == deduction || (attempt >= EXACT_FEE_ATTEMPTS && signed.fee() > deduction)) {
                 return signed;

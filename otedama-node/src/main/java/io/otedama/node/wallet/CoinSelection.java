@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongFunction;
 
 /**
  * Selects the UTXOs of one payment, largest first, to keep the number of inputs and the fee low. The daemon's own
@@ -24,16 +25,15 @@ final class CoinSelection {
 
     private final List<UnspentCoin> remaining;
     private final List<UnspentCoin> selected = new ArrayList<>();
+    private final LongFunction<String> inCoins;
     private long value;
-
-    CoinSelection(List<UnspentCoin> coins) {
-        this(coins, Set.of());
-    }
 
     /**
      * @param spendFirst UTXOs to select whether or not they are needed
+     * @param inCoins formats base units for a message
      */
-    CoinSelection(List<UnspentCoin> coins, Set<TxOutPoint> spendFirst) {
+    CoinSelection(List<UnspentCoin> coins, Set<TxOutPoint> spendFirst, LongFunction<String> inCoins) {
+        this.inCoins = inCoins;
         remaining = new ArrayList<>(coins);
         remaining.sort(Comparator.comparing((UnspentCoin coin) -> !spendFirst.contains(coin.outPoint()))
                 .thenComparing(Comparator.comparingLong(UnspentCoin::amount).reversed())
@@ -69,8 +69,8 @@ final class CoinSelection {
         if (remaining.isEmpty()) {
             throw new WalletException(
                     Reason.INSUFFICIENT_FUNDS,
-                    "insufficient funds: the wallet's confirmed, unlocked UTXOs total " + value
-                            + " base units, which does not cover the payment and its fee; fund the wallet");
+                    "insufficient funds: the wallet's confirmed, unlocked UTXOs total " + inCoins.apply(value)
+                            + ", which does not cover the payment and its fee; fund the wallet");
         }
         if (selected.size() == MAX_INPUTS) {
             throw new PaymentTooLargeException(

@@ -3,6 +3,7 @@ package io.otedama.node.wallet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.chain.ChainRules.Landmark;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.WalletException;
@@ -91,7 +92,12 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         this.rpc = new WalletRpc(client, network.rules(), clock);
         this.locks = new CoinLocks(rpc, lockNotes);
         this.changeAddress = new ChangeAddress(rpc, network, changeAddressFile);
-        this.transactionBuilder = new TransactionMaker(rpc, locks, changeAddress, passphrase);
+        this.transactionBuilder = new TransactionMaker(
+                rpc,
+                locks,
+                changeAddress,
+                passphrase,
+                amount -> CoinUnit.of(network).format(amount, network.rules().ticker()));
         this.history = new SendHistory(rpc, network);
         this.receipts = new ReceiptHistory(rpc, network);
         this.lag = new WalletLag(rpc);

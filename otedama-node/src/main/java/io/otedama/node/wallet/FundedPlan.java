@@ -10,6 +10,7 @@ import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TxOutPoint;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
 
 /**
  * An unsigned payment whose inputs, fee and change are fixed.
@@ -28,11 +29,16 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
      *
      * @param requested the outputs that the daemon was asked to fund
      * @param funded the daemon's result
+     * @param inCoins formats base units for a message
      * @throws WalletException if it differs from the request, its fee is above the limit, or the payees cannot cover
      *     the fee
      */
     static FundedPlan of(
-            TransactionPlan plan, List<PaymentOutput> requested, CoinSelection coins, PaymentTransaction funded) {
+            TransactionPlan plan,
+            List<PaymentOutput> requested,
+            CoinSelection coins,
+            PaymentTransaction funded,
+            LongFunction<String> inCoins) {
         int count = plan.outputs().size();
         int feeOutputIndex = plan.feePayer() == FeePayer.OUTPUTS ? largestOutputIndex(plan) : -1;
         boolean matchesRequest = funded.inputs().equals(coins.inputs())
@@ -62,9 +68,10 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
                     "fundrawtransaction returned a transaction that pays more than requested; nothing was sent");
         }
         if (fee + surplus > plan.maxFee()) {
-            throw new PaymentTooDearException(fee + surplus, plan.maxFee());
+            throw new PaymentTooDearException(fee + surplus, plan.maxFee(), inCoins);
         }
-        return new FundedPlan(funded.inputs(), deductFee(plan, plan.total() + surplus - paid), change, fee + surplus);
+        return new FundedPlan(
+                funded.inputs(), deductFee(plan, plan.total() + surplus - paid, inCoins), change, fee + surplus);
     }
 
     /**
@@ -82,13 +89,13 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
         return outputs;
     }
 
-    private static List<PaymentOutput> deductFee(TransactionPlan plan, long payeeFee) {
+    private static List<PaymentOutput> deductFee(TransactionPlan plan, long payeeFee, LongFunction<String> inCoins) {
         try {
             return plan.afterFee(payeeFee);
         } catch (IllegalArgumentException e) {
             throw new PaymentRefusedException(
-                    "an output is too small to pay its share of the " + payeeFee
-                            + " base unit fee; raise the payout threshold or wait for lower fees",
+                    "an output is too small to pay its share of the " + inCoins.apply(payeeFee)
+                            + " fee; raise the payout threshold or wait for lower fees",
                     e);
         }
     }

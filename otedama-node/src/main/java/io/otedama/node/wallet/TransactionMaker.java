@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +58,16 @@ final class TransactionMaker {
     private final ChangeAddress changeAddress;
     private final KeyUnlock keyUnlock;
     private final FeeRules fees;
+    private final LongFunction<String> inCoins;
 
+    /** @param inCoins formats base units for a message */
     TransactionMaker(
-            WalletRpc rpc, CoinLocks locks, ChangeAddress changeAddress, @Nullable Supplier<char[]> passphrase) {
+            WalletRpc rpc,
+            CoinLocks locks,
+            ChangeAddress changeAddress,
+            @Nullable Supplier<char[]> passphrase,
+            LongFunction<String> inCoins) {
+        this.inCoins = inCoins;
         this.rpc = rpc;
         this.locks = locks;
         this.changeAddress = changeAddress;
@@ -88,7 +96,7 @@ final class TransactionMaker {
     }
 
     private FundedPlan selectAndFund(TransactionPlan plan, Set<TxOutPoint> spendFirst, long rate) {
-        CoinSelection coins = new CoinSelection(rpc.unspent(), spendFirst);
+        CoinSelection coins = new CoinSelection(rpc.unspent(), spendFirst, inCoins);
         boolean walletPays = plan.feePayer() == FeePayer.WALLET;
         int bytesWithoutInputs = PaymentTransaction.serialise(List.of(), plan.outputs()).length;
         coins.cover(
@@ -104,7 +112,7 @@ final class TransactionMaker {
         if (change.isEmpty() && transaction.outputs().size() == requested.size() + 1) {
             changeAddress.adopt(transaction.outputs().get(requested.size()));
         }
-        return FundedPlan.of(plan, requested, coins, transaction);
+        return FundedPlan.of(plan, requested, coins, transaction, inCoins);
     }
 
     /**
@@ -227,9 +235,9 @@ final class TransactionMaker {
                     plan.maxFeeRate() == 0 ? plan.maxFee() : Math.min(plan.maxFee(), feeAt(plan.maxFeeRate(), bytes));
             long newFee = Math.min(targetFee, limit);
             if (newFee < minFee) {
-                throw new PaymentTooDearException("the replacement needs a fee of " + minFee + " base units"
+                throw new PaymentTooDearException("the replacement needs a fee of " + inCoins.apply(minFee)
                         + (evictedFees > fee ? " to outbid the transactions that spend the payment too" : "")
-                        + ", more than the " + limit
+                        + ", more than the " + inCoins.apply(limit)
                         + " allowed; raise " + (limit == plan.maxFee() ? "maxFee" : "maxFeeRate"));
             }
             long changeAmount = value - plan.total() - newFee;
@@ -238,7 +246,7 @@ final class TransactionMaker {
                         ? new Replacement(original, change, added, OptionalLong.empty(), newFee + changeAmount)
                         : new Replacement(original, change, added, OptionalLong.of(changeAmount), newFee);
             }
-            extraCoins = extraCoins == null ? new CoinSelection(rpc.unspent()) : extraCoins;
+            extraCoins = extraCoins == null ? new CoinSelection(rpc.unspent(), Set.of(), inCoins) : extraCoins;
             extraCoins.selectNext();
             added = extraCoins.inputs();
             value = original.outputValue() + fee + extraCoins.value();

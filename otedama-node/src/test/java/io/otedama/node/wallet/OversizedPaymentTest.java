@@ -9,6 +9,7 @@ import io.otedama.node.rpc.RpcException;
 import io.otedama.node.wallet.WalletRpc.UnspentCoin;
 import io.otedama.spi.TxOutPoint;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +23,9 @@ class OversizedPaymentTest {
                 .mapToObj(index -> new UnspentCoin(new TxOutPoint(Hash256.ZERO, index), 1))
                 .toList();
 
-        new CoinSelection(coins).cover(CoinSelection.MAX_INPUTS, 0);
-        assertThatThrownBy(() -> new CoinSelection(coins).cover(CoinSelection.MAX_INPUTS + 1, 0))
+        new CoinSelection(coins, Set.of(), Long::toString).cover(CoinSelection.MAX_INPUTS, 0);
+        assertThatThrownBy(
+                        () -> new CoinSelection(coins, Set.of(), Long::toString).cover(CoinSelection.MAX_INPUTS + 1, 0))
                 .isInstanceOf(PaymentTooLargeException.class);
     }
 

@@ -64,7 +64,8 @@ class WalletFeesTest {
     @Test
     void droppedChangeThatExceedsTheFeeIsLeftAsFee() {
         TransactionPlan plan = plan(FeeRate.fixed(1_000), FeePayer.OUTPUTS);
-        CoinSelection coins = new CoinSelection(List.of(new UnspentCoin(new TxOutPoint(Hash256.ZERO, 0), 700_250)));
+        CoinSelection coins = new CoinSelection(
+                List.of(new UnspentCoin(new TxOutPoint(Hash256.ZERO, 0), 700_250)), Set.of(), Long::toString);
         coins.selectNext();
         PaymentOutput overpaid = new PaymentOutput(plan.outputs().get(0).script(), 700_140);
 
@@ -72,10 +73,20 @@ class WalletFeesTest {
                 plan,
                 plan.outputs(),
                 coins,
-                new PaymentTransaction(Hash256.ZERO, coins.inputs(), List.of(overpaid), 440));
+                new PaymentTransaction(Hash256.ZERO, coins.inputs(), List.of(overpaid), 440),
+                Long::toString);
 
         assertThat(funded.allOutputs()).isEqualTo(plan.outputs());
         assertThat(funded.fee()).isEqualTo(250);
+    }
+
+    @Test
+    void feeAboveTheLimitIsReportedInCoins() {
+        TransactionPlan usual = plan(FeeRate.fixed(2_000), FeePayer.WALLET);
+        TransactionPlan plan = new TransactionPlan(usual.outputs(), usual.feeRate(), FeePayer.WALLET, 10);
+
+        assertThatThrownBy(() -> daemon.wallet().prepare(plan))
+                .hasMessageMatching(".*a fee of 0[.]0+\\d+ [BL]TC, more than the 0[.]0000001 [BL]TC allowed.*");
     }
 
     @Test
