@@ -155,7 +155,7 @@ public final class Accounting implements AutoCloseable {
             case TRANSFER -> state.decisions.apply(TransferRecord.of(record));
             case SETTLEMENT -> state.decisions.apply(SettlementRecord.of(record));
             case REGION_BATCH -> remoteCredits.onBatch(RegionBatchRecord.of(record));
-            case REGION_NOTE -> state.regions.onNote(RegionNoteRecord.of(record));
+            case REGION_NOTE -> applyRegionNote(RegionNoteRecord.of(record));
             case FUNDS -> applyFunds(FundsRecord.of(record));
             case DIFFICULTY_PIN -> state.difficultyPins.apply(DifficultyPinRecord.of(record));
             case BAN_DECISION -> state.banDecisions.apply(BanDecisionRecord.of(record));
@@ -246,6 +246,13 @@ public final class Accounting implements AutoCloseable {
     private void applyOverpayment(OverpaymentRecord overpayment) {
         state.overpayments.onRecord(overpayment);
         state.transfers.onOverpayment(overpayment);
+    }
+
+    private void applyRegionNote(RegionNoteRecord note) {
+        state.regions.onNote(note);
+        if (note.kind() == RegionNoteRecord.Kind.BLOCK_FOUND) {
+            state.blocks.setRegion(note.block(), note.subject());
+        }
     }
 
     private void applyNote(PaymentNoteRecord note) {

@@ -33,7 +33,7 @@ final class LedgerState {
     final RecoveredRewards recovered = new RecoveredRewards(this);
     final LedgerRules rules = new LedgerRules();
     final RegionBook regions = new RegionBook(rules::tracksFunds);
-    final BlockBook blocks = new BlockBook(rules::keepsHistory);
+    final BlockBook blocks = new BlockBook(rules::keepsHistory, rules::tracksFunds);
 
     final Ledger ledger;
     final PaymentBook payments;

@@ -155,6 +155,7 @@ public final class RegionBook {
             case IDENTITY -> assignedIdentity = note.span().run();
             case LEDGER_JOINED -> unclaimedRuns = 0;
             case MATURITY -> maturity = (int) note.span().sequence();
+            case BLOCK_FOUND -> {} // The block book keeps it.
         }
     }
 

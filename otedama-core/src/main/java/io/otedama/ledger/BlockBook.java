@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class BlockBook {
     private final Map<Hash256, Entry> byHash = new LinkedHashMap<>();
     private final BooleanSupplier keepsFoundTime;
+    private final BooleanSupplier keepsRegion;
 
     /** Creates a list that keeps only the time of each block's latest status. */
     public BlockBook() {
@@ -32,7 +33,13 @@ public final class BlockBook {
      * @param keepsFoundTime whether the accounting rules in force keep the time at which a block was found
      */
     public BlockBook(BooleanSupplier keepsFoundTime) {
+        this(keepsFoundTime, () -> false);
+    }
+
+    /** @param keepsRegion whether the accounting rules in force keep the regional server that found a block */
+    public BlockBook(BooleanSupplier keepsFoundTime, BooleanSupplier keepsRegion) {
         this.keepsFoundTime = keepsFoundTime;
+        this.keepsRegion = keepsRegion;
     }
 
     /** Applies a status record. A repeated FOUND for a known block is ignored. */
@@ -41,7 +48,8 @@ public final class BlockBook {
         if (existing == null || record.status() != Status.FOUND) {
             long foundMillis =
                     existing != null && keepsFoundTime.getAsBoolean() ? existing.foundMillis : record.epochMillis();
-            Origin origin = new Origin(record.jobNumber(), record.splitId());
+            Origin origin =
+                    new Origin(record.jobNumber(), record.splitId(), existing == null ? "" : existing.origin.region);
             Entry updated = new Entry(
                     record.hash(),
                     record.height(),
@@ -55,6 +63,14 @@ public final class BlockBook {
         }
     }
 
+    /** Records which regional server found a known block. */
+    @Internal
+    public void setRegion(Hash256 hash, String server) {
+        if (keepsRegion.getAsBoolean()) {
+            byHash.computeIfPresent(hash, (key, entry) -> entry.withRegion(server));
+        }
+    }
+
     public void write(StateWriter out) {
         out.putInt(byHash.size());
         for (Entry e : byHash.values()) {
@@ -65,6 +81,9 @@ public final class BlockBook {
                     .putLong(e.splitId());
             if (keepsFoundTime.getAsBoolean()) {
                 out.putLong(e.statusMillis);
+            }
+            if (keepsRegion.getAsBoolean()) {
+                out.putText(e.origin.region);
             }
         }
     }
@@ -82,6 +101,9 @@ public final class BlockBook {
                     in.getLong(),
                     in.getLong());
             byHash.put(entry.hash, keepsFoundTime.getAsBoolean() ? entry.withStatusMillis(in.getLong()) : entry);
+            if (keepsRegion.getAsBoolean()) {
+                setRegion(entry.hash, in.getText());
+            }
         }
     }
 
@@ -121,8 +143,19 @@ public final class BlockBook {
      * The job and the coinbase split on which a block was found.
      *
      * @param splitId the id of the coinbase split, which lists the accounts that the coinbase pays directly
+     * @param region the regional server that found it; empty if this pool did, or if an older version booked it
      */
-    public record Origin(long jobNumber, long splitId) {}
+    public record Origin(long jobNumber, long splitId, String region) {
+        /** Fills in what a report from an older pool lacks. */
+        public Origin {
+            region = Objects.requireNonNullElse(region, "");
+        }
+
+        /** Creates an origin without a region. */
+        public Origin(long jobNumber, long splitId) {
+            this(jobNumber, splitId, "");
+        }
+    }
 
     /**
      * One block that the pool found.
@@ -183,6 +216,18 @@ public final class BlockBook {
                             0,
                             coinbaseValue,
                             splitId());
+        }
+
+        private Entry withRegion(String server) {
+            return new Entry(
+                    hash,
+                    height,
+                    status,
+                    workerId,
+                    new Origin(jobNumber(), splitId(), server),
+                    foundMillis,
+                    statusMillis,
+                    coinbaseValue);
         }
 
         private Entry withStatusMillis(long millis) {

@@ -6,6 +6,7 @@ import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
+import io.otedama.ledger.BlockBook;
 import io.otedama.pipeline.RemoteBatch;
 import io.otedama.session.Worker;
 import io.otedama.spi.BestShareRecord;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -203,7 +205,9 @@ final class BatchBooking {
         CoinAccounting coin = ledger.coinOf(found).orElse(null);
         if (coin == null) {
             bookRemovedCoin(found.chain(), block);
-        } else if (coin.gate().ask(accounting -> accounting.blocks().find(found.hash()) == null)) {
+            return;
+        }
+        if (coin.gate().ask(accounting -> accounting.blocks().find(found.hash()) == null)) {
             LOG.info(
                     "Regional server {} has found block {} at height {}",
                     origin.server(),
@@ -211,6 +215,15 @@ final class BatchBooking {
                     found.height());
             FutureResults.await(coin.onFound(block), "could not write a remote block to the journal");
         }
+        if (coin.gate()
+                .ask(accounting -> accounting.tracksFunds()
+                        && lacksRegion(accounting.blocks().find(found.hash())))) {
+            coin.gate().write(RegionNoteRecord.blockFound(nowMillis, origin.server(), found.hash()));
+        }
+    }
+
+    private static boolean lacksRegion(BlockBook.@Nullable Entry block) {
+        return block != null && block.origin().region().isEmpty();
     }
 
     /** Like the pool's own immature blocks of such a coin, the block is tracked once the coin is mined again. */

@@ -1,6 +1,7 @@
 package io.otedama.spi;
 
 import io.otedama.annotation.Internal;
+import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 
@@ -8,6 +9,7 @@ import java.nio.ByteBuffer;
  * A journal record of an event that concerns regional servers. It changes no balance.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. Those that a kind does not use are zero.
+ * {@link Kind#BLOCK_FOUND} has a block hash in place of the four numbers.
  *
  * <pre>
  * offset  bytes   field
@@ -44,7 +46,9 @@ public final class RegionNoteRecord extends RecordView {
         /** In a regional server's journal: another ledger has taken the server over. From BOOT format 9. */
         LEDGER_JOINED,
         /** This coin's blocks mature at the number of confirmations in the sequence field. From BOOT format 9. */
-        MATURITY
+        MATURITY,
+        /** The server has found the {@linkplain #block block}. From BOOT format 9. */
+        BLOCK_FOUND
     }
 
     /** A position in a server's journal, and the period before it whose records are missing. */
@@ -67,6 +71,17 @@ public final class RegionNoteRecord extends RecordView {
         bytes.putLong(24, span.run).putLong(32, span.sequence);
         bytes.putLong(40, span.fromMillis).putLong(48, span.untilMillis);
         return record;
+    }
+
+    public static RegionNoteRecord blockFound(long epochMillis, String server, Hash256 block) {
+        RegionNoteRecord record = of(epochMillis, Kind.BLOCK_FOUND, server, Span.NONE);
+        record.putHash(24, block);
+        return record;
+    }
+
+    /** Returns the hash in a {@link Kind#BLOCK_FOUND} note. */
+    public Hash256 block() {
+        return hash(24);
     }
 
     public Kind kind() {

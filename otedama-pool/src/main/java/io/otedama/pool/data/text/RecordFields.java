@@ -468,7 +468,11 @@ public final class RecordFields {
     private static void regionNote(Map<String, Object> fields, RegionNoteRecord note) {
         fields.put("kind", note.kind().name());
         fields.put("subject", note.subject());
-        fields.put("run", Long.toHexString(note.span().run()));
-        fields.put("position", note.span().sequence());
+        if (note.kind() == RegionNoteRecord.Kind.BLOCK_FOUND) {
+            fields.put("hash", note.block().toString());
+        } else {
+            fields.put("run", Long.toHexString(note.span().run()));
+            fields.put("position", note.span().sequence());
+        }
     }
 }
