@@ -53,6 +53,7 @@ export function token() {
 }
 
 export function setToken(value) {
+  ownCredential = null;
   try {
     if (value) {
       sessionStorage.setItem(TOKEN_KEY, value);
@@ -78,18 +79,26 @@ export function hasKeyOrToken() {
   return Boolean(token()) && watcherSecret() === null;
 }
 
-/** Reads what the key or token in use may do, for `hasScope` and `isOwnCredential`. Never fails. */
+/** Reads what the key or token in use may do, unless that is known. Call it before `hasScope` and `isOwnCredential`. Never fails. */
 export async function loadOwnCredential() {
   const credential = token();
-  const loaded = hasKeyOrToken() ? await get("admin/credential").catch((problem) => (problem.status === 403 ? { scopes: [] } : null)) : null;
-  if (credential === token()) {
-    ownCredential = loaded;
+  if (ownCredential === null && hasKeyOrToken()) {
+    // A standalone gateway rejects every admin request with 405, and says where to send it.
+    const loaded = await get("admin/credential").catch(({ status, message }) => (status === 403 ? { scopes: [] } : status === 405 ? { scopes: [], elsewhere: message } : null));
+    if (credential === token()) {
+      ownCredential = loaded;
+    }
   }
 }
 
+/** A standalone gateway's explanation of where the admin routes are; undefined on the pool's own gateway. */
+export function adminElsewhere() {
+  return ownCredential?.elsewhere;
+}
+
 /**
- * Whether the visitor has `admin:read`, `admin:write` or `accounts:write`. Buttons, table columns and the console's pages name the scope
- * that they need, and are hidden without it. True while a credential's scopes are unknown, which leaves the decision to the pool.
+ * Whether the visitor has a scope, provided that one of theirs opens the admin routes. Buttons, table columns and the console's pages name
+ * the scope that they need, and are hidden without it. True while a credential's scopes are unknown, which leaves the decision to the pool.
  */
 export function hasScope(scope) {
   return hasKeyOrToken() && (ownCredential?.scopes.some((own) => own === scope || (own === "admin:write" && scope === "accounts:write")) ?? true);

@@ -1,5 +1,5 @@
 // The application shell: header, footer, routing, the live connection and error messages.
-import { get, hasKeyOrToken, loadOwnCredential, Problem, setToken, token, watcherSecret } from "./api.js";
+import { get, hasKeyOrToken, Problem, setToken, token, watcherSecret } from "./api.js";
 import { rememberedAccount } from "./connect.js";
 import { fill, h, outLink, redraw, setText } from "./dom.js";
 import { eventsPage } from "./events.js";
@@ -9,7 +9,7 @@ import { minerPage } from "./miner.js";
 import { dismiss, dismissAll, showNotice } from "./notices.js";
 import { overviewPage } from "./overview.js";
 import { blocksPage, paymentsPage } from "./pages.js";
-import { loadOnDemand } from "./parts.js";
+import { loadOnDemand, withOwnCredential } from "./parts.js";
 import { hasNoPayments } from "./payout.js";
 import { statementPage } from "./statement.js";
 import { watchHealth } from "./troubles.js";
@@ -213,11 +213,6 @@ function decode(text) {
 
 function notFoundPage() {
   return { title: "Page not found", node: [h("p", { class: "empty" }, "There is no such page. ", h("a", { href: "#/" }, "Go to the overview"))] };
-}
-
-/** Waits for a module whose buttons depend on the visitor's scopes, and for those scopes. */
-function withOwnCredential(imported) {
-  return Promise.all([imported, loadOwnCredential()]).then(([module]) => module);
 }
 
 function operatorPage(context, path) {

@@ -1,8 +1,8 @@
-// The dialog of an operator's action: a form, then an optional preview, then an optional result. An error is shown in the dialog, so
-// nothing that was typed is lost.
+// The dialog of an operator's action: a form, then an optional preview, then an optional result. An error is shown in the dialog, under its
+// field if it has one, so nothing that was typed is lost.
 import { hasScope } from "./api.js";
 import { fill, h, setText, uniqueId } from "./dom.js";
-import { asInvalidInput, readFields } from "./fields.js";
+import { asInvalidInput, clearFieldErrors, readFields, showFieldError } from "./fields.js";
 import { sanitize, withFullStop } from "./format.js";
 
 const OUTCOME_UNKNOWN = "The pool did not confirm this request, so it may or may not have been carried out. ";
@@ -71,7 +71,7 @@ class ActionDialog {
     }
     this.#setBusy(true);
     setText(this.#error, "");
-    this.#inputs.querySelectorAll("[aria-invalid]").forEach((input) => input.removeAttribute("aria-invalid"));
+    clearFieldErrors(this.#inputs);
     try {
       await this.#onSubmit();
     } catch (problem) {
@@ -85,10 +85,13 @@ class ActionDialog {
     const rejected = this.#inputs.hidden ? [] : (problem.errors ?? []).map((error) => asInvalidInput(this.#inputs, error));
     const shown = rejected.length > 0 && rejected.every(Boolean) ? rejected : [problem];
     this.#reveal();
-    setText(this.#error, shown.map(({ message }) => sanitize(shown.length > 1 ? withFullStop(message) : message)).join(" "));
-    this.#error.scrollIntoView({ block: "nearest" });
-    shown.forEach(({ input }) => input?.setAttribute("aria-invalid", "true"));
-    shown[0].input?.focus();
+    if (shown[0].input) {
+      shown.map(showFieldError)[0].scrollIntoView({ block: "nearest" });
+      shown[0].input.focus();
+    } else {
+      setText(this.#error, sanitize(problem.message));
+      this.#error.scrollIntoView({ block: "nearest" });
+    }
   }
 
   /** The buttons are not `disabled`, which would drop the keyboard focus. */

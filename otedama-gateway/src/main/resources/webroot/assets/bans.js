@@ -2,8 +2,9 @@
 import { adminList } from "./admin-list.js";
 import { post, remove } from "./api.js";
 import { actionButton } from "./ask.js";
+import { h } from "./dom.js";
 import { reasonField, selectField, textField } from "./fields.js";
-import { encode, integer, safeName, sanitize, time } from "./format.js";
+import { count, dateTime, encode, integer, safeName, sanitize, time } from "./format.js";
 
 const PATH = "admin/bans";
 const DAY_S = 86_400;
@@ -22,17 +23,22 @@ export function bansPanel(context) {
   });
 }
 
-function banButton(refresh) {
-  return actionButton("Add a ban", "ban", () => ({
-    title: "Add a ban",
-    text: "A ban applies to Stratum and to this dashboard, so do not ban the address that you are using.",
+/** With an `address`, the dialog starts with it, and warns of the `otherWorkers` that are connected from it. */
+export function banButton(refresh, { address, otherWorkers = 0 } = {}) {
+  return actionButton(address ? "Ban" : "Add a ban", "ban", () => ({
+    title: address ? "Ban " + sanitize(address) : "Add a ban",
+    text: [
+      otherWorkers > 0 && h("strong", null, "This also disconnects " + count(otherWorkers, "other worker") + ". The address may be a whole farm's, or that of a load balancer without the PROXY protocol. "),
+      "A ban applies to Stratum and to this dashboard, so do not ban the address that you are using."],
     action: "Ban",
     fields: [
-      textField({ name: "network", label: "IP address or network", hint: "For example 203.0.113.7 or 203.0.113.0/24." }),
+      textField({ name: "network", label: "IP address or network", value: address,
+        hint: address?.includes(":") ? "Add /64 to include the other addresses of its IPv6 network." : "For example 203.0.113.7 or 203.0.113.0/24." }),
       selectField({ name: "seconds", label: "Duration", choices: DURATIONS, value: DAY_S }),
       reasonField({ optional: true })],
     run: (ban) => post(PATH, ban).finally(refresh),
-  }));
+    result: address && ((ban) => h("p", null, safeName(ban.network), " is banned until " + dateTime(ban.untilAt) + ".")),
+  }), { subject: address });
 }
 
 function liftButton({ network }, refresh) {

@@ -1,6 +1,6 @@
 // The operator's lists of API keys and tokens, with buttons to create and revoke them.
 import { adminList } from "./admin-list.js";
-import { isOwnCredential, post, remove } from "./api.js";
+import { hasScope, isOwnCredential, post, remove } from "./api.js";
 import { actionButton } from "./ask.js";
 import { h } from "./dom.js";
 import { checkField, fieldGroup, selectField, textField } from "./fields.js";
@@ -30,7 +30,8 @@ export function tokensPanel(context) {
 }
 
 function grantFields(lifetimes) {
-  const scopes = fieldGroup({ name: "scopes", legend: "Scopes", fields: Object.entries(SCOPES).map(([name, hint]) => checkField({ name, label: name, hint })) });
+  const grantable = Object.entries(SCOPES).filter(([scope]) => hasScope(scope) || (scope === "miner" && hasScope("read")));
+  const scopes = fieldGroup({ name: "scopes", legend: "Scopes", fields: grantable.map(([name, hint]) => checkField({ name, label: name, hint })) });
   return [
     { ...scopes, read: () => Object.entries(scopes.read()).filter(([, isChecked]) => isChecked).map(([scope]) => scope) },
     textField({ name: "subject", label: "Account", optional: true, hint: "The address or name that the miner scope may read." }),

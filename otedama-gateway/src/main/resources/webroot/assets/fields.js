@@ -28,6 +28,20 @@ export function asInvalidInput(form, { field: path, detail }) {
   return label ? new InvalidInput(label + ": " + detail, element) : null;
 }
 
+/** Marks the input of an InvalidInput, and returns the message that is shown under it. A row's inputs are too narrow, so theirs follows the row. */
+export function showFieldError({ message, input }) {
+  const node = h("p", { class: "error", role: "alert", id: uniqueId("error") }, sanitize(message));
+  (input.closest(".row") ?? input.closest(".field")).append(node);
+  input.setAttribute("aria-invalid", "true");
+  input.setAttribute("aria-errormessage", node.id);
+  return node;
+}
+
+export function clearFieldErrors(form) {
+  form.querySelectorAll(".error").forEach((node) => node.remove());
+  form.querySelectorAll("[aria-invalid]").forEach((input) => ["aria-invalid", "aria-errormessage"].forEach((name) => input.removeAttribute(name)));
+}
+
 export function readFields(fields) {
   return Object.fromEntries(fields.map((field) => [field.name, field.read()]));
 }

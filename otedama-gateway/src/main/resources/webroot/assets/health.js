@@ -1,7 +1,8 @@
 // Health panels: cluster nodes, federated pools, and every component.
 import { h, redraw } from "./dom.js";
-import { badge, integer, NONE, sanitize, time } from "./format.js";
+import { badge, count, integer, NONE, sanitize, time } from "./format.js";
 import { copyableHash, fact, load, loading, section } from "./parts.js";
+import { readAlarms } from "./troubles.js";
 
 const REFRESH_MS = 15_000;
 const MAX_FACTS = 24;
@@ -13,12 +14,16 @@ export function healthPanels(context) {
   const clusterNodes = h("div", { class: "group" });
   const peerPools = h("div", { class: "federation" });
   const checks = h("div", null, loading());
-  const refresh = () => load(context, checks, "components", ({ items = [] }) => {
+  const refresh = () => load(context, checks, "components", async ({ items = [] }, isLatest) => {
+    const alarmCount = (await readAlarms(context.signal)).items.length;
+    if (!isLatest()) {
+      return;
+    }
     const partsOf = (name) => items.find((component) => component.component === name)?.parts ?? [];
     redraw(clusterNodes, partsOf("replica"), () => statusPanel("Cluster nodes", partsOf("replica"), describeClusterNode));
     redraw(peerPools, partsOf("federation"), () => statusPanel("Federated pools", partsOf("federation"), describePeerPool));
     if (!checks.querySelector(".well[open]") && !checks.contains(document.activeElement)) {
-      redraw(checks, items, () => componentList(items)); // Skipped while the visitor is reading.
+      redraw(checks, [items, alarmCount], () => componentList(items, alarmCount)); // Skipped while the visitor is reading.
     }
   });
   refresh();
@@ -46,12 +51,14 @@ function heading(component) {
 }
 
 /** Healthy components are collapsed. */
-function componentList(items) {
+function componentList(items, alarmCount) {
   const rows = (components) => h("ul", { class: "components" }, components.map((component) => componentItem(component, 0)));
   const healthy = items.filter((component) => component.status === "UP");
+  const passing = healthy.length === items.length && alarmCount === 0 ? "All " + items.length : healthy.length + " of " + items.length;
   return items.length === 0 ? h("p", { class: "empty" }, "No health checks are available.") : [
+    alarmCount > 0 && h("p", { class: "trouble" }, "Attack detection has raised ", h("a", { href: "#/operator" }, count(alarmCount, "security alarm")), ", which health checks do not cover."),
     healthy.length < items.length ? rows(items.filter((component) => component.status !== "UP")) : null,
-    healthy.length > 0 ? h("details", { class: "well" }, h("summary", null, healthy.length === items.length ? "All " + healthy.length + " health checks pass" : healthy.length + " of " + items.length + " health checks pass"), rows(healthy)) : null];
+    healthy.length > 0 ? h("details", { class: "well" }, h("summary", null, passing + " health checks pass"), rows(healthy)) : null];
 }
 
 /** Turns a key such as `templateAgeSeconds` into the label "template age, seconds". */

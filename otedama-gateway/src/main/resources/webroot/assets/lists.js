@@ -74,7 +74,13 @@ function blockStatus(block) {
   return [badge(block.status), isMaturing ? h("span", { class: "quiet" }, integer(block.confirmations) + " conf.") : null];
 }
 
-export const BLOCKS = {
+/** The `coinList` options for blocks. A main pool's list names the regional server that found each. */
+export function blockListOptions(pool) {
+  const region = { label: "Region", spot: "h", hint: true, cell: (block) => sanitize(block.region ?? "Main pool") || "Not recorded" };
+  return { ...BLOCKS, columns: BLOCKS.columns.flatMap((column) => (column.label === "Found by" && pool?.regions?.length > 0 ? [column, region] : [column])) };
+}
+
+const BLOCKS = {
   timeOf: (block) => block.foundAt ?? block.statusAt,
   empty: "No blocks found yet.",
   columns: [

@@ -4,7 +4,7 @@ import { get } from "./api.js";
 import { chartPanel } from "./chart.js";
 import { connectPanel, lookupPanel, regionalServerPanel } from "./connect.js";
 import { fill, h, redraw } from "./dom.js";
-import { count, encode, minerHref, safeName, sanitize, shortHash, statusLabel, time, withFullStop } from "./format.js";
+import { count, encode, integer, minerHref, safeName, sanitize, shortHash, statusLabel, time, withFullStop } from "./format.js";
 import { coinList, coinPath, CREDITS, paymentListOptions } from "./lists.js";
 import { earningsPanel, hasLedger, headline } from "./miner-figures.js";
 import { copyButton, explorerLink, hero, loading, section, signInPrompt } from "./parts.js";
@@ -16,6 +16,15 @@ const REFRESH_MS = 15_000;
 /** More would push the hashrate off a phone's first screen. */
 const MAX_PROBLEMS_SHOWN = 2;
 const HISTORY_ROWS = 10;
+/** A solo miner may not look at the page for weeks. */
+const BLOCK_NEWS_MS = 30 * 86_400_000;
+const BLOCK_OUTCOMES = {
+  FOUND: "It is waiting for the network to accept it.",
+  IN_CHAIN: "It is in the chain, and its reward is maturing.",
+  MATURE: "Its reward has matured.",
+  ORPHANED: "It is not in the chain, so it earns no reward.",
+  LOST: "A reorganisation has removed it from the chain.",
+};
 
 export function minerPage(context, account) {
   const referral = regionalServerPanel(context.pool());
@@ -105,6 +114,8 @@ function minerView(context, initial, coin) {
   const notices = h("div", { class: "alerts account-notices" });
   const mergedNotices = h("div", { class: "alerts account-notices" });
   const accountAlerts = h("div", { class: "alerts" });
+  const blockNews = h("div", { class: "alerts" });
+  const mergedBlockNews = h("div", { class: "alerts" });
   const terms = h("div", { class: "alerts terms" });
   const mergedTerms = h("div", { class: "alerts terms" });
   const settings = h("div", { class: "column" });
@@ -135,6 +146,7 @@ function minerView(context, initial, coin) {
     const mergedCoins = items.map((item) => ({ ...item, coin: context.coin(item.ticker) }));
     const withAddress = mergedCoins.filter((item) => item.account);
     showNotices(mergedNotices, mergedCoins.flatMap((item) => item.notices ?? []));
+    redraw(mergedBlockNews, mergedCoins.map((item) => item.lastBlock), () => mergedCoins.map((item) => foundBlock(item.lastBlock, initial.account, item.coin)));
     redraw(addressWarnings, mergedCoins.map((item) => item.workersWithoutAddress), () => missingAddresses(mergedCoins));
     redraw(mergedEarnings, withAddress.map((item) => [item.ticker, item.account]), () => {
       mergedPanels = withAddress.map((item) => earningsPanel(item.account, item.coin, initial.settings?.named));
@@ -158,13 +170,14 @@ function minerView(context, initial, coin) {
     showMerged([]);
   }
   return {
-    node: [accountAlerts, terms, mergedTerms, notices, mergedNotices, problems, addressWarnings, banner.node, chart.node, section("Workers", workers.node), primaryEarnings.node, mergedEarnings, settings, history, glossary()],
+    node: [accountAlerts, blockNews, mergedBlockNews, terms, mergedTerms, notices, mergedNotices, problems, addressWarnings, banner.node, chart.node, section("Workers", workers.node), primaryEarnings.node, mergedEarnings, settings, history, glossary()],
     show(miner) {
       const state = JSON.stringify([miner.connected, miner.silentCount, miner.droppedCount]);
       if (lastWorkerState !== null && lastWorkerState !== state) {
         workers.refresh();
       }
       lastWorkerState = state;
+      redraw(blockNews, miner.lastBlock, () => foundBlock(miner.lastBlock, miner.account, coin));
       redraw(terms, miner.terms, () => termsAlerts(miner.terms, coin));
       showNotices(notices, miner.notices ?? []);
       redraw(problems, [miner.silent, miner.droppedCount], () => [workerProblems(miner), droppedWorkers(miner)]);
@@ -187,6 +200,17 @@ function historyLists(context, sources, miner) {
   return [
     coinList(context, "Earnings history", sourcesOf("credits"), { ...CREDITS, ...paging, empty }),
     omitPayments ? null : coinList(context, "Payments", sourcesOf("payments"), { ...paymentListOptions(true), ...paging })];
+}
+
+function foundBlock(last, account, coin) {
+  const at = last?.block.foundAt ?? last?.block.statusAt;
+  if (!last || Date.now() - at > BLOCK_NEWS_MS) {
+    return null;
+  }
+  const { hash, height, status } = last.block;
+  return h("p", { class: "found", "data-lost": String(status === "ORPHANED" || status === "LOST") },
+    h("strong", null, "You found ", explorerLink(coin, "block", hash, sanitize(coin?.ticker) + " block " + integer(height))),
+    " with worker ", workerLink(last.worker, account), ", ", time(at), ". ", BLOCK_OUTCOMES[status]);
 }
 
 /** Shows the issues that the pool's outcome checks have found for this account. */

@@ -1,15 +1,18 @@
 // The operator's console: its pages and their navigation. It and the modules that only it uses are loaded on demand, so miners never download them.
 import { accountPanels } from "./account.js";
 import { accountsPanel } from "./accounts.js";
-import { hasKeyOrToken, hasScope } from "./api.js";
+import { adminElsewhere, hasKeyOrToken, hasScope } from "./api.js";
 import { bansPanel } from "./bans.js";
 import { regionalServerPanel } from "./connect.js";
 import { keysPanel, tokensPanel } from "./credentials.js";
-import { difficultyPanel } from "./difficulty.js";
+import { pinsPanel } from "./difficulty.js";
 import { h } from "./dom.js";
+import { count, hashrate, integer, sanitize, withFullStop } from "./format.js";
 import { healthPanels } from "./health.js";
 import { financesPage, payoutsPage } from "./money.js";
-import { section } from "./parts.js";
+import { figures, section } from "./parts.js";
+import { nextRun } from "./payout.js";
+import { problemsPanel } from "./problems.js";
 
 /**
  * The pages under `#/operator/PATH`, in the order of their tabs. `build(context)` returns a page's panels. A page is offered to a credential
@@ -20,7 +23,7 @@ const PAGES = [
   { path: "customers", label: "Customers", scopes: ["admin:read", "accounts:write"], ledger: true, build: accountsPanel },
   { path: "payouts", label: "Payouts", scopes: ["admin:read"], ledger: true, build: payoutsPage },
   { path: "finances", label: "Finances", scopes: ["admin:read"], ledger: true, build: financesPage },
-  { path: "workers", label: "Workers", scopes: ["admin:read", "admin:write"], build: (context) => [bansPanel(context), difficultyPanel(context)] },
+  { path: "workers", label: "Workers", scopes: ["admin:read", "admin:write"], build: (context) => [workerSearchHint(), bansPanel(context), pinsPanel(context)] },
   // The activity log goes here: { path: "activity", label: "Activity", scopes: ["admin:read"], build: activityPage },
 
   { path: "system", label: "Keys and system", scopes: ["admin:read", "admin:write"], build: (context) => [keysPanel(context), tokensPanel(context), healthPanels(context).node] },
@@ -44,21 +47,39 @@ function withTabs(context, page, build) {
     return [signInPanel(context), healthPanels(context).node];
   }
   const tab = (other) => h("a", { href: "#/operator" + (other.path && "/" + other.path), "aria-current": other === page && "page" }, other.label);
-  const readOnlyNote = !hasScope("accounts:write") && h("p", { class: "quiet" }, "Your key or token is read-only. Making changes needs the admin:write scope.");
   const content = page ? whyNotOffered(context, page) ?? build() : h("p", { class: "empty" }, "There is no such page.");
-  return [h("nav", { class: "tabs", "aria-label": "Operator pages" }, PAGES.filter((other) => !whyNotOffered(context, other)).map(tab)), readOnlyNote, content];
+  return [h("nav", { class: "tabs", "aria-label": "Operator pages" }, PAGES.filter((other) => !whyNotOffered(context, other)).map(tab)), limitsNote(), content];
+}
+
+/** Explains why buttons are missing. */
+function limitsNote() {
+  const text = adminElsewhere() ? withFullStop(sanitize(adminElsewhere()))
+    : !hasScope("accounts:write") ? "Your key or token is read-only. Making changes needs the admin:write scope."
+      : !hasScope("admin:write") && "Your key or token can change only customer accounts. Other changes need the admin:write scope.";
+  return text && h("p", { class: "quiet" }, text);
 }
 
 /** Returns what is shown in place of a page that this credential or server does not have; otherwise null. */
 function whyNotOffered(context, { label, scopes, ledger }) {
   if (scopes && !scopes.some(hasScope)) {
-    return section(label, h("p", null, "This page needs the " + scopes.join(" or ") + " scope."));
+    return section(label, h("p", null, adminElsewhere() ? "This page is available only on the pool's own gateway." : "This page needs the " + scopes.join(" or ") + " scope."));
   }
   return ledger ? regionalServerPanel(context.pool()) : null;
 }
 
 function overviewPage(context) {
-  return [healthPanels(context).node, regionalServerPanel(context.pool())];
+  const tiles = figures("The pool now", "boxed");
+  context.onPool((pool) => tiles.show([
+    ["hashrate", "Pool hashrate", hashrate(pool.hashrate?.fiveMinutes), "24 h: " + hashrate(pool.hashrate?.oneDay)],
+    ["workers", "Workers online", integer(pool.connectedWorkers), "of " + count(pool.workers, "known worker")],
+    ["blocks", "Blocks found", integer(pool.blocks), count(pool.orphans, "orphan")],
+    pool.nextPayout?.state && ["payout", "Next payout", nextRun(pool.nextPayout)],
+  ]));
+  return [problemsPanel(context), context.pool() && tiles.node, regionalServerPanel(context.pool())];
+}
+
+function workerSearchHint() {
+  return h("p", null, "To see a worker's IP address, ban it or pin its difficulty, open it from the ", h("a", { href: "#/workers" }, "list of workers"), ".");
 }
 
 function signInPanel(context) {

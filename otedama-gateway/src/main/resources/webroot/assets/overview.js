@@ -5,7 +5,7 @@ import { chartPanel } from "./chart.js";
 import { connectPanel, lookupPanel, regionalServerPanel } from "./connect.js";
 import { h } from "./dom.js";
 import { count, days, duration, hashrate, integer, NONE, percent, ratioAsPercent, relative, sanitize, si, wait } from "./format.js";
-import { BLOCKS, coinList, coinSources } from "./lists.js";
+import { blockListOptions, coinList, coinSources } from "./lists.js";
 import { mergedMiningPanel } from "./merged.js";
 import { figures, hero, loadOnDemand } from "./parts.js";
 import { isAllUpstream } from "./payout.js";
@@ -13,7 +13,7 @@ import { rankingPanels } from "./rankings.js";
 import { upstreamsPanel } from "./upstreams.js";
 import { glossary } from "./words.js";
 
-const RECENT_BLOCKS = { ...BLOCKS, limit: 5, paged: false };
+const RECENT_BLOCKS = { limit: 5, paged: false };
 
 export function overviewPage(context) {
   const banner = hero("Pool hashrate", "hashrate");
@@ -33,7 +33,7 @@ export function overviewPage(context) {
       context.pool()?.regions?.length > 0 ? loadOnDemand(context, import("./regions.js"), (module) => module.regionsPanel(context)) : null,
       upstreamsPanel(context),
       mergedMiningPanel(context),
-      coinList(context, "Recent blocks", coinSources(context, "blocks"), RECENT_BLOCKS, h("p", { class: "more" }, h("a", { href: "#/blocks" }, "All blocks and rounds"))),
+      coinList(context, "Recent blocks", coinSources(context, "blocks"), { ...blockListOptions(context.pool()), ...RECENT_BLOCKS }, h("p", { class: "more" }, h("a", { href: "#/blocks" }, "All blocks and rounds"))),
       h("div", { class: "pairs" }, rankingPanels(context), backupsPanel(context)),
       glossary(),
     ],

@@ -1,7 +1,7 @@
 // The Blocks and Payments pages.
 import { fill, h } from "./dom.js";
 import { integer, percent, sanitize, si, time } from "./format.js";
-import { BLOCKS, coinList, coinPath, coinSources, paymentListOptions } from "./lists.js";
+import { blockListOptions, coinList, coinPath, coinSources, paymentListOptions } from "./lists.js";
 import { figures, load, loading, section } from "./parts.js";
 
 const REFRESH_MS = 30_000;
@@ -25,7 +25,7 @@ export function blocksPage(context) {
   return {
     title: "Blocks",
     node: [
-      coinList(context, "Found blocks", coinSources(context, "blocks"), BLOCKS),
+      coinList(context, "Found blocks", coinSources(context, "blocks"), blockListOptions(context.pool())),
       section("Luck", context.coins().map((coin) => luckPanel(context, coin)),
         h("p", { class: "quiet" }, "Luck above 100% means that blocks came sooner than expected. Effort is its inverse, for a single round.")),
       coinList(context, "Rounds", coinSources(context, "rounds"), ROUNDS),

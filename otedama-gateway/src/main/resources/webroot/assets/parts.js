@@ -1,5 +1,5 @@
 // Building blocks that several pages use.
-import { get, NO_STORE_MESSAGE, token } from "./api.js";
+import { get, loadOwnCredential, NO_STORE_MESSAGE, token } from "./api.js";
 import { fill, h, outLink, redraw, uniqueId } from "./dom.js";
 import { hashrate, minerHref, NONE, safeName, sanitize, shortHash } from "./format.js";
 
@@ -156,6 +156,11 @@ export function signInPrompt(context, problem) {
 
 export function loading() {
   return h("p", { class: "empty" }, "Loading…");
+}
+
+/** Waits for a module whose buttons depend on the visitor's scopes, and for those scopes. */
+export function withOwnCredential(imported) {
+  return Promise.all([imported, loadOwnCredential()]).then(([module]) => module);
 }
 
 /** A placeholder that is filled with `render(module)` once the imported module has arrived. */

@@ -11,7 +11,7 @@ export const PAGE_SIZES = [25, 50, 100];
  * - `scope`: the column is left out for a credential that lacks it.
  * - `sort` and `initialOrder`: the API's name for sorting by it, and the initial direction.
  * - `question(row)` and `explain(row)`: a "Why?" button, and the text that it opens below the row.
- * - `spot`: its grid area in the phone layout. a|b, c|d and e|f are lines with a left and a right half, and g is a full line; a column without a
+ * - `spot`: its grid area in the phone layout. a|b, c|d and e|f are lines with a left and a right half, and g and h are full lines; a column without a
  *   spot is hidden there. `hint` shows the label, or a shorter one, before the value.
  */
 export class DataTable {

@@ -1,30 +1,61 @@
-// Shows current health issues above every page. Miners see how they are affected; the operator sees the cause, remedy and details.
+// Shows current health issues above every page. Miners see how they are affected; the operator sees the cause, remedy and details,
+// and the security alarms.
 // The health probe is the fallback source, because it responds when nothing else does.
-import { get, token } from "./api.js";
+import { get, hasScope, loadOwnCredential, token } from "./api.js";
 import { h, redraw } from "./dom.js";
-import { sanitize, time, withFullStop } from "./format.js";
+import { count, sanitize, time, withFullStop } from "./format.js";
 
 const POLL_MS = 10_000;
-const HEALTH_PATH = "../../health/live";
+export const HEALTH_PATH = "../../health/live";
+const RECENT_ALARM_MS = 86_400_000;
 const STATE_LABELS = { NEW: "standby", STARTING: "starting", DRAINING: "stopping", STOPPED: "stopped", FAILED: "failed" };
 
-function stateLabel({ state, hasWork }) {
+export function stateLabel({ state, hasWork }) {
   return STATE_LABELS[state] ?? (hasWork === false ? "no work" : "running");
+}
+
+/** Resolves to `{items}`, newest first, or to `{items: [], unread}` with the reason why the alarms are unknown. Never fails. */
+export async function readAlarms(signal) {
+  await loadOwnCredential();
+  return hasScope("admin:read") ? get("admin/alarms", signal).catch((problem) => ({ items: [], unread: problem.message, hasFailed: true }))
+    : { items: [], unread: "They need the admin:read scope." };
+}
+
+export function isRecentAlarm(alarm) {
+  return Date.now() - alarm.at < RECENT_ALARM_MS;
+}
+
+/** BLOCK_WITHHOLDING as "Block withholding". */
+export function alarmLabel(kind) {
+  return sanitize(kind).toLowerCase().replaceAll("_", " ").replace(/^./, (initial) => initial.toUpperCase());
 }
 
 /** Renders the issues into `node` and keeps them current. `onState(state)` receives a label for the pool's state, or null when the pool does not respond. */
 export function watchHealth(node, onState) {
   let lastUpdateAt = 0;
   let details = new Map();
+  let alarms = [];
+  const issueList = h("div", { class: "alerts" });
+  const alarmLine = h("div", { class: "alerts" });
+  node.append(issueList, alarmLine);
+  const refreshAlarms = async () => {
+    const credential = token();
+    const { items, hasFailed } = await readAlarms();
+    if (credential === token()) {
+      alarms = (hasFailed ? alarms : items).filter(isRecentAlarm);
+      redraw(alarmLine, alarms, () => alarms.length > 0 && alarmNotice(alarms));
+    }
+  };
   const key = (issue) => issue.component + "\n" + issue.cause;
   const render = (health) => {
     // The API sends details only to an operator's credential, so their presence selects the operator's view.
     const issues = token() ? (health.troubles ?? []).map((issue) => ({ ...issue, detail: details.get(key(issue)) })).filter((issue) => issue.detail) : [];
     const notices = issues.length > 0 ? [] : health.notices ?? [];
     onState(stateLabel(health));
-    redraw(node, [issues, notices], () => [issues.map(operatorIssue), notices.map(minerNotice)]);
+    redraw(issueList, [issues, notices], () => [issues.map(operatorIssue), notices.map(minerNotice)]);
   };
   const refresh = async () => {
+    refreshAlarms();
     try {
       const health = await get(HEALTH_PATH);
       details = new Map((health.troubles ?? []).map((issue) => [key(issue), issue.detail]));
@@ -44,6 +75,9 @@ export function watchHealth(node, onState) {
       const newIssues = token() ? (pool.troubles ?? []).filter((issue) => !details.has(key(issue))) : [];
       newIssues.forEach((issue) => details.set(key(issue), ""));
       render(pool);
+      if (!token()) {
+        refreshAlarms(); // Clears them, without a request.
+      }
       if (newIssues.length > 0) {
         refresh();
       }
@@ -59,7 +93,12 @@ function minerNotice(notice) {
   return h("p", { class: "trouble", "data-status": sanitize(notice.status) }, h("strong", null, sanitize(notice.text)), " ", startTime(notice));
 }
 
-function operatorIssue(issue) {
+function alarmNotice(alarms) {
+  const kinds = [...new Set(alarms.map((alarm) => alarmLabel(alarm.kind).toLowerCase()))];
+  return h("p", { class: "trouble" }, h("strong", null, count(alarms.length, "security alarm") + " in the last 24 hours: "), kinds.join(", ") + ". ", h("a", { href: "#/operator" }, "Review them"));
+}
+
+export function operatorIssue(issue) {
   return h("div", { class: "trouble", "data-status": sanitize(issue.status) },
     h("p", null, h("strong", null, issue.status === "DOWN" ? "Down: " : "Warning: ", withFullStop(sanitize(issue.cause))), " ", sanitize(issue.remedy)),
     h("p", { class: "trouble-more" }, withFullStop(sanitize(issue.detail)), " ", startTime(issue)));

@@ -1,8 +1,9 @@
 // Worker rows, the list of all workers, and the page of a single worker.
+import { hasKeyOrToken } from "./api.js";
 import { chartPanel } from "./chart.js";
 import { debounce, fill, h, redraw } from "./dom.js";
 import { badge, encode, hashrate, integer, NONE, percent, relative, safeName, sanitize, shortHash, si, statusLabel, time } from "./format.js";
-import { accountLink, fact, hero, load, loading, section } from "./parts.js";
+import { accountLink, fact, hero, load, loading, loadOnDemand, section, withOwnCredential } from "./parts.js";
 import { PagedTable } from "./table.js";
 
 const SEARCH_DEBOUNCE_MS = 250;
@@ -78,11 +79,14 @@ export function workerPage(context, fullName) {
   const alert = h("div", { class: "alerts" });
   const banner = hero("Hashrate", "worker-hashrate");
   const details = h("dl", { class: "facts wide-facts" });
+  const adminPanel = hasKeyOrToken() && loadOnDemand(context, withOwnCredential(import("./worker-admin.js")), ({ workerAdminPanel }) => workerAdminPanel(context, fullName));
+  const history = h("div", { class: "column" });
   let chart = null;
   const show = (worker) => {
     chart ??= chartPanel(context, "Hashrate of this worker", path + "/hashrate");
     if (!banner.node.isConnected) {
-      fill(body, alert, banner.node, chart.node, section("Details", details));
+      fill(body, alert, banner.node);
+      fill(history, chart.node, section("Details", details));
     }
     redraw(owner, worker.account, () => [h("strong", null, safeName(shortName(fullName, worker.account))), " of ", accountLink(worker.account)]);
     const problem = worker.reason ?? (worker.hashrateDrop && dropText(worker.hashrateDrop));
@@ -102,5 +106,5 @@ export function workerPage(context, fullName) {
   const refresh = () => load(context, body, path, show);
   refresh();
   context.every(REFRESH_MS, refresh);
-  return { title: "Worker", subject: owner, node: [body] };
+  return { title: "Worker", subject: owner, node: [body, adminPanel, history] };
 }

@@ -198,7 +198,7 @@ final class EngineAssembly {
         return new RunningPool(
                 accounting.coins(),
                 new PoolStatistics(pow, accounting, mergedBlocks, jobs, workers, meters, health, role),
-                new LiveControl(pins, settings.frontEnds, guard, bans, attacks),
+                new LiveControl(pins, new WorkerOrigins(workers, guard), settings.frontEnds, guard, bans, attacks),
                 guard,
                 outcomes,
                 trials,

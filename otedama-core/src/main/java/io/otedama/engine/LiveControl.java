@@ -7,19 +7,28 @@ import io.otedama.spi.PoolControl;
 import io.otedama.watch.AttackWatch;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the operator's controls (bans, fixed difficulty, draining) for a running pool. Thread-safe. */
 final class LiveControl implements PoolControl {
     private final WorkerPins pins;
+    private final WorkerOrigins origins;
     private final List<FrontEnd> frontEnds;
     private final Guard guard;
     private final OperatorBans bans;
     private final AttackWatch attacks;
 
-    LiveControl(WorkerPins pins, List<FrontEnd> frontEnds, Guard guard, OperatorBans bans, AttackWatch attacks) {
+    LiveControl(
+            WorkerPins pins,
+            WorkerOrigins origins,
+            List<FrontEnd> frontEnds,
+            Guard guard,
+            OperatorBans bans,
+            AttackWatch attacks) {
         this.pins = pins;
+        this.origins = origins;
         this.bans = bans;
         this.frontEnds = frontEnds;
         this.guard = guard;
@@ -54,6 +63,16 @@ final class LiveControl implements PoolControl {
     @Override
     public boolean fixDifficulty(String name, @Nullable Difficulty difficulty) {
         return pins.set(name, difficulty);
+    }
+
+    @Override
+    public Map<String, Difficulty> fixedDifficulties() {
+        return pins.all();
+    }
+
+    @Override
+    public Optional<WorkerOrigin> origin(String worker) {
+        return origins.of(worker);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.otedama.pipeline.BooksGate;
 import io.otedama.session.WorkerTable;
 import io.otedama.spi.DifficultyPinRecord;
 import io.otedama.spi.PoolClock;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,10 @@ final class WorkerPins {
         this.isJournaled = gate.ask(Accounting::tracksFunds);
         workers.fixDifficulties(
                 gate.ask(accounting -> accounting.difficultyPins().all()));
+    }
+
+    Map<String, Difficulty> all() {
+        return workers.fixedDifficulties();
     }
 
     /** See {@link io.otedama.spi.PoolControl#fixDifficulty}. */

@@ -133,6 +133,12 @@ public final class Guard {
         return judge.isExempt(from.getAddress());
     }
 
+    /** Returns whether {@link #ban} accepts the address. */
+    @Internal
+    public boolean isBannable(InetAddress from) {
+        return !isExempt(from) && !judge.isAllowListed(from.getAddress());
+    }
+
     /** Returns whether the whole address is currently banned. */
     public boolean isBanned(InetAddress from) {
         return judge.findActiveBan(from.getAddress(), null) != null;

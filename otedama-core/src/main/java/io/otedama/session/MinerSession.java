@@ -54,6 +54,10 @@ public final class MinerSession {
     private String loginAddress = ""; // Cached because a closed connection may no longer know its remote address.
     private String refusal = "";
     private String remark = "";
+
+    /** One bit for each of the {@link #workers}, in their order: whether its addresses list this connection. */
+    private long listedLogins;
+
     private boolean loginFailed;
     private boolean minedSinceLogin = true; // Set to false only by a login whose remote address is known.
     private int mask;
@@ -183,6 +187,9 @@ public final class MinerSession {
             terms.workers().events().rejected(user, remoteAddress, refusal);
         } else if (!isRepeated) {
             loginAddress = remoteAddress;
+            if (worker.addresses().onLogin(remoteAddress, terms.clock().epochMillis())) {
+                listedLogins |= 1L << (workers.size() - 1);
+            }
             terms.workers().events().loggedIn(worker, remoteAddress, userAgent);
         }
         if (!remoteAddress.isEmpty() && (worker != null || loginFailed)) {
@@ -542,6 +549,12 @@ public final class MinerSession {
                 provenMinimum.close();
             }
             for (Worker worker : workers.values()) {
+                worker.addresses()
+                        .onDisconnect(
+                                loginAddress,
+                                (listedLogins & 1) != 0,
+                                terms.clock().epochMillis());
+                listedLogins >>>= 1;
                 terms.workers().release(worker);
                 terms.workers().events().disconnected(worker, loginAddress);
             }

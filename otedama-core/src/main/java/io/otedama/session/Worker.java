@@ -38,6 +38,7 @@ public final class Worker {
 
     private volatile boolean journaled;
     private final WorkerStatistics statistics = new WorkerStatistics();
+    private final WorkerAddresses addresses = new WorkerAddresses();
     private volatile @Nullable Object attachment;
     private volatile Owner owner;
     private volatile String region = "";
@@ -173,6 +174,11 @@ public final class Worker {
     /** Returns this worker's statistics since the pool started, or as far back as the journal reaches. */
     public WorkerStatistics statistics() {
         return statistics;
+    }
+
+    @Internal
+    public WorkerAddresses addresses() {
+        return addresses;
     }
 
     /** Returns the regional server that accepted the worker's latest share; empty if this pool did. */

@@ -202,6 +202,11 @@ public final class WorkerTable {
         return true;
     }
 
+    /** Returns the fixed difficulties by display name, including those of workers that are not in the table. */
+    public Map<String, Difficulty> fixedDifficulties() {
+        return Map.copyOf(fixedDifficulties);
+    }
+
     /** Restores fixed difficulties by display name. Called before the pool starts, after the last {@link #restore}. */
     public void fixDifficulties(Map<String, Difficulty> difficulties) {
         fixedDifficulties.putAll(difficulties);

@@ -1,8 +1,10 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -57,11 +59,45 @@ public interface PoolControl {
      */
     boolean fixDifficulty(String worker, @Nullable Difficulty difficulty);
 
+    /** Returns the difficulties that {@link #fixDifficulty} has set, by worker name. */
+    @Internal
+    default Map<String, Difficulty> fixedDifficulties() {
+        return Map.of();
+    }
+
+    /** Returns where a worker connects from, at the cost of a pass over all workers; empty if it is unknown. */
+    @Internal
+    default Optional<WorkerOrigin> origin(String worker) {
+        return Optional.empty();
+    }
+
     /**
      * Stops accepting connections and, if configured, asks miners to reconnect elsewhere. Connected miners are still
      * served.
      */
     void drain();
+
+    /**
+     * Where a worker connects from.
+     *
+     * @param region the regional server that accepted its latest share, and alone knows its address; empty if this pool did
+     * @param addresses those seen since the pool started: the most connections first, then the most recent
+     * @param unlistedConnections its open connections from further addresses
+     */
+    @Internal
+    record WorkerOrigin(String region, List<WorkerAddress> addresses, int unlistedConnections) {}
+
+    /**
+     * One IP address of a worker.
+     *
+     * @param connections those of the worker that are open now
+     * @param seenMillis the worker's latest login or disconnect there
+     * @param otherWorkers how many others are connected from it, which a ban would disconnect too
+     * @param bannable false if it is exempt or on the allow list
+     */
+    @Internal
+    record WorkerAddress(
+            String address, int connections, long seenMillis, int otherWorkers, boolean banned, boolean bannable) {}
 
     /**
      * A ban of an IP address, a network, or one worker at an address.

@@ -175,6 +175,9 @@ class OpenApiTest {
         addCase("PUT", difficulty, rigs, "{\"difficulty\":\"-1\"}", 400);
         addCase("PUT", difficulty, rigs, "{\"difficulty\":", 400);
         addCase("PUT", difficulty, admin + "workers/nobody/difficulty", "{\"difficulty\":\"1\"}", 404);
+        get(admin + "pins");
+        get(admin + "workers/{name}", admin + "workers/" + GatewayRig.encode(RigPool.HOSTILE_RIG), 200);
+        get(admin + "workers/{name}", admin + "workers/nobody", 404);
         addCase("DELETE", difficulty, rigs, null, 200);
     }
 
@@ -288,7 +291,7 @@ class OpenApiTest {
 
     private static void checkRegions(Map<String, Set<String>> seen) {
         try (RegionsRig regions = new RegionsRig()) {
-            for (String path : List.of("/api/v1/regions", "/api/v1/pool", "/api/v1/workers")) {
+            for (String path : List.of("/api/v1/regions", "/api/v1/pool", "/api/v1/workers", "/api/v1/blocks")) {
                 check(regions.main, "GET " + path, path, null, 200);
                 check(regions.eu, "GET " + path, path, null, 200);
             }

@@ -263,12 +263,11 @@ class OperatorConsoleIT extends BrowserSession {
         assertThat(rig.source.control.bans()).isEmpty();
 
         DashboardDialog pin = DashboardDialog.open(page, "pin").type(Map.of("worker", "nobody", "difficulty", "512"));
-        assertThat(pin.submitForError()).isEqualTo("No such worker");
+        assertThat(pin.submitForError()).isEqualTo("Worker: No such worker");
         pin.type(Map.of("worker", RigPool.HOSTILE_RIG)).finish();
         assertThat(pool.pool.snapshot().workers().get(0).fixedDifficulty()).hasToString("512");
-        DashboardDialog.open(page, "unpin")
-                .type(Map.of("worker", RigPool.HOSTILE_RIG))
-                .finish();
+        page.awaitText("td[data-label=Difficulty]", "512");
+        DashboardDialog.open(page, "unpin").finish();
         assertThat(pool.pool.snapshot().workers().get(0).fixedDifficulty()).isNull();
 
         page.openTab("system");

@@ -1,6 +1,7 @@
 package io.otedama.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.gateway.http.ApiRoute;
@@ -40,6 +41,22 @@ class RegionRoutesTest {
         assertThat(rig.main.get(ALICE + "/workers").body()).contains("\"region\":\"eu1\"");
         assertThat(rig.main.get("/api/v1/pool").body())
                 .contains("\"regions\":[{\"name\":\"eu1\"", "\"regionalServer\":null");
+    }
+
+    @Test
+    void blockAndWorkerNameTheirRegion() {
+        await().untilAsserted(() -> assertThat(
+                        GatewayRig.json(rig.main.get("/api/v1/blocks")).findValuesAsText("region"))
+                .containsExactly("eu1"));
+        assertThat(GatewayRig.json(rig.main.get(ALICE))
+                        .at("/lastBlock/block/region")
+                        .asText())
+                .isEqualTo("eu1");
+        assertThat(rig.eu.get("/api/v1/blocks").body()).contains("\"region\":null");
+
+        String worker = "/api/v1/admin/workers/" + RigPool.ALICE_RIG;
+        assertThat(rig.main.admin("GET", worker, null).body()).contains("\"region\":\"eu1\"", "\"addresses\":[]");
+        assertThat(rig.eu.admin("GET", worker, null).body()).contains("\"region\":null", "192.0.2.1");
     }
 
     @Test

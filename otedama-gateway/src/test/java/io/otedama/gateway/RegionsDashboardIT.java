@@ -34,6 +34,19 @@ class RegionsDashboardIT extends BrowserSession {
             page.desktop(false);
             page.open(rig.main.uri("/#/workers").toString());
             page.awaitText("main", text -> text.contains("All workers") && text.contains("eu1"));
+            page.open(rig.main.uri("/#/blocks").toString());
+            page.awaitText("td[data-label=Region]", "eu1");
+            page.screenshot("blocks-region-desktop");
+            page.phone(false);
+            page.assertFitsThePhone();
+            page.screenshot("blocks-region-phone");
+
+            page.signIn(rig.main.uri("/").toString(), rig.main.adminKey);
+            page.open(rig.main.uri("/#/worker/" + RigPool.ALICE_RIG).toString());
+            page.awaitText(".worker-admin", "mines through the regional server eu1");
+            assertThat(page.count("[data-order]"))
+                    .as("a pin or a ban would not reach it")
+                    .isZero();
             assertThat(page.consoleErrors()).isEmpty();
         }
     }

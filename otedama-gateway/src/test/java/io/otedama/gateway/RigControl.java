@@ -74,6 +74,16 @@ final class RigControl implements PoolControl {
     }
 
     @Override
+    public Map<String, Difficulty> fixedDifficulties() {
+        return delegate.get().fixedDifficulties();
+    }
+
+    @Override
+    public Optional<WorkerOrigin> origin(String worker) {
+        return delegate.get().origin(worker);
+    }
+
+    @Override
     public void drain() {
         drained = true; // The shared pool must keep running.
     }

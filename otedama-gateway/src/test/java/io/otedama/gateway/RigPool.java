@@ -7,6 +7,8 @@ import io.otedama.PoolBuilder;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.session.MinerConnection;
+import io.otedama.session.MinerSession;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.BlockRecord;
@@ -22,6 +24,7 @@ import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.InMemoryQueryStore;
 import io.otedama.testkit.PlainPool;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -151,6 +154,24 @@ final class RigPool {
         FakeMiner miner = new FakeMiner(frontEnd, worker, "x");
         miner.session.assign(frontEnd.ingress().currentJob());
         return miner;
+    }
+
+    /** Logs a worker in over a connection that reports this IP address. No socket is opened. */
+    MinerSession connectFrom(String address, String worker) {
+        MinerSession session = Objects.requireNonNull(frontEnd.lane().connect(new MinerConnection() {
+            @Override
+            public void onVerdict(long token, ShareVerdict verdict) {}
+
+            @Override
+            public void onVerdictsDelivered() {}
+
+            @Override
+            public String remoteAddress() {
+                return address;
+            }
+        }));
+        Objects.requireNonNull(session.authorize(worker, "x"), session::refusal);
+        return session;
     }
 
     /** Submits a share that solves a block, and returns the block's hash. */

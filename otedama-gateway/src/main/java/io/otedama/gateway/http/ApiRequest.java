@@ -183,6 +183,15 @@ public record ApiRequest(
         }
     }
 
+    /** Like {@link #validated(Supplier)}, for an action that only this field of the body can make fail. */
+    public static <T> T validated(String field, Supplier<T> action) {
+        try {
+            return action.get();
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.invalid(field, String.valueOf(e.getMessage()));
+        }
+    }
+
     /** Returns a required string field of the body. */
     public String bodyText(String name, int maxChars) {
         return optionalBodyText(name, maxChars).orElseThrow(() -> badRequest("the body needs a string '" + name + "'"));
@@ -262,7 +271,7 @@ public record ApiRequest(
     private Optional<JsonNode> field(String name, String expected, Predicate<JsonNode> isValid) {
         JsonNode node = node(name);
         if (node != null && !isValid.test(node)) {
-            throw badRequest("'" + name + "' must be " + expected);
+            throw ProblemException.invalid(name, "'" + name + "' must be " + expected);
         }
         return Optional.ofNullable(node);
     }

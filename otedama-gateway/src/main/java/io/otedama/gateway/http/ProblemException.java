@@ -1,6 +1,7 @@
 package io.otedama.gateway.http;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Ends a request with an RFC 9457 problem response. Its message is sent to the client. */
@@ -24,6 +25,15 @@ public final class ProblemException extends RuntimeException {
                 .map(error -> error.field() + ": " + error.detail())
                 .collect(Collectors.joining(". "));
         return new ProblemException(ProblemType.BAD_REQUEST, detail, 0, errors);
+    }
+
+    /** Creates a 400 Bad Request error about one field, whose detail already names it where that is needed. */
+    public static ProblemException invalid(String field, String detail) {
+        return new ProblemException(
+                ProblemType.BAD_REQUEST,
+                detail,
+                0,
+                List.of(new FieldError(field, detail.replaceFirst("^'" + Pattern.quote(field) + "' ", ""))));
     }
 
     /** @param detail the message for the client, which must not contain secrets */

@@ -6,12 +6,15 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.spi.MergedName;
 import io.otedama.spi.PoolControl;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Admin routes that control the running pool: bans, alarms, pinned difficulties and draining. */
+/** Admin routes that control the running pool: bans, alarms, workers' addresses, pinned difficulties and draining. */
 public final class ControlRoutes {
     private static final Duration MAX_BAN = Duration.ofDays(365);
     private static final int MAX_REASON_CHARS = 200;
@@ -34,6 +37,8 @@ public final class ControlRoutes {
                         "/api/v1/admin/alarms",
                         Permission.ADMIN_READ,
                         request -> control().alarms()),
+                ApiRoute.list("/api/v1/admin/pins", Permission.ADMIN_READ, request -> pins()),
+                ApiRoute.get("/api/v1/admin/workers/{name}", Permission.ADMIN_READ, this::worker),
                 ApiRoute.put(difficulty, List.of("difficulty"), this::fixDifficulty),
                 ApiRoute.delete(difficulty, request -> Reply.ok(setDifficulty(request.param("name"), null))),
                 ApiRoute.post("/api/v1/admin/drain", List.of(), this::drain));
@@ -47,7 +52,7 @@ public final class ControlRoutes {
         String network = request.bodyText("network", 64);
         String reason = request.optionalBodyText("reason", MAX_REASON_CHARS).orElse("by the operator");
         Duration duration = request.bodySeconds(MAX_BAN);
-        return Reply.created(ApiRequest.validated(() -> control().ban(network, duration, reason)));
+        return Reply.created(ApiRequest.validated("network", () -> control().ban(network, duration, reason)));
     }
 
     private Reply unban(ApiRequest request) {
@@ -68,9 +73,50 @@ public final class ControlRoutes {
                 .orElseThrow(() -> ApiRequest.notFound("The guard has no record of this address or worker"));
     }
 
+    private List<FixedDifficulty> pins() {
+        return new TreeMap<>(control().fixedDifficulties())
+                .entrySet().stream()
+                        .map(pin ->
+                                new FixedDifficulty(pin.getKey(), pin.getValue().toString()))
+                        .toList();
+    }
+
+    private AdminWorker worker(ApiRequest request) {
+        String name = MergedName.worker(request.param("name"));
+        PoolControl.WorkerOrigin origin =
+                control().origin(name).orElseThrow(() -> ApiRequest.notFound("No such worker"));
+        return new AdminWorker(
+                name,
+                Objects.toString(control().fixedDifficulties().get(name), null),
+                origin.region().isEmpty() ? null : origin.region(),
+                origin.addresses().stream().map(AdminWorker.Address::of).toList(),
+                origin.unlistedConnections());
+    }
+
+    /** What only the operator may know about a worker; see {@link PoolControl.WorkerOrigin}. */
+    record AdminWorker(
+            String name,
+            @Nullable String fixedDifficulty,
+            @Nullable String region,
+            List<Address> addresses,
+            int unlistedConnections) {
+        record Address(
+                String address, int connections, long seenAt, int otherWorkers, boolean banned, boolean bannable) {
+            static Address of(PoolControl.WorkerAddress seen) {
+                return new Address(
+                        seen.address(),
+                        seen.connections(),
+                        seen.seenMillis(),
+                        seen.otherWorkers(),
+                        seen.banned(),
+                        seen.bannable());
+            }
+        }
+    }
+
     private Reply fixDifficulty(ApiRequest request) {
         String text = request.bodyDecimal("difficulty", 40);
-        Difficulty difficulty = ApiRequest.validated(() -> Difficulty.of(text));
+        Difficulty difficulty = ApiRequest.validated("difficulty", () -> Difficulty.of(text));
         return Reply.ok(setDifficulty(request.param("name"), difficulty));
     }
 

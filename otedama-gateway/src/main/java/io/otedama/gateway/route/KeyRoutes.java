@@ -90,7 +90,7 @@ public final class KeyRoutes {
         List<String> scopeNames = request.bodyTexts("scopes", Scope.values().length);
         Set<Scope> scopes = ApiRequest.validated(() -> Scope.parse(scopeNames));
         if (scopes.isEmpty()) {
-            throw ApiRequest.badRequest("'scopes' is empty");
+            throw ProblemException.invalid("scopes", "'scopes' is empty");
         }
         return scopes;
     }
@@ -99,7 +99,8 @@ public final class KeyRoutes {
         String subject = request.optionalBodyText("subject", MAX_SUBJECT_CHARS).orElse(null);
         if (scopes.contains(Scope.MINER)) {
             if (subject == null) {
-                throw ApiRequest.badRequest("the scope miner needs a 'subject': the account that it grants access to");
+                throw ProblemException.invalid(
+                        "subject", "the scope miner needs a 'subject': the account that it grants access to");
             }
             requireAccount(request.access().canonicalName(subject), request.coins());
         }
@@ -121,7 +122,8 @@ public final class KeyRoutes {
                 .anyMatch(coin -> subject.equals(coin.address(owner).account())
                         || coin.miner(subject).isPresent());
         if (!isAccount) {
-            throw ApiRequest.badRequest(
+            throw ProblemException.invalid(
+                    "subject",
                     login.account() == null
                             ? "'subject' is not a valid account: " + login.problem()
                             : "'subject' must be the account alone, without spaces or a worker name: write "

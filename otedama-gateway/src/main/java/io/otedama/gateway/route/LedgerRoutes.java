@@ -19,6 +19,7 @@ import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
+import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.view.FinancesView;
 import io.otedama.gateway.view.PoolSource;
@@ -46,7 +47,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -196,7 +196,8 @@ public final class LedgerRoutes {
     private static Hash256 txid(ApiRequest request) {
         String id = request.bodyText("txid", ApiRequest.MAX_TEXT_CHARS);
         return Calls.parsed(() -> Hash256.ofDisplay(id))
-                .orElseThrow(() -> ApiRequest.badRequest("'txid' must be a transaction id of 64 hexadecimal digits"));
+                .orElseThrow(() ->
+                        ProblemException.invalid("txid", "'txid' must be a transaction id of 64 hexadecimal digits"));
     }
 
     /** Applies the action, or only previews it if the body sets {@code dryRun}. */
@@ -223,8 +224,10 @@ public final class LedgerRoutes {
         try {
             return action.get();
         } catch (ConfigurationException e) {
-            throw ApiRequest.badRequest(
-                    e.problems().stream().map(String::valueOf).collect(Collectors.joining(". ")));
+            throw ProblemException.invalid(e.problems().stream()
+                    .map(problem ->
+                            new ProblemException.FieldError(problem.key(), problem.problem() + ". " + problem.remedy()))
+                    .toList());
         }
     }
 

@@ -264,6 +264,7 @@ public final class MinerRoutes {
      * @param notices how failed outcome checks affect the address; empty if the caller may not see its balance
      * @param settings null unless the account is registered and the caller has a credential for it
      * @param terms null unless the address has a raised fee or a hold, and the caller may see its balance
+     * @param lastBlock null unless one of the miner's workers found the address's newest block, and the caller may see its balance
      */
     record MinerCoinView(
             String chain,
@@ -274,7 +275,8 @@ public final class MinerRoutes {
             int workersWithoutAddress,
             List<AccountNotice> notices,
             AccountView.@Nullable Settings settings,
-            AccountView.@Nullable Terms terms) {}
+            AccountView.@Nullable Terms terms,
+            MinerDetailView.@Nullable LastBlock lastBlock) {}
 
     /** Returns an account's addresses and balances for the merge-mined coins. */
     private List<MinerCoinView> merged(ApiRequest request) {
@@ -312,7 +314,7 @@ public final class MinerRoutes {
         if (byAddress.isEmpty()) {
             Prospects none = coinViews.prospects(MinerTotals.of("", List.of()), null);
             return Stream.of(new MinerCoinView(
-                    coin.chain(), coin.ticker(), null, null, none, withoutAddress, List.of(), null, null));
+                    coin.chain(), coin.ticker(), null, null, none, withoutAddress, List.of(), null, null, null));
         }
         return byAddress.entrySet().stream()
                 .filter(entry -> listed(request).test(entry.getKey()))
@@ -334,7 +336,18 @@ public final class MinerRoutes {
                 withoutAddress,
                 isVisible ? coin.notices(account) : List.of(),
                 request.access().hasCredentialFor(request.caller(), account) ? coin.settings(account) : null,
-                isVisible ? coin.terms(account) : null);
+                isVisible ? coin.terms(account) : null,
+                isVisible ? ownLastBlock(coin, miner) : null);
+    }
+
+    /** Several miners may name one address, and only the finder is told that it found the block. */
+    private static MinerDetailView.@Nullable LastBlock ownLastBlock(CoinViews coin, MinerTotals miner) {
+        MinerDetailView.LastBlock last = coin.lastBlock(miner.account());
+        return last != null
+                        && miner.workers().stream()
+                                .anyMatch(worker -> worker.name().equals(last.worker()))
+                ? last
+                : null;
     }
 
     /**

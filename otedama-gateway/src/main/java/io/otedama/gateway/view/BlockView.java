@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param statusAt when its status last changed
  * @param confirmations null if it is not in the chain
  * @param effortPercent its round's work relative to the expected work; below 100 is lucky
+ * @param region the regional server that found it; null if this pool did, and empty if its name was not recorded
  */
 public record BlockView(
         String hash,
@@ -21,9 +22,10 @@ public record BlockView(
         @Nullable Long foundAt,
         long statusAt,
         @Nullable Integer confirmations,
-        @Nullable Double effortPercent) {
+        @Nullable Double effortPercent,
+        @Nullable String region) {
     /** Returns a copy with the finder hidden. */
     public BlockView withoutNames() {
-        return new BlockView(hash, height, status, value, "", foundAt, statusAt, confirmations, effortPercent);
+        return new BlockView(hash, height, status, value, "", foundAt, statusAt, confirmations, effortPercent, region);
     }
 }

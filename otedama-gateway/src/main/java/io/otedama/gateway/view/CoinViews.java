@@ -20,6 +20,7 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.AddressAuthenticator;
 import io.otedama.spi.Admission;
+import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
@@ -27,7 +28,6 @@ import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredRound;
 import io.otedama.spi.TrialStatus;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -195,7 +195,17 @@ public final class CoinViews {
                 foundAt,
                 block.statusMillis(),
                 inChain && height > 0 ? Math.max(height - block.height(), 1) : null,
-                round == null ? null : RoundView.effort(round));
+                round == null ? null : RoundView.effort(round),
+                block.jobNumber() == BlockRecord.REMOTE_JOB ? block.origin().region() : null);
+    }
+
+    /** Returns the newest block that a worker of the account has found; null if there is none. */
+    public MinerDetailView.@Nullable LastBlock lastBlock(String account) {
+        PoolPicture picture = picture();
+        return picture.lastBlockOf(account)
+                .flatMap(block -> picture.worker(block.workerId())
+                        .map(worker -> new MinerDetailView.LastBlock(worker.name(), view(picture, block))))
+                .orElse(null);
     }
 
     private @Nullable StoredRound roundEndedBy(Hash256 block) {
@@ -232,6 +242,7 @@ public final class CoinViews {
                 settings(account),
                 terms(account),
                 trialOf(account, picture),
+                lastBlock(account),
                 clock.epochMillis()));
     }
 
@@ -314,7 +325,7 @@ public final class CoinViews {
 
     /** Formats base units as coins with the ticker, such as {@code 12.5 LTC}. */
     String format(long baseUnits) {
-        return BigDecimal.valueOf(baseUnits, decimals()).stripTrailingZeros().toPlainString() + " " + name().ticker();
+        return new CoinUnit(decimals()).format(baseUnits, name().ticker());
     }
 
     CoinView view(PoolSite site) {

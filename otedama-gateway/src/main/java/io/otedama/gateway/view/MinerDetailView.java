@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings null unless the account is registered and the caller has a credential for it
  * @param terms null unless it is an address with a raised fee or a hold
  * @param trialBlock null unless it is a solo miner, one of whose shares was recently tried as a block
+ * @param lastBlock null unless one of its workers has found a block
  */
 public record MinerDetailView(
         @JsonUnwrapped MinerView miner,
@@ -26,7 +27,8 @@ public record MinerDetailView(
         int droppedCount,
         AccountView.@Nullable Settings settings,
         AccountView.@Nullable Terms terms,
-        TrialView.@Nullable OfMiner trialBlock) {
+        TrialView.@Nullable OfMiner trialBlock,
+        @Nullable LastBlock lastBlock) {
 
     private static final int MAX_INACTIVE_WORKERS = 100;
 
@@ -39,6 +41,7 @@ public record MinerDetailView(
             AccountView.@Nullable Settings settings,
             AccountView.@Nullable Terms terms,
             TrialView.@Nullable OfMiner trialBlock,
+            @Nullable LastBlock lastBlock,
             long nowMillis) {
         List<InactiveWorker> silent = workers.stream()
                 .map(worker -> InactiveWorker.of(worker, nowMillis))
@@ -55,13 +58,17 @@ public record MinerDetailView(
                 droppedCount,
                 settings,
                 terms,
-                trialBlock);
+                trialBlock,
+                lastBlock);
     }
 
     public MinerDetailView withoutSettings() {
         return new MinerDetailView(
-                miner, prospects, silent, silentCount, notices, droppedCount, null, terms, trialBlock);
+                miner, prospects, silent, silentCount, notices, droppedCount, null, terms, trialBlock, lastBlock);
     }
+
+    /** The newest block that an account has found, and the worker that found it. */
+    public record LastBlock(String worker, BlockView block) {}
 
     /**
      * A worker that is not earning.

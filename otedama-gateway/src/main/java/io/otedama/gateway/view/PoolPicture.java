@@ -36,6 +36,7 @@ public final class PoolPicture {
     private @Nullable Map<Integer, WorkerSnapshot> byId;
     private @Nullable Map<String, MinerTotals> miners;
     private @Nullable Map<Hash256, Integer> blockIndexes;
+    private @Nullable Map<String, BlockBook.Entry> lastBlocks;
     private @Nullable Rankings rankings;
 
     public PoolPicture(PoolSnapshot snapshot, long takenMillis) {
@@ -183,6 +184,16 @@ public final class PoolPicture {
     public Optional<BlockBook.Entry> block(@Nullable Hash256 hash) {
         int index = hash == null ? -1 : indexOf(hash);
         return index < 0 ? Optional.empty() : Optional.of(blocks.get(index));
+    }
+
+    /** Returns the newest block that a worker of the account has found. */
+    synchronized Optional<BlockBook.Entry> lastBlockOf(String account) {
+        if (lastBlocks == null) {
+            lastBlocks = blocks.stream()
+                    .collect(Collectors.toMap(
+                            block -> accountOf(block.workerId()), block -> block, (earlier, later) -> later));
+        }
+        return Optional.ofNullable(lastBlocks.get(account));
     }
 
     /** Returns the index of a block in {@link #blocks}, or -1. */
