@@ -33,7 +33,7 @@ class DailyQuestionsIT extends BrowserSession {
 
     /** The pool gets the fake node's time, because clock skew would be a health issue. */
     private void serveHealthyPool() {
-        pool = RigPool.withoutScheme(builder -> builder.clock(new VirtualClock(1_700_000_000)));
+        pool = RigPool.withoutScheme(builder -> builder.clock(new VirtualClock(1_700_000_100)));
         rig = GatewayRig.over(pool);
         assertThat(pool.pool.health().troubles()).isEmpty();
     }
