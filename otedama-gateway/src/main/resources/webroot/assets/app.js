@@ -1,5 +1,5 @@
 // The application shell: header, footer, routing, the live connection and error messages.
-import { get, hasKeyOrToken, loadOwnCredential, Problem, setToken, token, watcherSecret } from "./api.js";
+import { get, hasKeyOrToken, Problem, setToken, token, watcherSecret } from "./api.js";
 import { rememberedAccount } from "./connect.js";
 import { fill, h, outLink, redraw, setText } from "./dom.js";
 import { eventsPage } from "./events.js";
@@ -9,7 +9,7 @@ import { minerPage } from "./miner.js";
 import { dismiss, dismissAll, showNotice } from "./notices.js";
 import { overviewPage } from "./overview.js";
 import { blocksPage, paymentsPage } from "./pages.js";
-import { loadOnDemand } from "./parts.js";
+import { loadOnDemand, withOwnCredential } from "./parts.js";
 import { hasNoPayments } from "./payout.js";
 import { statementPage } from "./statement.js";
 import { watchHealth } from "./troubles.js";
@@ -17,8 +17,8 @@ import { INVALID_LINK, watchPage } from "./watch.js";
 import { workerPage, workersPage } from "./workers.js";
 
 const PAGES = new Map([["", overviewPage], ["blocks", blocksPage], ["workers", workersPage], ["payments", paymentsPage], ["events", eventsPage], ["operator", operatorPage]]);
-/** Pages about the account or worker that follows in the URL. */
-const SUBJECT_PAGES = new Map([["miner", minerPage], ["worker", workerPage], ["statement", statementPage], ["watch", watchPage], ["account", accountPage]]);
+/** Pages about the account, worker or sub-page that follows in the URL. */
+const SUBJECT_PAGES = new Map([["miner", minerPage], ["worker", workerPage], ["statement", statementPage], ["watch", watchPage], ["account", accountPage], ["operator", operatorPage]]);
 const WATCH_ROUTE = "#/watch/";
 const CONNECTION_LABELS = { connecting: "Connecting", live: "Live", reconnecting: "Reconnecting", polling: "Polling" };
 const THEMES = ["auto", "dark", "light"];
@@ -188,8 +188,9 @@ function route(navigated) {
   const account = rememberedAccount();
   byId("nav-miner").hidden = !account && !watcherSecret();
   byId("nav-miner").setAttribute("href", watcherSecret() ? WATCH_ROUTE + watcherSecret() : minerHref(account));
+  const current = ["operator", "account"].includes(kind) ? "#/operator" : location.hash || "#/";
   for (const link of byId("nav").children) {
-    if (link.getAttribute("href") === (location.hash || "#/")) {
+    if (link.getAttribute("href") === current) {
       link.setAttribute("aria-current", "page");
     } else {
       link.removeAttribute("aria-current");
@@ -214,18 +215,13 @@ function notFoundPage() {
   return { title: "Page not found", node: [h("p", { class: "empty" }, "There is no such page. ", h("a", { href: "#/" }, "Go to the overview"))] };
 }
 
-/** Waits for a module whose buttons depend on the visitor's scopes, and for those scopes. */
-function withOwnCredential(imported) {
-  return Promise.all([imported, loadOwnCredential()]).then(([module]) => module);
-}
-
-function operatorPage(context) {
-  return { title: "Operator", node: loadOnDemand(context, withOwnCredential(import("./operator.js")), ({ operatorPanels }) => operatorPanels(context)) };
+function operatorPage(context, path) {
+  return { title: "Operator", node: loadOnDemand(context, withOwnCredential(import("./operator.js")), ({ consolePage }) => consolePage(context, path)) };
 }
 
 function accountPage(context, name) {
   const subject = h("p", { class: "subject" }, h("strong", null, safeName(name)));
-  return { title: "Account", subject, node: loadOnDemand(context, withOwnCredential(import("./account.js")), ({ accountPanels }) => accountPanels(context, name)) };
+  return { title: "Account", subject, node: loadOnDemand(context, withOwnCredential(import("./operator.js")), (module) => module.accountPage(context, name)) };
 }
 
 // theme and token
