@@ -36,6 +36,9 @@ module io.otedama.core {
     exports io.otedama.snapshot;
     exports io.otedama.spi;
     exports io.otedama.upstream;
+    exports io.otedama.activity to
+            io.otedama.gateway,
+            io.otedama.pool;
     exports io.otedama.host to
             io.otedama.pool;
     exports io.otedama.traits to

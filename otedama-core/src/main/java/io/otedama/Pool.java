@@ -1,5 +1,6 @@
 package io.otedama;
 
+import io.otedama.activity.ActivityLog;
 import io.otedama.annotation.Internal;
 import io.otedama.engine.PoolLifecycle;
 import io.otedama.engine.RunningCoin;
@@ -113,6 +114,12 @@ public final class Pool implements AutoCloseable {
      */
     public void addHealth(Supplier<@Nullable ComponentHealth> check) {
         lifecycle.addHealthCheck(check);
+    }
+
+    /** Returns the log of administrative changes. */
+    @Internal
+    public ActivityLog activityLog() {
+        return lifecycle.settings().activity;
     }
 
     /** Returns the operator's controls, such as bans and draining; empty before the pool has started. */

@@ -57,7 +57,7 @@ class ArchitectureTest {
             Set.of("internal"),
             Set.of("chain", "account"),
             Set.of("pow", "spi", "event", "traits"),
-            Set.of("job", "security", "ledger", "metrics", "plugin"),
+            Set.of("job", "security", "ledger", "metrics", "plugin", "activity"),
             Set.of("share", "block", "payout"),
             Set.of("accounting.restore"),
             Set.of("accounting", "session", "merged"),

@@ -1,6 +1,7 @@
 // The operator's console: its pages and their navigation. It and the modules that only it uses are loaded on demand, so miners never download them.
 import { accountPanels } from "./account.js";
 import { accountsPanel } from "./accounts.js";
+import { activityPage } from "./activity.js";
 import { adminElsewhere, hasKeyOrToken, hasScope } from "./api.js";
 import { bansPanel } from "./bans.js";
 import { regionalServerPanel } from "./connect.js";
@@ -24,8 +25,7 @@ const PAGES = [
   { path: "payouts", label: "Payouts", scopes: ["admin:read"], ledger: true, build: payoutsPage },
   { path: "finances", label: "Finances", scopes: ["admin:read"], ledger: true, build: financesPage },
   { path: "workers", label: "Workers", scopes: ["admin:read", "admin:write"], build: (context) => [workerSearchHint(), bansPanel(context), pinsPanel(context)] },
-  // The activity log goes here: { path: "activity", label: "Activity", scopes: ["admin:read"], build: activityPage },
-
+  { path: "activity", label: "Activity", scopes: ["admin:read"], build: activityPage },
   { path: "system", label: "Keys and system", scopes: ["admin:read", "admin:write"], build: (context) => [keysPanel(context), tokensPanel(context), healthPanels(context).node] },
 ];
 

@@ -1,14 +1,14 @@
 // The operator's payout decisions for one coin: the next run, unconfirmed payments, and wallet transactions that the ledger lacks.
 import { amount, coins, isPositive } from "./amounts.js";
-import { get, post } from "./api.js";
+import { post } from "./api.js";
 import { actionButton } from "./ask.js";
 import { h } from "./dom.js";
-import { amountList } from "./dry-run.js";
 import { amountField, reasonField, rowsField, textField } from "./fields.js";
 import { badge, count, sanitize, time, withFullStop } from "./format.js";
 import { coinPath } from "./lists.js";
 import { manualPaymentButton } from "./manual-payment.js";
 import { copyableHash, section } from "./parts.js";
+import { approvalButton } from "./payout-approval.js";
 import { commandPreview, describeBalances, describeFeeBump, pinTransactions } from "./payout-preview.js";
 import { nextRun } from "./payout.js";
 import { DataTable } from "./table.js";
@@ -38,7 +38,7 @@ export function payoutsPanel({ balances, coin, hasScheme, payout, unconfirmed },
   }, options);
   const manualPayment = coin && isPositive(balances.payable) && manualPaymentButton(coin, Boolean(payout), refresh);
   return section(ticker + " payouts", payout
-    ? [runStatus(payout, balances.nextPayout, coin), h("p", { class: "toolbar" }, runButtons(payout, balances.nextPayout, coin, commandButton), manualPayment),
+    ? [runStatus(payout, balances.nextPayout, coin), h("p", { class: "toolbar" }, runButtons(payout, balances.nextPayout, coin, commandButton, refresh), manualPayment),
       unconfirmedPayments(unconfirmed, coin, commandButton), unknownTransactions(payout, coin, commandButton)]
     : [withoutWallet(balances, coin, hasScheme), manualPayment && h("p", { class: "toolbar" }, manualPayment)]);
 }
@@ -68,26 +68,14 @@ function runStatus({ status, plan }, next, coin) {
     status.reason ? h("p", { class: "trouble decision" }, sanitize(status.reason)) : null];
 }
 
-function runButtons({ status, plan }, next, coin, commandButton) {
+function runButtons({ status, plan }, next, coin, commandButton, refresh) {
   if (status.state === "HELD") {
     return commandButton("Resume payouts", "release", () => ({ text: "Ends a pause that you set. Payouts that the pool itself is holding stay on hold until their cause is resolved." }));
   }
-  // With `approval: held`, a run started by "Pay now" would only wait for approval, so the button approves it instead.
-  const [label, command] = next.needsApproval || status.state === "AWAITING_APPROVAL" ? ["Approve and pay", "approve"] : ["Pay now", "run"];
+  const label = next.needsApproval || status.state === "AWAITING_APPROVAL" ? "Approve and pay" : "Pay now";
   return [
-    plan.payees > 0 && commandButton(label, command, () => ({ text: "Pays every account that is due.", preview: () => previewRun(coin) }), { primary: true }),
+    plan.payees > 0 && approvalButton(label, coin, refresh),
     commandButton("Pause payouts", "hold", () => ({ text: "No new payments are made until you resume.", fields: [reasonField({ optional: true })] }))];
-}
-
-/** The plan is a payout run's dry run. It is fetched again, because the one on the page may be outdated. */
-async function previewRun(coin) {
-  const { plan } = await get(coinPath("admin/payout", coin));
-  return {
-    request: {},
-    summary: [h("p", null, "Sends ", h("strong", null, planTotal(plan, coin)), ", and whatever else becomes due before the run starts."), amountList("Planned payments", plan.items, coin, plan.payees),
-      plan.transferCount > 0 && [h("p", null, "This includes " + amount(plan.transferred, coin) + " from " + count(plan.transferCount, "named account") + ":"),
-        amountList("Planned transfers", plan.transfers, coin, plan.transferCount)]],
-  };
 }
 
 function unconfirmedPayments({ items, error }, coin, commandButton) {

@@ -192,13 +192,24 @@ final class EngineAssembly {
         outcomes.start(accounting, sources, trials, health, meters, errors);
         startPayouts(accounting);
         PoolAccounts accounts = new PoolAccounts(
-                accounting.coins(), accounting.customers(), settings.config.accounts(), settings.clock);
+                accounting.coins(),
+                accounting.customers(),
+                settings.config.accounts(),
+                settings.clock,
+                settings.activity);
         shutdown.add(Phase.STOP_PAYOUTS, accounts);
         meters.watch(accounting.customers(), settings.clock);
         return new RunningPool(
                 accounting.coins(),
                 new PoolStatistics(pow, accounting, mergedBlocks, jobs, workers, meters, health, role),
-                new LiveControl(pins, new WorkerOrigins(workers, guard), settings.frontEnds, guard, bans, attacks),
+                new LiveControl(
+                        pins,
+                        new WorkerOrigins(workers, guard),
+                        settings.frontEnds,
+                        guard,
+                        bans,
+                        attacks,
+                        settings.activity),
                 guard,
                 outcomes,
                 trials,

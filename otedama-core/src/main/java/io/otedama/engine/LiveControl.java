@@ -1,5 +1,7 @@
 package io.otedama.engine;
 
+import io.otedama.activity.ActivityLog;
+import io.otedama.activity.Change;
 import io.otedama.chain.Difficulty;
 import io.otedama.security.Guard;
 import io.otedama.session.FrontEnd;
@@ -19,6 +21,7 @@ final class LiveControl implements PoolControl {
     private final Guard guard;
     private final OperatorBans bans;
     private final AttackWatch attacks;
+    private final ActivityLog activity;
 
     LiveControl(
             WorkerPins pins,
@@ -26,7 +29,9 @@ final class LiveControl implements PoolControl {
             List<FrontEnd> frontEnds,
             Guard guard,
             OperatorBans bans,
-            AttackWatch attacks) {
+            AttackWatch attacks,
+            ActivityLog activity) {
+        this.activity = activity;
         this.pins = pins;
         this.origins = origins;
         this.bans = bans;
@@ -42,12 +47,14 @@ final class LiveControl implements PoolControl {
 
     @Override
     public Ban ban(String network, Duration duration, String reason) {
-        return bans.ban(network, duration, reason);
+        return activity.record(
+                new Change("Ban", network + " for " + duration + ": " + reason),
+                () -> bans.ban(network, duration, reason));
     }
 
     @Override
     public boolean unban(String network) {
-        return bans.unban(network);
+        return activity.record(new Change("Lift a ban", network), () -> bans.unban(network));
     }
 
     @Override
@@ -62,7 +69,10 @@ final class LiveControl implements PoolControl {
 
     @Override
     public boolean fixDifficulty(String name, @Nullable Difficulty difficulty) {
-        return pins.set(name, difficulty);
+        Change change = difficulty == null
+                ? new Change("Return to vardiff", name)
+                : new Change("Pin a difficulty", name + ": " + difficulty);
+        return activity.record(change, () -> pins.set(name, difficulty));
     }
 
     @Override
@@ -77,6 +87,6 @@ final class LiveControl implements PoolControl {
 
     @Override
     public void drain() {
-        frontEnds.forEach(FrontEnd::drain);
+        activity.run(new Change("Stop accepting miners", ""), () -> frontEnds.forEach(FrontEnd::drain));
     }
 }

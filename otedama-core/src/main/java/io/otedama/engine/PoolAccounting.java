@@ -152,7 +152,8 @@ final class PoolAccounting {
                 new CoinAccounting(context, ledger, listener, errors),
                 ledger.restores(),
                 settings.clock,
-                this::accountScope);
+                this::accountScope,
+                settings.activity);
     }
 
     private AccountScope accountScope() {

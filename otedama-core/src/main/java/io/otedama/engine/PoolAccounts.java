@@ -2,6 +2,7 @@ package io.otedama.engine;
 
 import io.otedama.account.AccountPolicy;
 import io.otedama.accounting.Customers;
+import io.otedama.activity.ActivityLog;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
@@ -24,10 +25,13 @@ public final class PoolAccounts implements AutoCloseable {
     private final Customers customers;
     private final AccountPolicy policy;
     private final PoolClock clock;
+    private final ActivityLog activity;
 
     private volatile boolean isClosed;
 
-    PoolAccounts(List<RunningCoin> coins, Customers customers, AccountPolicy policy, PoolClock clock) {
+    PoolAccounts(
+            List<RunningCoin> coins, Customers customers, AccountPolicy policy, PoolClock clock, ActivityLog activity) {
+        this.activity = activity;
         this.coins = coins;
         this.customers = customers;
         this.policy = policy;
@@ -71,7 +75,7 @@ public final class PoolAccounts implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // The nested future is flattened at once.
     private <R> CompletableFuture<R> submit(Supplier<CompletableFuture<R>> change) {
         try {
-            return CompletableFuture.supplyAsync(() -> runUnlessClosed(change), executor)
+            return CompletableFuture.supplyAsync(activity.carry(() -> runUnlessClosed(change)), executor)
                     .thenCompose(this::awayFromBackupThread);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(

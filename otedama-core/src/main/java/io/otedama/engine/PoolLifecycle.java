@@ -3,6 +3,7 @@ package io.otedama.engine;
 import io.otedama.EarningsReport;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
+import io.otedama.activity.ActivityLog;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.event.EventBus;
@@ -44,6 +45,7 @@ public final class PoolLifecycle {
      */
     public PoolLifecycle(PoolSetup setup) {
         this.settings = setup.validatedCopy();
+        settings.activity = ActivityLog.in(settings.dataDirectory, settings.clock);
         this.events = new EventBus(failFast());
         settings.listeners.forEach(events::add);
     }

@@ -4,6 +4,7 @@ import io.otedama.MergedCoin;
 import io.otedama.PoolConfig;
 import io.otedama.account.AccountDirectory;
 import io.otedama.account.Logins;
+import io.otedama.activity.ActivityLog;
 import io.otedama.chain.Address;
 import io.otedama.chain.Chains;
 import io.otedama.chain.Difficulty;
@@ -92,6 +93,9 @@ public final class PoolSetup implements Cloneable {
     public @Nullable Network network;
 
     public @Nullable Path dataDirectory;
+
+    /** Set in a pool's own copy. */
+    public ActivityLog activity = ActivityLog.NONE;
 
     public @Nullable QueryStore store;
 

@@ -11,6 +11,7 @@ import io.otedama.accounting.PendingWeights;
 import io.otedama.accounting.RecentFees;
 import io.otedama.accounting.RestoreHistory;
 import io.otedama.accounting.UnsettledWork;
+import io.otedama.activity.ActivityLog;
 import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.CoinAccounting.NextBlock;
 import io.otedama.coin.MinedCoin;
@@ -59,7 +60,12 @@ public final class RunningCoin {
 
     private record Projection(QueryStore store, StoreFollower follower) {}
 
-    RunningCoin(CoinAccounting accounting, RestoreHistory restores, PoolClock clock, Supplier<AccountScope> accounts) {
+    RunningCoin(
+            CoinAccounting accounting,
+            RestoreHistory restores,
+            PoolClock clock,
+            Supplier<AccountScope> accounts,
+            ActivityLog activity) {
         this.accounting = accounting;
         PayoutTerms terms = accounting.coin().terms();
         this.bearsRisk = terms != null && terms.bearsRisk();
@@ -67,15 +73,18 @@ public final class RunningCoin {
         this.window = terms == null ? null : terms.windowLength();
         OfflineReplay replay = new OfflineReplay(
                 accounting.history().journal(), accounting.history().snapshots());
-        this.operatorLedger = new OperatorLedger(new CoinLedger(
-                accounting.coin().chain(),
-                accounting.gate(),
-                replay,
-                clock,
-                accounting.payouts(),
-                accounts,
-                true,
-                accounting.fundsAudit()));
+        this.operatorLedger = new OperatorLedger(
+                new CoinLedger(
+                        accounting.coin().chain(),
+                        accounting.gate(),
+                        replay,
+                        clock,
+                        accounting.payouts(),
+                        accounts,
+                        true,
+                        accounting.fundsAudit()),
+                activity);
+        Optional.ofNullable(accounting.payouts()).ifPresent(payouts -> payouts.recordTo(activity));
         this.restoreWatch = new RestoreWatch(accounting, restores, operatorLedger);
     }
 

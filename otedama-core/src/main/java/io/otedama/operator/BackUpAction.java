@@ -16,4 +16,9 @@ public record BackUpAction() implements OperatorAction<Long> {
     public Long apply(CoinLedger ledger) {
         return preview(ledger);
     }
+
+    @Override
+    public boolean makesChanges() {
+        return false;
+    }
 }

@@ -21,4 +21,15 @@ public interface OperatorAction<R> {
     default boolean countsEachTime() {
         return false;
     }
+
+    /** Returns whether applying this can change anything, and so belongs in the activity log. */
+    default boolean makesChanges() {
+        return true;
+    }
+
+    /** Returns the arguments for the activity log. An action with a secret or a long list must leave that out. */
+    default String describeArguments() {
+        String text = toString();
+        return text.endsWith("]") ? text.substring(text.indexOf('[') + 1, text.length() - 1) : "";
+    }
 }

@@ -3,21 +3,34 @@ package io.otedama.operator;
 import io.otedama.EarningsReport;
 import io.otedama.Finances;
 import io.otedama.OpenRestore;
+import io.otedama.activity.ActivityLog;
+import io.otedama.activity.Change;
 import io.otedama.internal.Timeouts;
 import io.otedama.payment.PayoutRun;
 import io.otedama.pipeline.BackupWait;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /** Runs the operator's actions and reports on one coin's ledger. Thread-safe. */
 public final class OperatorLedger {
     /** How long {@link #finances} waits for the wallet. */
     private static final long WALLET_WAIT_MS = 3_000;
 
-    private final CoinLedger ledger;
+    private static final Pattern INNER_CAPITAL = Pattern.compile("\\B[A-Z]");
 
+    private final CoinLedger ledger;
+    private final ActivityLog activity;
+
+    /** Creates the ledger of a stopped pool. The command that uses it supplies the activity log. */
     public OperatorLedger(CoinLedger ledger) {
+        this(ledger, ActivityLog.NONE);
+    }
+
+    public OperatorLedger(CoinLedger ledger, ActivityLog activity) {
         this.ledger = ledger;
+        this.activity = activity;
     }
 
     /** Returns the effect that the action would have now, and writes nothing. */
@@ -48,6 +61,23 @@ public final class OperatorLedger {
     }
 
     private <R> R write(OperatorAction<R> action) {
+        return action.makesChanges()
+                ? activity.record(describe(action), () -> writeInTurn(action))
+                : writeInTurn(action);
+    }
+
+    /** Names an action after its class, so that a new one needs nothing more: {@code FeeBumpAction} is "Fee bump". */
+    private Change describe(OperatorAction<?> action) {
+        String words = action.getClass().getSimpleName().replaceFirst("Action$", "");
+        return Change.ofCoin(
+                INNER_CAPITAL
+                        .matcher(words)
+                        .replaceAll(capital -> " " + capital.group().toLowerCase(Locale.ROOT)),
+                ledger.chain().rules().ticker(),
+                action.describeArguments());
+    }
+
+    private <R> R writeInTurn(OperatorAction<R> action) {
         if (action.countsEachTime()) {
             BackupWait.await(ledger.gate().journal(), "nothing was recorded, because the backup is behind");
         }

@@ -52,6 +52,12 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt)
     }
 
     @Override
+    public String describeArguments() {
+        return accounts.size() + " account(s), adopt=" + adopt + ": "
+                + accounts.subList(0, Math.min(accounts.size(), 20));
+    }
+
+    @Override
     public Report preview(CoinLedger ledger) {
         Customers customers = ledger.customers();
         Plan plan = new Plan(

@@ -29,6 +29,11 @@ public record WatcherAction(String account, String secretHash) implements Operat
     }
 
     @Override
+    public String describeArguments() {
+        return "account=" + account + (secretHash.isEmpty() ? ", link revoked" : ", new link");
+    }
+
+    @Override
     public RegisteredAccount preview(CoinLedger ledger) {
         RegisteredAccount stored = ledger.namedAccount(account);
         if (stored.watcherHash().equals(secretHash)) {

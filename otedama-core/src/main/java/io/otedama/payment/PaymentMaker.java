@@ -53,6 +53,7 @@ final class PaymentMaker {
     private final TransferWriter transfers;
     private final OperatorHold operatorHold;
 
+    private RunLimit limit = RunLimit.NONE;
     private boolean isSearchPaused;
     private long nextSearchNs;
 
@@ -77,10 +78,12 @@ final class PaymentMaker {
      * wait.
      *
      * @param search the run's batches; records the outcome even if this method throws
+     * @param runLimit is reduced by each payment
      * @throws PoolException if the wallet or the journal fails, or some payees must wait. {@link PaymentSettlement}
      *     completes any payment that was already journaled
      */
-    void pay(BatchSearch search) {
+    void pay(BatchSearch search, RunLimit runLimit) {
+        limit = runLimit;
         Set<Integer> payees = search.accounts();
         isSearchPaused = context.clock().nanoTime() - nextSearchNs < 0 && allRejected.containsAll(payees);
         try {
@@ -230,6 +233,7 @@ final class PaymentMaker {
         if (!ledger.stillOwes(batch) || transfers.isAnyStopped(batch)) {
             throw new PoolException("balances changed while a payment was being prepared; it will be planned again");
         }
+        limit.take(batch);
         WriteResult writeResult = reservation.publish(intent(id, batch, transaction));
         if (writeResult == WriteResult.UNKNOWN) {
             throw new ObstacleException(
@@ -238,6 +242,7 @@ final class PaymentMaker {
                             + "; nothing was broadcast, and its UTXOs stay locked until the next check");
         }
         if (writeResult == WriteResult.REFUSED) {
+            limit.add(batch);
             throw new ObstacleException(
                     Obstacle.JOURNAL,
                     "the journal rejected payment " + id + "; nothing was sent. Check the journal's health");

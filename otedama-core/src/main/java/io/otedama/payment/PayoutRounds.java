@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,8 @@ import org.slf4j.LoggerFactory;
  *   PaymentSettlement, OperatorHold   no open payment is in conflict, and the operator has not paused payouts
  *   WalletReadiness                   the wallet can sign, and agrees with the journal
  *   RunSchedule                       a run is due, and approved if the policy requires that
- *   PayoutQueue, PaymentMaker         its accounts are paid, over several rounds if need be
+ *   BoundApproval                     an approval that is bound to a preview covers what is due
+ *   PayoutQueue, PaymentMaker         its accounts are paid within the RunLimit, over several rounds if need be
  * </pre>
  */
 final class PayoutRounds {
@@ -49,6 +51,7 @@ final class PayoutRounds {
     private final WalletReadiness readiness;
     private final FailureReports reports;
     private final SkipWarnings skipWarnings;
+    private final PayoutPreviews previews;
 
     private volatile PayoutStatus status = new PayoutStatus(State.IDLE, "", 0, 0, 0);
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
@@ -69,6 +72,8 @@ final class PayoutRounds {
     /** Accounts that the current run has yet to pay. Others wait for the next run. */
     private final PayoutQueue unpaid = new PayoutQueue();
 
+    private RunLimit limit = RunLimit.NONE;
+
     PayoutRounds(
             PaymentContext context, BroadcastCheck broadcastCheck, PaymentSettlement settlement, ErrorHandler errors) {
         this.context = context;
@@ -86,10 +91,15 @@ final class PayoutRounds {
         this.readiness = new WalletReadiness(context.wallet(), broadcastCheck);
         this.reports = new FailureReports(context.clock(), errors);
         this.skipWarnings = new SkipWarnings(context, planner, reports);
+        this.previews = new PayoutPreviews(context);
     }
 
-    /** Runs one round. Never throws; failures go to the status and the error handler. */
-    void round() {
+    /**
+     * Runs one round. Never throws; failures go to the status and the error handler.
+     *
+     * @param approval is offered to this round only
+     */
+    void round(@Nullable BoundApproval approval) {
         List<Occurrence> paymentProblems = List.of();
         try {
             schedule.advance();
@@ -110,7 +120,7 @@ final class PayoutRounds {
                 obstacle = hold.get().obstacle();
                 setStatus(State.HELD, hold.get().detail());
             } else {
-                pay();
+                pay(approval);
             }
             if (stuckDetail.isEmpty()) {
                 reports.onRecovered();
@@ -182,11 +192,14 @@ final class PayoutRounds {
     }
 
     /** Verifies the wallet, then pays if a run is due. */
-    private void pay() {
+    private void pay(@Nullable BoundApproval approval) {
         readiness.requireSigningKeys();
         try {
-            readiness.requireAgreement(isDue());
+            readiness.requireAgreement(approval != null || isDue());
             transfers.returnStopped(); // Only now is it certain that the wallet has not paid them.
+            if (approval != null && !startRun(approval)) {
+                return; // A rejected approval sends nothing, so a run that is due anyway waits for the next round.
+            }
             if (isDue()) {
                 run();
             } else {
@@ -239,17 +252,42 @@ final class PayoutRounds {
     private PayoutPlan startRunIfDue() {
         pendingApproval = "";
         if (!schedule.isDue()) {
-            return payments().restrictedTo(unpaid::contains);
+            return restOfRun();
         }
         PayoutPlan preview = plan();
         if (schedule.lacksApproval() && !preview.isEmpty()) {
             pendingApproval = describeUnapproved(preview.restrictedTo(account -> !unpaid.contains(account)));
-            return payments().restrictedTo(unpaid::contains);
+            return restOfRun();
         }
-        PayoutPlan plan = preview.transfers().isEmpty() ? preview : transfer(preview.transfers());
+        return startRun(preview, preview.transfers(), RunLimit.NONE);
+    }
+
+    /** Starts the run that was previewed, and returns false if the approval does not cover what is due now. */
+    private boolean startRun(BoundApproval approval) {
+        PayoutPlan due = plan();
+        if (!approval.accepts(due, ledger.lastPaymentId())) {
+            return false;
+        }
+        var unused = startRun(due, approval.approvedOf(due.transfers()), RunLimit.of(approval.previewed()));
+        approval.onStarted();
+        return true;
+    }
+
+    /** Replaces the current run, and returns the new one's payments. */
+    private PayoutPlan startRun(PayoutPlan due, List<PayoutPlan.Transfer> approved, RunLimit newLimit) {
+        PayoutPlan plan = newLimit.cap(due.transfers().isEmpty() ? due : transfer(approved), planner);
         unpaid.startRun(BatchSearch.accounts(plan.batches()), plan.isEmpty() ? List.of() : ledger.recentPayments());
+        limit = newLimit;
+        pendingApproval = "";
         schedule.onRunStarted();
+        if (!due.isEmpty()) {
+            previews.clear();
+        }
         return plan;
+    }
+
+    private PayoutPlan restOfRun() {
+        return limit.cap(payments().restrictedTo(unpaid::contains), planner);
     }
 
     /** Journals the transfers, and returns the payments that are due afterwards. */
@@ -270,7 +308,7 @@ final class PayoutRounds {
     private void pay(PayoutPlan plan) {
         BatchSearch search = new BatchSearch(plan.allPayees(), unpaid, planner);
         try {
-            maker.pay(search);
+            maker.pay(search, limit);
         } finally {
             lastMade = new PayoutPlan(search.made(), plan.skipped());
             skipWarnings.onRun(plan, search);
@@ -344,6 +382,10 @@ final class PayoutRounds {
     /** Makes a run due and approves it. */
     void approve() {
         schedule.approve();
+    }
+
+    PayoutPreviews previews() {
+        return previews;
     }
 
     OperatorHold operatorHold() {

@@ -1,5 +1,7 @@
 package io.otedama.payment;
 
+import io.otedama.activity.ActivityLog;
+import io.otedama.activity.Change;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -7,6 +9,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeline;
+import io.otedama.payment.PayoutPreview.Excess;
 import io.otedama.pipeline.BackupWait;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.SharePipeline;
@@ -19,6 +22,7 @@ import io.otedama.spi.WalletReceipt;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -67,6 +71,7 @@ public final class PayoutRun implements PoolComponent {
     private final BlockingQueue<Request<?>> requests = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Thread thread;
     private volatile boolean closed;
+    private volatile ActivityLog activity = ActivityLog.NONE;
     private final SharedQuery spendable;
     private final SharedQuery funds;
 
@@ -175,6 +180,12 @@ public final class PayoutRun implements PoolComponent {
         rounds.expectNamedAccounts();
     }
 
+    /** Sets the log that records the operator's requests. */
+    @Internal
+    public void recordTo(ActivityLog log) {
+        activity = log;
+    }
+
     /** Returns whether the wallet has reported that it cannot sign payments. Does not block. */
     @Internal
     public boolean lacksSigningKeys() {
@@ -218,7 +229,11 @@ public final class PayoutRun implements PoolComponent {
 
     /** Runs one round. Only the payment thread, or a test that has not started it, may call this. */
     void round() {
-        rounds.round();
+        round(null);
+    }
+
+    private void round(@Nullable BoundApproval approval) {
+        rounds.round(approval);
         roundEndedNs = PoolClock.system().nanoTime();
         busySinceNs = null;
     }
@@ -286,7 +301,7 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> runNow() {
-        return submitWithRound(() -> rounds.makeDue());
+        return activity.recordAsync(change("Make a payout run due", ""), () -> submitWithRound(rounds::makeDue));
     }
 
     /**
@@ -305,7 +320,46 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> approve() {
-        return submitWithRound(() -> rounds.approve());
+        return activity.recordAsync(change("Approve a payout run", ""), () -> submitWithRound(rounds::approve));
+    }
+
+    /**
+     * Returns what a run would pay now, with an estimate of its network fee, for {@link #approve(String, Excess)}. It
+     * writes nothing, locks no UTXO and signs nothing.
+     */
+    public CompletableFuture<PayoutPreview> preview() {
+        return request(this::makePreview);
+    }
+
+    PayoutPreview makePreview() {
+        return rounds.previews().make(rounds.plan());
+    }
+
+    /** Returns a preview of this service; empty once a run has started or newer previews have displaced it. Does not block. */
+    public Optional<PayoutPreview> findPreview(String id) {
+        return rounds.previews().find(id);
+    }
+
+    /**
+     * Starts a run that pays nobody but the payees of a {@link #preview}, and none of them more than it shows. That limit
+     * holds for all transactions of the run, however long they take. The run may pay less, for example if an account was
+     * put on hold. This works whether or not the policy requires approval.
+     *
+     * @return the status after the round. Fails, with nothing sent or approved, if the preview is no longer valid, if
+     *     no run can start now, or if more is due and {@code excess} rejects that
+     */
+    public CompletableFuture<PayoutStatus> approve(String previewId, Excess excess) {
+        Objects.requireNonNull(excess, "excess");
+        return activity.recordAsync(
+                change("Approve a previewed payout", "preview=" + previewId + ", excess=" + excess),
+                () -> request(() -> roundWithApproval(previewId, excess)));
+    }
+
+    PayoutStatus roundWithApproval(String previewId, Excess excess) {
+        BoundApproval approval = rounds.previews().approvalOf(previewId, excess);
+        round(approval);
+        approval.requireStarted(status());
+        return status();
     }
 
     /**
@@ -317,8 +371,10 @@ public final class PayoutRun implements PoolComponent {
      * @throws PoolException if the journal did not store the hold. It then lasts only as long as this service
      */
     public void hold(String reason) {
-        rounds.operatorHold().place(reason);
-        awaitBackup();
+        activity.run(change("Pause payouts", "reason=" + reason), () -> {
+            rounds.operatorHold().place(reason);
+            awaitBackup();
+        });
     }
 
     /**
@@ -327,8 +383,10 @@ public final class PayoutRun implements PoolComponent {
      * @throws PoolException if the journal did not store the release
      */
     public void release() {
-        rounds.operatorHold().release();
-        awaitBackup();
+        activity.run(change("Resume payouts", ""), () -> {
+            rounds.operatorHold().release();
+            awaitBackup();
+        });
     }
 
     private void awaitBackup() {
@@ -349,7 +407,9 @@ public final class PayoutRun implements PoolComponent {
      *     pending
      */
     public CompletableFuture<PayoutStatus> raise(long paymentId) {
-        return submitWithRound(() -> settlement.bumpFee(paymentId));
+        return activity.recordAsync(
+                change("Bump a fee", "payment=" + paymentId),
+                () -> submitWithRound(() -> settlement.bumpFee(paymentId)));
     }
 
     /**
@@ -368,11 +428,12 @@ public final class PayoutRun implements PoolComponent {
      *     transaction pays one of the payees
      */
     public CompletableFuture<PayoutStatus> cancel(long paymentId) {
-        return submitWithRound(() -> {
+        Runnable cancel = () -> {
             settlement.rejectCancelOfLivePayment(paymentId);
             decisions.cancel(paymentId);
             awaitBackup();
-        });
+        };
+        return activity.recordAsync(change("Cancel a payment", "payment=" + paymentId), () -> submitWithRound(cancel));
     }
 
     /** Returns what {@link #cancel} would return to the balances, or fails as that would. Changes nothing. */
@@ -401,7 +462,9 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round; fails with the addresses and amounts for which a charge is missing
      */
     public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions, List<Charge> charges) {
-        return submitDecision(() -> decisions.book(List.copyOf(transactions), List.copyOf(charges)));
+        return activity.recordAsync(
+                change("Book wallet transactions", "transactions=" + transactions + ", charges=" + charges),
+                () -> submitDecision(() -> decisions.book(List.copyOf(transactions), List.copyOf(charges))));
     }
 
     /**
@@ -424,7 +487,9 @@ public final class PayoutRun implements PoolComponent {
      *     lost blocks are waiting
      */
     public CompletableFuture<PayoutStatus> ignoreSends(List<Hash256> transactions, String reason) {
-        return submitDecision(() -> decisions.ignore(List.copyOf(transactions), reason));
+        return activity.recordAsync(
+                change("Ignore wallet transactions", "transactions=" + transactions + ", reason=" + reason),
+                () -> submitDecision(() -> decisions.ignore(List.copyOf(transactions), reason)));
     }
 
     /**
@@ -440,6 +505,10 @@ public final class PayoutRun implements PoolComponent {
             var unused = refresh();
             return status();
         });
+    }
+
+    private Change change(String action, String details) {
+        return Change.ofCoin(action, context.ledger().network().rules().ticker(), details);
     }
 
     private <T> CompletableFuture<T> preview(Function<DryRun, T> command) {

@@ -18,6 +18,7 @@ final class ReadOnlyWallet implements InvocationHandler {
             "abandoned",
             "checkCanSign",
             "coinbaseData",
+            "estimateFee",
             "find",
             "funds",
             "fundsWithout",

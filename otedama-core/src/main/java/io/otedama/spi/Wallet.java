@@ -105,6 +105,14 @@ public interface Wallet {
     }
 
     /**
+     * Estimates the total fee of the transactions of one payout run at the current rate, without locking or signing
+     * anything. The plans' fee limits do not apply. Empty if the wallet cannot tell.
+     */
+    default OptionalLong estimateFee(List<TransactionPlan> plans) {
+        return OptionalLong.empty();
+    }
+
+    /**
      * Broadcasts a transaction. Idempotent: a transaction that is already in the mempool or a block counts as success.
      *
      * @param raw full serialisation, as prepared; must not be modified or retained

@@ -12,6 +12,7 @@ import io.otedama.spi.TransactionState.Status;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,6 +118,19 @@ public abstract class WalletContract {
         assertThat(wallet().spendable()).isEqualTo(before - plan.total() - prepared.fee() - prepared.change());
         assertThat(state(prepared)).isEqualTo(TransactionState.UNKNOWN);
         assertThat(fixture.received(plan.outputs().get(0).script())).isZero();
+    }
+
+    @Test
+    void feeEstimateIsCloseAndLocksNothing() throws Exception {
+        long before = wallet().spendable();
+        TransactionPlan plan = plan(FeePayer.WALLET, 1_000_000, 70_000, 1_000_000);
+        OptionalLong estimate = wallet().estimateFee(List.of(plan));
+
+        assertThat(wallet().spendable()).isEqualTo(before);
+        if (estimate.isPresent()) {
+            long fee = wallet().prepare(plan).fee();
+            assertThat(estimate.getAsLong()).isBetween(fee * 3 / 4, fee * 5 / 4);
+        }
     }
 
     @Test

@@ -380,6 +380,13 @@ public final class FakeWallet implements Wallet {
         throw new WalletException(Reason.INSUFFICIENT_FUNDS, "there are only " + in);
     }
 
+    @Override
+    public synchronized OptionalLong estimateFee(List<TransactionPlan> plans) {
+        return OptionalLong.of(plans.stream()
+                .mapToLong(plan -> FakeFees.fee(plan, FakeFees.weight(plan, 1)))
+                .sum());
+    }
+
     private PreparedTransaction buildTransaction(TransactionPlan plan, List<TxOutPoint> inputs, long in, long fee) {
         List<PaymentOutput> outputs = FakeFees.afterFee(plan, fee);
         if (outputs.stream().anyMatch(o -> o.amount() < DUST)) {

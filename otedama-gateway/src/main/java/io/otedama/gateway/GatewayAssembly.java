@@ -1,5 +1,7 @@
 package io.otedama.gateway;
 
+import io.otedama.Pool;
+import io.otedama.activity.ActivityLog;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.GatewayBuilder.GatewayParts;
@@ -22,6 +24,8 @@ import io.otedama.gateway.http.RequestLimit;
 import io.otedama.gateway.http.RequestPools;
 import io.otedama.gateway.http.StaticPages;
 import io.otedama.gateway.route.AccountRoutes;
+import io.otedama.gateway.route.ActivityRecorder;
+import io.otedama.gateway.route.ActivityRoutes;
 import io.otedama.gateway.route.ControlRoutes;
 import io.otedama.gateway.route.FundsRoutes;
 import io.otedama.gateway.route.HealthProbe;
@@ -31,6 +35,7 @@ import io.otedama.gateway.route.LedgerRoutes;
 import io.otedama.gateway.route.MetaRoutes;
 import io.otedama.gateway.route.MinerRoutes;
 import io.otedama.gateway.route.OtherPoolsRoutes;
+import io.otedama.gateway.route.PayoutPreviewRoutes;
 import io.otedama.gateway.route.PayoutRoutes;
 import io.otedama.gateway.route.PoolRoutes;
 import io.otedama.gateway.route.PublicPoolRoutes;
@@ -160,6 +165,7 @@ final class GatewayAssembly implements AutoCloseable {
         Supplier<String> metrics = () -> RegionMetrics.of(pool.regions())
                 + TrialMetrics.of(pool.trialBlocks())
                 + parts.metrics().get();
+        Supplier<ActivityLog> activity = activityLog(config, parts);
         Stream<ApiRoute> routes = Stream.of(
                         new PoolRoutes(pool, views).routes(),
                         new MinerRoutes(views, history, charts).routes(),
@@ -167,8 +173,10 @@ final class GatewayAssembly implements AutoCloseable {
                         new OtherPoolsRoutes(views, parts.clock()).routes(),
                         new ControlRoutes(pool).routes(),
                         new PayoutRoutes(pool, parts.clock()).routes(),
+                        new PayoutPreviewRoutes(pool, parts.clock()).routes(),
                         new LedgerRoutes(pool, parts.clock()).routes(),
                         new FundsRoutes(pool).routes(),
+                        new ActivityRoutes(activity).routes(),
                         ledgerFeed.routes(),
                         new RegionRoutes(pool).routes(),
                         new AccountRoutes(pool, parts.clock()).routes(),
@@ -177,9 +185,19 @@ final class GatewayAssembly implements AutoCloseable {
                 .flatMap(List::stream)
                 .map(route -> RegionRoutes.restrict(route, views.coin().role()));
         return pool.elsewhere().isEmpty()
-                ? routes.toList()
+                ? routes.map(new ActivityRecorder(activity, authenticator)::recording)
+                        .toList()
                 : routes.map(route -> route.permission().isAdmin() ? route.withHandler(this::rejectAsReadOnly) : route)
                         .toList();
+    }
+
+    /** Returns the pool's log. A gateway uses its own if it has no pool, as on a follower, or if only its own is stored. */
+    private Supplier<ActivityLog> activityLog(GatewayConfig config, GatewayParts parts) {
+        ActivityLog own = ActivityLog.in(config.dataDirectory(), parts.clock());
+        return () -> pool.engine()
+                .map(Pool::activityLog)
+                .filter(ofPool -> ofPool.isStored() || !own.isStored())
+                .orElse(own);
     }
 
     private Reply rejectAsReadOnly(ApiRequest request) {

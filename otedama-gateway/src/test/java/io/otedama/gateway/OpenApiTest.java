@@ -163,6 +163,8 @@ class OpenApiTest {
         get(admin + "guard/{subject}", admin + "guard/" + RigControl.KNOWN, 200);
         get(admin + "guard/{subject}", admin + "guard/nobody", 404);
         get(admin + "alarms");
+        get(admin + "activity");
+        get(admin + "activity", admin + "activity?source=nobody", 400);
         get(admin + "credential");
         get(admin + "balances");
         get(admin + "earnings");
@@ -184,6 +186,12 @@ class OpenApiTest {
     private static void payoutCases() {
         String admin = "/api/v1/admin/";
         get(admin + "payout");
+        addCase(
+                "POST",
+                admin + "payout/preview/{id}/approve",
+                admin + "payout/preview/0/approve",
+                "{\"deferExcess\":true}",
+                409);
         get(admin + "payout", admin + "payout?coin=NONE", 404);
         for (String action : List.of("run", "approve", "release")) {
             addCase("POST", admin + "payout/" + action, admin + "payout/" + action, null, 200);
@@ -324,6 +332,7 @@ class OpenApiTest {
         check("DELETE " + keys + "/{id}", keys + "/" + id, null, 204);
         seen.computeIfAbsent("DELETE " + keys + "/{id}", o -> new TreeSet<>()).add("204");
         checkPaymentActions(seen);
+        checkBoundApproval(seen);
         checkLedgerActions(seen);
         checkRecoveredRewards(seen);
         checkAccountActions(seen);
@@ -334,6 +343,26 @@ class OpenApiTest {
         operations.forEach(operation -> assertThat(seen.get(operation))
                 .as(operation)
                 .containsAnyElementsOf(DOCUMENT.successStatuses(operation)));
+    }
+
+    private static void checkBoundApproval(Map<String, Set<String>> seen) {
+        RigPool rigPool = RigPool.withWallet(builder -> builder);
+        try (GatewayRig gatewayRig = GatewayRig.over(rigPool)) {
+            rigPool.mineMature(RigPool.ALICE_RIG);
+            String path = "/api/v1/admin/payout/preview";
+            String id = GatewayRig.json(gatewayRig.admin("GET", path, null))
+                    .at("/preview/id")
+                    .asText();
+            for (String operation : List.of("GET ", "GET /{id}/payees", "GET /{id}/transfers", "POST /{id}/approve")) {
+                String template = operation.replace(" ", " " + path);
+                check(gatewayRig, template, template.split(" ", 2)[1].replace("{id}", id), null, 200);
+                seen.put(template, Set.of("200"));
+            }
+            check(gatewayRig, "POST " + path + "/{id}/approve", path + "/" + id + "/approve", null, 409);
+            check(gatewayRig, "GET " + path + "/{id}/payees", path + "/" + id + "/payees", null, 404);
+        } finally {
+            rigPool.pool.close();
+        }
     }
 
     /** Bumps the fee of a pending payment, then cancels it after its inputs have been spent elsewhere. */

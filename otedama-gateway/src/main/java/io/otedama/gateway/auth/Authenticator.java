@@ -2,13 +2,16 @@ package io.otedama.gateway.auth;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.activity.Actor;
 import io.otedama.error.PoolException;
 import io.otedama.spi.PoolClock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,6 +126,23 @@ public final class Authenticator {
         return credential.startsWith(ApiKeys.PREFIX)
                 ? credentials.keys.verify(credential)
                 : credentials.tokens.verify(credential);
+    }
+
+    /** Describes a caller for the activity log. A token has no name, so it goes by that of the key from which it descends. */
+    public Actor actorOf(Caller caller) {
+        CredentialStore store = credentials.store;
+        Optional<CredentialStore.Entry> own = store.find(caller.id());
+        String name = Stream.iterate(
+                        own,
+                        Optional::isPresent,
+                        entry -> entry.map(found -> found.key().maker()).flatMap(store::find))
+                .flatMap(Optional::stream)
+                .filter(entry -> !entry.isToken())
+                .map(entry -> entry.key().name())
+                .findFirst()
+                .orElse("");
+        boolean isToken = own.filter(CredentialStore.Entry::isToken).isPresent();
+        return new Actor(isToken ? Actor.Kind.TOKEN : Actor.Kind.KEY, caller.id(), name);
     }
 
     /** Returns whether a credential with this ID exists. It is cheap and does not verify the secret. */

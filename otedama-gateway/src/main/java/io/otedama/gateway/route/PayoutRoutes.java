@@ -1,6 +1,7 @@
 package io.otedama.gateway.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.activity.ActivityLog;
 import io.otedama.chain.Hash256;
 import io.otedama.error.BackupPendingException;
 import io.otedama.error.ConfigProblem;
@@ -128,7 +129,8 @@ public final class PayoutRoutes {
             PayoutAction action = parser.apply(request);
             return LedgerRoutes.findCoin(pool, request)
                     .map(coin -> CompletableFuture.supplyAsync(
-                            () -> coin.treasury().operatorLedger().apply(action),
+                            ActivityLog.NONE.carry(
+                                    () -> coin.treasury().operatorLedger().apply(action)),
                             task -> Threads.of("otedama-payout-request", task).start()))
                     .orElseGet(() -> action.submit(run));
         };
@@ -185,7 +187,7 @@ public final class PayoutRoutes {
     }
 
     /** Returns the payout service of the coin that the query names, or of the pool's main coin. */
-    private PayoutRun payoutRun(ApiRequest request) {
+    static PayoutRun payoutRun(ApiRequest request) {
         return request.coin()
                 .payouts()
                 .orElseThrow(() -> new ProblemException(
@@ -241,7 +243,7 @@ public final class PayoutRoutes {
     }
 
     /** Returns empty if the result takes longer than a request may wait. */
-    private static <T> Optional<T> await(CompletableFuture<T> result) {
+    static <T> Optional<T> await(CompletableFuture<T> result) {
         try {
             return Optional.of(result.get(WAIT_MS, TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {

@@ -105,7 +105,7 @@ public final class PaymentViews {
 
     /** A planned transfer of a named account's balance to its payout addresses. */
     public record Transfer(String account, long amount, List<Item> to) {
-        static Transfer of(PayoutPlan.Transfer transfer) {
+        public static Transfer of(PayoutPlan.Transfer transfer) {
             return new Transfer(
                     transfer.account(),
                     transfer.total(),

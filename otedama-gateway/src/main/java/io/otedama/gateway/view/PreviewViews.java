@@ -5,6 +5,9 @@ import io.otedama.chain.Hash256;
 import io.otedama.payment.BalancePreview;
 import io.otedama.payment.Charge;
 import io.otedama.payment.FeeBumpPreview;
+import io.otedama.payment.PayoutPlan;
+import io.otedama.payment.PayoutPreview;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class PreviewViews {
     private PreviewViews() {}
 
-    /** The response to a dry run: the unchanged status, and a {@link Balances} or a {@link FeeBump}. */
+    /** The response to a dry run: the unchanged status, and a {@link Balances}, a {@link FeeBump} or a {@link Run}. */
     public record Response(@JsonUnwrapped PaymentViews.Status status, Object preview) {}
 
     /** See {@link BalancePreview}. */
@@ -29,6 +32,41 @@ public final class PreviewViews {
                     preview.charges());
         }
     }
+
+    /** The totals of a {@link PayoutPreview}. Its payees and transfers are separate lists. */
+    public record Run(
+            String id,
+            int payees,
+            long total,
+            int transferCount,
+            long transferred,
+            int transactions,
+            @Nullable Long estimatedFee,
+            long maxFee,
+            @Nullable Long maxFeeRate,
+            String feePayer,
+            boolean perShare) {
+        public static Run of(PayoutPreview preview, boolean perShare) {
+            PayoutPlan plan = preview.plan();
+            return new Run(
+                    preview.id(),
+                    plan.payees(),
+                    plan.total(),
+                    plan.transfers().size(),
+                    plan.transfers().stream()
+                            .mapToLong(PayoutPlan.Transfer::total)
+                            .sum(),
+                    plan.batches().size(),
+                    preview.estimatedFee(),
+                    preview.maxFee(),
+                    preview.maxFeeRate() == 0 ? null : preview.maxFeeRate(),
+                    preview.feePayer() == FeePayer.OUTPUTS ? "MINERS" : "POOL",
+                    perShare);
+        }
+    }
+
+    /** The response to an approval whose run has started. */
+    public record Approved(@JsonUnwrapped PaymentViews.Status status, String approved) {}
 
     /** See {@link FeeBumpPreview}. */
     public record FeeBump(

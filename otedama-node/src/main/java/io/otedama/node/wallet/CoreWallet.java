@@ -172,6 +172,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public OptionalLong estimateFee(List<TransactionPlan> plans) {
+        return execute(() -> OptionalLong.of(transactionBuilder.estimateFee(plans)));
+    }
+
+    @Override
     public BroadcastResult broadcast(byte[] raw, Hash256 txid) {
         return execute(() -> send(raw, txid));
     }

@@ -9,6 +9,7 @@ import io.otedama.error.PaymentTooLargeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.node.rpc.RpcException;
+import io.otedama.node.wallet.WalletRpc.UnspentCoin;
 import io.otedama.payment.PaymentPlanner;
 import io.otedama.spi.FeeRate;
 import io.otedama.spi.PaymentOutput;
@@ -17,6 +18,9 @@ import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TxOutPoint;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +56,9 @@ final class TransactionMaker {
 
     /** An upper bound on the size of an output of any common address type. */
     private static final int OUTPUT_BYTES = 43;
+
+    /** A P2WPKH output, and the witness marker. */
+    private static final int USUAL_CHANGE_BYTES = 32;
 
     private final WalletRpc rpc;
     private final CoinLocks locks;
@@ -93,6 +100,31 @@ final class TransactionMaker {
                 Reason.REFUSED,
                 "another program keeps locking the selected UTXOs of the wallet at " + rpc.name()
                         + "; nothing was sent. Give the pool a dedicated wallet");
+    }
+
+    /**
+     * Estimates the fees of transactions that are made in turn, each with change. It follows {@link CoinSelection}, because
+     * asking the daemon to fund them would reserve addresses. One that the UTXOs do not cover will spend earlier change.
+     */
+    long estimateFee(List<TransactionPlan> plans) {
+        Iterator<UnspentCoin> coins = rpc.unspent().stream()
+                .sorted(Comparator.comparingLong(UnspentCoin::amount).reversed())
+                .iterator();
+        Map<FeeRate, Long> rates = new HashMap<>();
+        long total = 0;
+        for (TransactionPlan plan : plans) {
+            long bytes = (long) PaymentTransaction.serialise(List.of(), plan.outputs()).length + USUAL_CHANGE_BYTES;
+            long lacking = plan.total();
+            while (lacking > 0 && coins.hasNext()) {
+                UnspentCoin coin = coins.next();
+                lacking -= coin.amount();
+                bytes += coin.inputBytes();
+            }
+            bytes += lacking > 0 ? CoinSelection.INPUT_BYTES : 0;
+            total = Math.addExact(
+                    total, feeAt(rates.computeIfAbsent(plan.feeRate(), this::feeRate), Math.toIntExact(bytes)));
+        }
+        return total;
     }
 
     private FundedPlan selectAndFund(TransactionPlan plan, Set<TxOutPoint> spendFirst, long rate) {

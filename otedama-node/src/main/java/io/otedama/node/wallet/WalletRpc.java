@@ -157,7 +157,10 @@ final class WalletRpc {
                     && entry.path("spendable").asBoolean(true)
                     && filter.test(entry)) {
                 tryDecode(() -> new UnspentCoin(
-                                outPoint("listunspent", entry), units("listunspent", entry.path("amount"))))
+                                outPoint("listunspent", entry),
+                                units("listunspent", entry.path("amount")),
+                                UnspentCoin.inputBytesOf(
+                                        entry.path("scriptPubKey").asText())))
                         .ifPresent(coins::add);
             }
         }
@@ -397,5 +400,23 @@ final class WalletRpc {
      *
      * @param amount in base units
      */
-    record UnspentCoin(TxOutPoint outPoint, long amount) {}
+    record UnspentCoin(TxOutPoint outPoint, long amount, int inputBytes) {
+        UnspentCoin(TxOutPoint outPoint, long amount) {
+            this(outPoint, amount, CoinSelection.INPUT_BYTES);
+        }
+
+        /** Returns the usual virtual size of an input that spends this script, which is given in hex. */
+        static int inputBytesOf(String script) {
+            if (script.startsWith("0014")) {
+                return 68; // P2WPKH
+            }
+            if (script.startsWith("0020")) {
+                return 105; // P2WSH, as 2-of-3 multisig
+            }
+            if (script.startsWith("5120")) {
+                return 58; // P2TR
+            }
+            return script.startsWith("a914") ? 91 : CoinSelection.INPUT_BYTES; // P2SH usually wraps P2WPKH
+        }
+    }
 }

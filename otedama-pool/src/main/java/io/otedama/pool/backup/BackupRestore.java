@@ -1,6 +1,7 @@
 package io.otedama.pool.backup;
 
 import io.otedama.OfflineLedger;
+import io.otedama.activity.ActivityFiles;
 import io.otedama.error.JournalException;
 import io.otedama.internal.Directories;
 import io.otedama.internal.WholeFile;
@@ -208,6 +209,9 @@ public final class BackupRestore {
                     throw new DamagedObjectException(name.objectName(), "does not continue the objects before it");
                 }
                 append(object, base, journal);
+                if (object.activity() != null) {
+                    new ActivityFiles(data).restore(object.activity());
+                }
                 previous = object.link();
                 keyFiles = object.keyFiles() == null ? keyFiles : object.keyFiles();
             }

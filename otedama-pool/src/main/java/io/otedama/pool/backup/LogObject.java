@@ -1,5 +1,7 @@
 package io.otedama.pool.backup;
 
+import io.otedama.activity.ActivityFiles.Piece;
+import io.otedama.activity.Position;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.Sha256;
 import io.otedama.ledger.StateReader;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param last the last record in this or an earlier object
  * @param records those after the previous object's last one, as a {@link RecordPack}; must not be modified
  * @param keyFiles null if they are unchanged
+ * @param activity what was added to the activity log; null if nothing was
  */
 @SuppressWarnings("ArrayRecordComponent") // Objects are compared by their links.
 record LogObject(
@@ -24,7 +27,8 @@ record LogObject(
         @Nullable LogLink previous,
         StorePosition last,
         byte[] records,
-        @Nullable KeyFiles keyFiles) {
+        @Nullable KeyFiles keyFiles,
+        @Nullable Piece activity) {
 
     byte[] encode() {
         StateWriter out = new StateWriter().putBoolean(previous != null);
@@ -35,6 +39,11 @@ record LogObject(
         if (keyFiles != null) {
             keyFiles.write(out);
         }
+        if (activity != null) {
+            out.putLong(activity.start().segment())
+                    .putLong(activity.start().offset())
+                    .putBytes(activity.bytes());
+        }
         return out.toBytes();
     }
 
@@ -44,7 +53,8 @@ record LogObject(
                 in.getBoolean() ? LogLink.read(in) : null,
                 new StorePosition(in.getLong(), in.getHash()),
                 in.getBytes(),
-                in.getBoolean() ? KeyFiles.read(in) : null);
+                in.getBoolean() ? KeyFiles.read(in) : null,
+                in.hasMore() ? new Piece(new Position(in.getLong(), in.getLong()), in.getBytes()) : null);
     }
 
     LogLink link() {

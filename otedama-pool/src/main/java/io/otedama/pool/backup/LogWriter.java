@@ -1,16 +1,21 @@
 package io.otedama.pool.backup;
 
+import io.otedama.activity.ActivityFiles;
+import io.otedama.activity.ActivityFiles.Piece;
+import io.otedama.activity.Position;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
+import io.otedama.security.RepeatLog;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.StorePosition;
 import io.otedama.storage.journal.RecordPack;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -46,12 +51,17 @@ final class LogWriter implements AutoCloseable {
         }
     }
 
-    private record Upload(BackupStore.Sealed object, LogLink link, KeyFiles keyFiles) {}
+    private record Upload(
+            BackupStore.Sealed object,
+            LogLink link,
+            KeyFiles keyFiles,
+            @Nullable Piece activity) {}
 
     private final BackupStore store;
     private final ShareJournal journal;
     private final Path data;
     private final RecordPack pack = new RecordPack();
+    private final RepeatLog repeats = new RepeatLog(LOG);
     private volatile @Nullable Claim claim;
 
     /** The last object that counts; null while the log is empty. */
@@ -59,6 +69,10 @@ final class LogWriter implements AutoCloseable {
 
     private @Nullable KeyFiles uploadedKeyFiles;
     private final AtomicBoolean areKeyFilesDue = new AtomicBoolean();
+
+    /** The end of what was uploaded of the activity log; null before the first look at it. */
+    private @Nullable Position activityEnd;
+
     private @Nullable Upload pending;
     private @Nullable JournalCursor cursor;
 
@@ -154,7 +168,7 @@ final class LogWriter implements AutoCloseable {
     }
 
     /**
-     * Uploads the durable records and any change of the key files.
+     * Uploads the durable records, and any change of the key files or the activity log.
      *
      * @param onConfirmed receives each object once it counts
      * @return the end of the log; null while the journal is empty
@@ -171,13 +185,36 @@ final class LogWriter implements AutoCloseable {
         }
         long end = journal.durableSequence();
         KeyFiles keyFiles = KeyFiles.in(data);
-        while (end > 0 && (head == null || head.last().sequence() < end || !keyFiles.equals(uploadedKeyFiles))) {
+        Piece activity = newActivity();
+        while (end > 0
+                && (head == null
+                        || head.last().sequence() < end
+                        || !keyFiles.equals(uploadedKeyFiles)
+                        || activity != null)) {
             journal.force(); // A power loss must not leave the backup ahead of the disk.
-            Upload next = prepare(end, keyFiles);
+            Upload next = prepare(end, keyFiles, activity);
             pending = next;
             onConfirmed.accept(send(next));
+            activity = null; // One piece per call, or a busy log could keep this from returning.
         }
         return head;
+    }
+
+    /**
+     * Returns the next piece of the activity log. A writer begins with the newest segment, to which an earlier one may have
+     * added. Payments wait for the backup, so a failure here must not stop it.
+     */
+    private @Nullable Piece newActivity() {
+        ActivityFiles files = new ActivityFiles(data);
+        try {
+            if (activityEnd == null) {
+                activityEnd = files.newestSegment();
+            }
+            return files.after(activityEnd).orElse(null);
+        } catch (IOException | UncheckedIOException e) {
+            repeats.warn("activity", "Failed to read the activity log, so the backup lacks its latest entries: " + e);
+            return null;
+        }
     }
 
     /** Has the next upload include the key files, even if they are unchanged. Thread-safe. */
@@ -190,11 +227,12 @@ final class LogWriter implements AutoCloseable {
         requireHighestClaim();
         head = upload.link;
         uploadedKeyFiles = upload.keyFiles;
+        activityEnd = upload.activity == null ? activityEnd : upload.activity.end();
         pending = null;
         return upload.link;
     }
 
-    private Upload prepare(long end, KeyFiles keyFiles) throws IOException {
+    private Upload prepare(long end, KeyFiles keyFiles, @Nullable Piece activity) throws IOException {
         Claim own = Objects.requireNonNull(claim);
         LogLink previous = head;
         long number = previous != null && previous.name().claim().equals(own)
@@ -207,8 +245,10 @@ final class LogWriter implements AutoCloseable {
                     previous,
                     last,
                     pack.drain(),
-                    keyFiles.equals(uploadedKeyFiles) ? null : keyFiles);
-            return new Upload(store.seal(object.name().objectName(), object.encode()), object.link(), keyFiles);
+                    keyFiles.equals(uploadedKeyFiles) ? null : keyFiles,
+                    activity);
+            return new Upload(
+                    store.seal(object.name().objectName(), object.encode()), object.link(), keyFiles, activity);
         } catch (IOException | RuntimeException | Error e) {
             close(); // The next attempt reads the same records again.
             var unused = pack.drain();

@@ -1,6 +1,8 @@
 package io.otedama.pool.data;
 
 import io.otedama.OfflineLedger;
+import io.otedama.activity.ActivityLog;
+import io.otedama.activity.Actor;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.pool.console.ExitCode;
@@ -10,12 +12,14 @@ import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolLocation;
 import io.otedama.spi.LedgerStore;
+import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -95,6 +99,11 @@ public abstract class DirectoryCommand extends PoolCommand {
         if (isInUse()) {
             throw new JournalException("journal " + DataDirectory.JOURNAL.in(data()) + " is in use: " + remedy);
         }
+    }
+
+    /** Runs work on a stopped pool, whose changes go to its activity log. */
+    protected final int recordingActivity(Supplier<Integer> work) {
+        return ActivityLog.in(data(), PoolClock.system()).attributing(Actor.thisCommand(), work);
     }
 
     /** Opens the ledger snapshots in the data directory; there may be none. */

@@ -1,6 +1,8 @@
 package io.otedama.pool.data;
 
 import io.otedama.OfflineCoin;
+import io.otedama.activity.ActivityLog;
+import io.otedama.activity.Change;
 import io.otedama.error.GuardStoreException;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.pool.console.CommandGroup;
@@ -202,6 +204,11 @@ public final class GuardCommands extends CommandGroup {
                 return fail(ExitCode.FAILURE, network + " is not banned; 'guard list' shows who is");
             }
             String subject = guard.canonical(banned.get());
+            return recordingActivity(
+                    () -> ActivityLog.NONE.record(new Change("Lift a ban", subject), () -> lift(subject, records)));
+        }
+
+        private int lift(String subject, List<GuardRecord> records) {
             try (FileGuardStore store = FileGuardStore.open(DataDirectory.GUARD.in(data()))) {
                 store.replace(records.stream()
                         .filter(record -> !record.subject().equals(subject))

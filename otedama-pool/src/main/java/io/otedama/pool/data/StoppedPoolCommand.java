@@ -33,7 +33,8 @@ public abstract class StoppedPoolCommand extends DirectoryCommand {
         try (FileJournal file = FileJournal.open(journalDirectory, JournalConfig.defaults());
                 ShareJournal journal = BackedUpJournal.of(file, backup, data(), Writer.COMMAND);
                 LedgerStore snapshots = snapshots()) {
-            return write(journal, snapshots, new ReplayProgress(output(), journal.durableSequence()));
+            LongConsumer progress = new ReplayProgress(output(), journal.durableSequence());
+            return recordingActivity(() -> write(journal, snapshots, progress));
         }
     }
 

@@ -2,6 +2,7 @@ package io.otedama.pool.request;
 
 import io.otedama.Pool;
 import io.otedama.PoolCoin;
+import io.otedama.activity.Actor;
 import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Directories;
@@ -110,9 +111,19 @@ public final class RequestInbox implements AutoCloseable {
 
     private String responseTo(Path file) {
         try {
-            return RequestCodec.encodeReport(apply(read(file)));
+            Request request = read(file);
+            return RequestCodec.encodeReport(pool.activityLog().attributing(senderOf(file), () -> apply(request)));
         } catch (PoolException e) {
             return RequestCodec.encodeFailure(e);
+        }
+    }
+
+    /** The file's owner is the user who ran the command, which nothing in the request could prove. */
+    private static Actor senderOf(Path file) {
+        try {
+            return Actor.command(Files.getOwner(file).getName());
+        } catch (IOException | UnsupportedOperationException e) {
+            return Actor.command("");
         }
     }
 

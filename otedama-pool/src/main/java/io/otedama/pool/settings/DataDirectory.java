@@ -1,5 +1,6 @@
 package io.otedama.pool.settings;
 
+import io.otedama.activity.ActivityFiles;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
@@ -22,6 +23,8 @@ public enum DataDirectory {
 
     /** Replaces {@link #SESSIONS} with {@code sessionStore: chronicle}. */
     SESSIONS_MAP("sessions.map"),
+    /** The activity log. */
+    ACTIVITY(ActivityFiles.DIRECTORY),
     /** Notifications that have not been delivered yet. */
     NEWS("notify.json"),
     /** The query store. A merge-mined coin has its own, {@code store-CHAIN.db}. */

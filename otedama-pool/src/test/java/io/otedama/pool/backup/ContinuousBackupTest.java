@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.activity.ActivityLog;
+import io.otedama.activity.Change;
+import io.otedama.activity.Position;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Directories;
 import io.otedama.pipeline.BackupWait;
 import io.otedama.pool.backup.ContinuousBackup.Writer;
 import io.otedama.pool.settings.BackupSettings;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
@@ -97,6 +101,26 @@ class ContinuousBackupTest {
         assertThat(directory.resolve("copy/gateway-keys.json")).hasContent("revoked");
         assertThat(directory.resolve("copy/region.key")).doesNotExist();
         assertThat(directory.resolve("copy/journal/RESTORED")).doesNotExist();
+    }
+
+    @Test
+    void restoreHasTheActivityLogUpToTheLastUpload() throws IOException {
+        JournalWriter original = startOriginal();
+        ActivityLog log = ActivityLog.in(original.data, PoolClock.system());
+        for (int i = 0; i < 200; i++) { // More than one segment.
+            log.run(new Change("change " + i, "x".repeat(2_000)), () -> {});
+            if (i % 50 == 0) {
+                original.backup.backUp().join();
+            }
+        }
+        original.backup.backUp().join();
+        original.kill();
+
+        restore("copy");
+
+        assertThat(ActivityLog.in(directory.resolve("copy"), PoolClock.system()).list(Position.END, entry -> true, 500))
+                .hasSize(200)
+                .isEqualTo(log.list(Position.END, entry -> true, 500));
     }
 
     @Test

@@ -2,11 +2,14 @@ package io.otedama.pool.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.activity.ActivityLog;
+import io.otedama.activity.Position;
 import io.otedama.chain.Network;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.GuardRecord;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolControl.Ban;
 import io.otedama.spi.PoolControl.StandingEvent;
 import io.otedama.storage.guard.FileGuardStore;
@@ -121,6 +124,9 @@ class GuardCommandTest {
         assertThat(again.exitCode()).isEqualTo(ExitCode.FAILURE);
         assertThat(again.err()).contains("is not banned");
         assertThat(FileGuardStore.read(directory.resolve("guard"))).hasSize(1);
+        assertThat(ActivityLog.in(directory, PoolClock.system()).list(Position.END, entry -> true, 10))
+                .extracting(entry -> entry.change().details())
+                .containsExactly("203.0.113.7 addr.rig", "198.51.100.0/24");
     }
 
     @Test

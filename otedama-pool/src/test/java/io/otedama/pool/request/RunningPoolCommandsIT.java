@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.Withdrawal;
+import io.otedama.activity.ActivityLog;
+import io.otedama.activity.Actor;
+import io.otedama.activity.Position;
 import io.otedama.chain.Network;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
@@ -22,6 +25,7 @@ import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.DataCommands;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.testkit.FreePort;
@@ -133,6 +137,30 @@ class RunningPoolCommandsIT {
         assertThat(payable(ALICE)).isEqualTo(99_000_000);
         assertThat(commands.run("ledger", "verify").exitCode()).isZero();
         assertThat(DataDirectory.REQUESTS.in(data)).doesNotExist();
+    }
+
+    @Test
+    void commandsOnARunningAndAStoppedPoolAreInTheActivityLogAndItsBackup() throws Exception {
+        assertThat(commands.run("payout", "paid", TXID, ALICE + "=0.5").exitCode())
+                .isZero();
+        try (CommandThread pool = startPool("")) {
+            assertThat(commands.run("payout", "hold", "--reason", "audit").exitCode())
+                    .as(pool.err())
+                    .isZero();
+            assertThat(commands.run("ledger", "withdraw", "--amount", "5", "--reason", "rent", "--dry-run")
+                            .exitCode())
+                    .isZero();
+            assertThat(commands.run("payout", "paid", TXID, ALICE + "=0.5").exitCode())
+                    .isEqualTo(ExitCode.FAILURE);
+        }
+        commands.copy("backup", directory);
+        Path restored = directory.resolve("restored");
+        new DataCommands(restored).copy("restore", directory);
+
+        assertThat(ActivityLog.in(restored, PoolClock.system()).list(Position.END, entry -> true, 10))
+                .allMatch(entry -> entry.actor().equals(Actor.thisCommand()))
+                .extracting(entry -> entry.change().action() + " " + entry.outcome())
+                .containsExactly("Hand payment FAILED", "Payout hold DONE", "Hand payment DONE");
     }
 
     /** Replaces the data directory with a backup that lacks the wallet's payment to Alice. */

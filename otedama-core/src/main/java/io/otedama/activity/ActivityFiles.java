@@ -1,0 +1,153 @@
+package io.otedama.activity;
+
+import io.otedama.internal.Directories;
+import io.otedama.internal.WholeFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The segments in a data directory, {@code activity/NUMBER.log}. They only grow, so the continuous backup copies them in
+ * {@link Piece}s. No file stays open, which lets a gateway, a pool and a backup each have an instance.
+ */
+public final class ActivityFiles implements Segments {
+    /** The name of the directory, in the data directory. */
+    public static final String DIRECTORY = "activity";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ActivityFiles.class);
+    private static final String SUFFIX = ".log";
+
+    private final Path data;
+    private final Path directory;
+
+    public ActivityFiles(Path data) {
+        this.data = data;
+        this.directory = data.resolve(DIRECTORY);
+    }
+
+    /** Consecutive bytes of one segment. */
+    @SuppressWarnings("ArrayRecordComponent") // Pieces are never compared.
+    public record Piece(Position start, byte[] bytes) {
+        public Position end() {
+            return new Position(start.segment(), start.offset() + bytes.length);
+        }
+    }
+
+    /** Returns the start of the newest segment. */
+    public Position newestSegment() throws IOException {
+        List<Long> numbers = numbers();
+        return new Position(numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1), 0);
+    }
+
+    /** Returns what follows a position, up to the end of one segment; empty if nothing does. */
+    public Optional<Piece> after(Position position) throws IOException {
+        for (long number : numbers()) {
+            long offset = number == position.segment() ? position.offset() : 0;
+            if (number >= position.segment() && size(number) > offset) {
+                byte[] content = read(number);
+                if (content.length > offset) {
+                    return Optional.of(new Piece(
+                            new Position(number, offset), Arrays.copyOfRange(content, (int) offset, content.length)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Writes a piece to its place, where the segment may have it already. */
+    public void restore(Piece piece) throws IOException {
+        try (FileChannel file = open(piece.start.segment())) {
+            write(file, piece.bytes, Math.min(piece.start.offset(), file.size()));
+        }
+    }
+
+    @Override
+    public List<Long> numbers() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        return Directories.list(directory, "*" + SUFFIX).stream()
+                .map(file -> file.getFileName().toString())
+                .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+                .filter(name -> name.matches("0|[1-9][0-9]{0,17}"))
+                .map(Long::valueOf)
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    public long size(long number) throws IOException {
+        return Files.size(fileOf(number));
+    }
+
+    @Override
+    public byte[] read(long number) throws IOException {
+        try {
+            return Files.readAllBytes(fileOf(number));
+        } catch (NoSuchFileException e) {
+            return new byte[0];
+        }
+    }
+
+    @Override
+    public long append(long number, byte[] line, boolean fsync) throws IOException {
+        try (FileChannel file = open(number)) {
+            long offset = file.size();
+            ByteBuffer last = ByteBuffer.allocate(1);
+            if (offset > 0 && file.read(last, offset - 1) == 1 && last.get(0) != '\n') {
+                write(file, new byte[] {'\n'}, offset++); // A crash or a full disk has torn the last line.
+            }
+            write(file, line, offset);
+            if (fsync) {
+                file.force(false);
+            }
+            return offset;
+        }
+    }
+
+    private static void write(FileChannel file, byte[] bytes, long offset) throws IOException {
+        for (ByteBuffer buffer = ByteBuffer.wrap(bytes); buffer.hasRemaining(); ) {
+            file.write(buffer, offset + buffer.position());
+        }
+    }
+
+    private FileChannel open(long number) throws IOException {
+        Path file = fileOf(number);
+        if (Files.notExists(directory)) {
+            giveToPoolUser(Files.createDirectories(directory, WholeFile.ownerOnlyDirectory(directory)));
+            WholeFile.fsyncDirectory(data);
+        }
+        if (Files.notExists(file)) {
+            giveToPoolUser(Files.createFile(file, WholeFile.ownerOnly(file)));
+            WholeFile.fsyncDirectory(directory);
+        }
+        return FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    /** A command that runs as root must not leave files that the pool can neither write nor back up. */
+    private void giveToPoolUser(Path created) {
+        try {
+            Files.setOwner(created, Files.getOwner(data));
+        } catch (IOException | UnsupportedOperationException e) {
+            LOG.debug("{} keeps its owner: {}", created, e.toString());
+        }
+    }
+
+    @Override
+    public void delete(long number) throws IOException {
+        Files.deleteIfExists(fileOf(number));
+    }
+
+    private Path fileOf(long number) {
+        return directory.resolve(number + SUFFIX);
+    }
+}

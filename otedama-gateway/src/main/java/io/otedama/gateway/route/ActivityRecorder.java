@@ -1,0 +1,114 @@
+package io.otedama.gateway.route;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.activity.ActivityEntry.Outcome;
+import io.otedama.activity.ActivityLog;
+import io.otedama.activity.Change;
+import io.otedama.gateway.auth.Authenticator;
+import io.otedama.gateway.http.ApiRequest;
+import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.ProblemException;
+import io.otedama.gateway.http.Reply;
+import io.otedama.internal.Calls;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Records the requests that may change something in the activity log. The gateway passes every route through it, and the
+ * entry's title comes from the OpenAPI document, so a new route is recorded without any code of its own. Thread-safe.
+ */
+public final class ActivityRecorder {
+    private static final String DRY_RUN = "dryRun";
+
+    private final Supplier<ActivityLog> log;
+    private final Authenticator authenticator;
+
+    public ActivityRecorder(Supplier<ActivityLog> log, Authenticator authenticator) {
+        this.log = log;
+        this.authenticator = authenticator;
+    }
+
+    /** Returns the route with a handler that records. It runs only for a caller who has the route's permission. */
+    public ApiRoute recording(ApiRoute route) {
+        return route.isRead()
+                ? route
+                : route.withHandler(
+                        request -> isDryRun(request) ? route.handler().handle(request) : record(route, request));
+    }
+
+    private static boolean isDryRun(ApiRequest request) {
+        JsonNode body = request.body();
+        return (body != null && body.path(DRY_RUN).booleanValue())
+                || "true".equals(request.query().get(DRY_RUN));
+    }
+
+    private Reply record(ApiRoute route, ApiRequest request) {
+        ActivityLog.Recording recording = log.get()
+                .begin(authenticator.actorOf(request.caller()), new Change(Titles.of(route), describe(route, request)));
+        try {
+            Reply reply = recording.quietly(() -> route.handler().handle(request));
+            recording.end(outcomeOf(reply.status()), reply.auditNote());
+            return reply;
+        } catch (ProblemException e) {
+            recording.end(outcomeOf(e.type().status()), String.valueOf(e.getMessage()));
+            throw e;
+        } catch (RuntimeException e) {
+            recording.fail(e);
+            throw e;
+        }
+    }
+
+    private static Outcome outcomeOf(int status) {
+        if (status >= 400) {
+            return status < 500 ? Outcome.FAILED : Outcome.UNKNOWN;
+        }
+        return status == 202 ? Outcome.STARTED : Outcome.DONE;
+    }
+
+    /** Returns the request, with its parameters decoded so that a search finds them. */
+    private static String describe(ApiRoute route, ApiRequest request) {
+        String path = route.path();
+        for (Map.Entry<String, String> parameter : request.path().entrySet()) {
+            path = path.replace("{" + parameter.getKey() + "}", parameter.getValue());
+        }
+        String query = new TreeMap<>(request.query())
+                .entrySet().stream().map(Object::toString).collect(Collectors.joining("&"));
+        JsonNode body = request.body();
+        return route.method() + " " + path + (query.isEmpty() ? "" : "?" + query)
+                + (body == null || body.isEmpty() ? "" : " " + body);
+    }
+
+    /** The first sentence of each operation's summary, read on first use. */
+    private static final class Titles {
+        private static final Map<String, String> BY_OPERATION = read();
+
+        private static Map<String, String> read() {
+            JsonNode document = Calls.withoutCheckedException(
+                    () -> new ObjectMapper().readTree(MetaRoutes.openApiDocument()),
+                    "Failed to parse the OpenAPI document");
+            Map<String, String> titles = new HashMap<>();
+            for (Map.Entry<String, JsonNode> path : document.path("paths").properties()) {
+                for (Map.Entry<String, JsonNode> operation : path.getValue().properties()) {
+                    titles.put(
+                            operation.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey(),
+                            operation
+                                    .getValue()
+                                    .path("summary")
+                                    .asText()
+                                    .replaceFirst("(, or previews \\w+)?\\.( .*)?$", ""));
+                }
+            }
+            return titles;
+        }
+
+        static String of(ApiRoute route) {
+            String operation = route.method() + " " + route.path();
+            return BY_OPERATION.getOrDefault(operation, operation);
+        }
+    }
+}
