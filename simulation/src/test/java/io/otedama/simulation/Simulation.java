@@ -3,6 +3,7 @@ package io.otedama.simulation;
 import io.otedama.simulation.Violation.Kind;
 import io.otedama.simulation.customers.CustomerAccounts;
 import io.otedama.simulation.family.FamilyChain;
+import io.otedama.simulation.feature.Approvals;
 import io.otedama.simulation.feature.Backups;
 import io.otedama.simulation.feature.BitcoinLikeChain;
 import io.otedama.simulation.feature.ChainFaults;
@@ -88,6 +89,7 @@ final class Simulation {
                 new Payments(),
                 new PaymentRemedies(),
                 new PayoutHolds(),
+                new Approvals(),
                 new OutcomeRemedies(),
                 new Funds(),
                 new CustomerAccounts(),

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WholePoolIT {
     /** Every optional feature is off, unless a scenario names it again. */
     private static final String PLAIN =
-            "days=1,family=false,mainnet=false,cluster=false,merged=false,upstreams=false,http=false,"
+            "days=1,family=false,mainnet=false,cluster=false,merged=false,upstreams=false,http=false,approvals=false,"
                     + "regions=false,accounts=false,feeMarket=false,smallCapacity=false,backups=false,continuousBackup=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
 
     private static Result simulate(long seed, String choices, String history) {
@@ -136,6 +136,28 @@ class WholePoolIT {
     }
 
     @Test
+    void boundApprovalsAreNeverExceeded() {
+        Result result = simulate(
+                1,
+                "scheme=pps,approvals=true,merged=true,accounts=true,names=true,routineAccountChanges=true,miners=3",
+                "30:kill-while-paying,70:fee-spike,72:restart");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("has changed since the preview"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("defers what has become due"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("no longer valid"));
+    }
+
+    @Test
+    void boundApprovalsLimitARunOfManyTransactions() {
+        Result result = simulate(
+                5,
+                "family=true,scheme=pplns,approvals=true,miners=5,backups=true,backupHours=12",
+                "30:kill-while-paying,62:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("a bound approval is paid"));
+    }
+
+    @Test
     void aPauseOfPayoutsOutlastsAKill() {
         Result result = simulate(1, "scheme=pplns,miners=2,operatorSteps=6", "30:kill-while-paused");
 
@@ -240,8 +262,8 @@ class WholePoolIT {
     @Test
     @Tag(Tags.LONG)
     void aRestoreDoesNotShortenAnAddressDelay() {
-        Result result = Shrinker.runOrFail(
-                Scenario.of(442184784, "regions=false,mainnet=false").withHistory(Event.parse("359:restore")));
+        Result result = Shrinker.runOrFail(Scenario.of(442184784, "regions=false,mainnet=false,approvals=false")
+                .withHistory(Event.parse("359:restore")));
 
         assertThat(result.notes()).anyMatch(note -> note.contains("-of-a-thief"));
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator resumes"));

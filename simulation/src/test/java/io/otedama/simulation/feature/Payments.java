@@ -72,6 +72,9 @@ public final class Payments implements Feature {
         section.put("interval", terms.intervalSteps() * World.STEP.toSeconds());
         section.put("confirmations", CONFIRMATIONS);
         section.put("fee", terms.minersPayFees() ? "miners" : "pool");
+        if (Approvals.areRequired(world)) {
+            section.put("approval", "held");
+        }
         world.setPaymentTerms(coin, terms);
         world.on(World.Hook.AFTER_MINING, () -> {
             if (!terms.minersPayFees() && world.oracle().terms().feeBasisPoints() == 0) {
