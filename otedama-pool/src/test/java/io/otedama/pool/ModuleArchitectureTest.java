@@ -42,6 +42,7 @@ class ModuleArchitectureTest {
     private static final Set<String> PACKAGES = Set.of(
             "io.otedama.gateway",
             "io.otedama.gateway.auth",
+            "io.otedama.gateway.csv",
             "io.otedama.gateway.http",
             "io.otedama.gateway.metrics",
             "io.otedama.gateway.notify",

@@ -1,5 +1,7 @@
 package io.otedama.gateway.view;
 
+import static io.otedama.gateway.csv.SpreadsheetText.escape;
+
 import de.siegmar.fastcsv.writer.CsvWriter;
 import io.otedama.chain.CoinUnit;
 import java.io.IOException;
@@ -8,23 +10,11 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes a statement as CSV (RFC 4180) for spreadsheets. Amounts are in coins and times in UTC. */
 public final class StatementCsv {
-    /**
-     * Text that a spreadsheet would not show as written: a formula, or anything that reads as a number, date or truth
-     * value. Account names can be any text that a miner logged in with.
-     */
-    private static final Pattern NOT_PLAIN =
-            Pattern.compile("(?is)[^\\p{L}\\d].*|\\d[^\\p{L}]*(?:(?:e|t|am|pm)[^\\p{L}]*)?|true|false"
-                    + "|\\d{0,2}\\W?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}\\W?[\\d\\W]*");
-
-    /** In some locales a spreadsheet splits at these characters, which would start a new cell inside the text. */
-    private static final Pattern FORMULA_AFTER_DELIMITER = Pattern.compile("([;\\t\\r\\n][ \"]{0,64})([=+@-])");
-
     private StatementCsv() {}
 
     /** Returns the statement as CSV. The first and last data rows hold the opening and closing balances. */
@@ -71,11 +61,5 @@ public final class StatementCsv {
                 "",
                 description,
                 "");
-    }
-
-    /** Escapes a cell where necessary with an apostrophe, which makes a spreadsheet treat it as text. */
-    static String escape(String cell) {
-        String escaped = FORMULA_AFTER_DELIMITER.matcher(cell).replaceAll("$1'$2");
-        return NOT_PLAIN.matcher(cell).matches() ? "'" + escaped : escaped;
     }
 }

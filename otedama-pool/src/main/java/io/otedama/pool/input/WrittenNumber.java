@@ -1,5 +1,6 @@
 package io.otedama.pool.input;
 
+import io.otedama.internal.WrittenDecimals;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
@@ -10,7 +11,6 @@ import picocli.CommandLine.TypeConversionException;
  */
 public final class WrittenNumber {
     private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,18}");
-    private static final Pattern SEPARATOR = Pattern.compile("(?<=[0-9])_(?=[0-9])");
 
     private WrittenNumber() {}
 
@@ -22,7 +22,7 @@ public final class WrittenNumber {
 
     /** Removes the underscores that group digits. */
     public static String stripSeparators(String text) {
-        return SEPARATOR.matcher(text).replaceAll("");
+        return WrittenDecimals.stripUnderscores(text);
     }
 
     /** Parses an option's integer whose magnitude is at most {@code max}, as a picocli converter. */

@@ -6,6 +6,7 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.BoundedFile;
+import io.otedama.internal.WrittenDecimals;
 import io.otedama.pool.data.amounts.PaymentTable.InvalidLine;
 import io.otedama.pool.data.amounts.PaymentTable.Line;
 import io.otedama.pool.data.amounts.PaymentTable.Row;
@@ -159,7 +160,7 @@ public final class PaidAmounts {
     /** Adds the valid lines to the payments, and returns the invalid ones. */
     private List<InvalidLine> addLines(List<Line> lines) {
         boolean decimalComma = lines.stream()
-                .anyMatch(line -> line instanceof Row row && WrittenAmounts.hasDecimalComma(row.number()));
+                .anyMatch(line -> line instanceof Row row && WrittenDecimals.hasDecimalComma(row.number()));
         List<InvalidLine> invalid = new ArrayList<>();
         List<Row> totals = new ArrayList<>();
         long sum = 0;
@@ -169,7 +170,7 @@ public final class PaidAmounts {
                 continue;
             }
             long units = amounts.baseUnits(row.number(), decimalComma);
-            if (WrittenAmounts.isAmbiguous(row.number(), decimalComma)) {
+            if (WrittenDecimals.isAmbiguous(row.number(), decimalComma)) {
                 invalid.add(new InvalidLine(
                         row.line(), "is ambiguous: its separator may mark thousands or decimals", DECIMAL_POINT_HINT));
             } else if (units < 0) {

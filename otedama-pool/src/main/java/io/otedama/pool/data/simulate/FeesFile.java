@@ -1,7 +1,8 @@
 package io.otedama.pool.data.simulate;
 
 import io.otedama.chain.Network;
-import io.otedama.pool.data.simulate.CsvFile.Column;
+import io.otedama.gateway.csv.CsvFile;
+import io.otedama.gateway.csv.CsvFile.Column;
 import java.nio.file.Path;
 import java.util.List;
 

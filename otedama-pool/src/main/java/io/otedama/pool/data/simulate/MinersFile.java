@@ -1,8 +1,9 @@
 package io.otedama.pool.data.simulate;
 
 import io.otedama.error.ConfigurationException;
-import io.otedama.pool.data.simulate.CsvFile.Column;
-import io.otedama.pool.data.simulate.CsvFile.Row;
+import io.otedama.gateway.csv.CsvFile;
+import io.otedama.gateway.csv.CsvFile.Column;
+import io.otedama.gateway.csv.CsvFile.Row;
 import io.otedama.pool.data.simulate.WrittenQuantities.Quantity;
 import io.otedama.security.RepeatLog;
 import io.otedama.simulator.PayoutSimulation;

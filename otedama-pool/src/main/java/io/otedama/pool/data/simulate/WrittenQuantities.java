@@ -3,9 +3,7 @@ package io.otedama.pool.data.simulate;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
-import io.otedama.pool.data.amounts.WrittenAmounts;
-import io.otedama.pool.input.WrittenNumber;
-import io.otedama.security.RepeatLog;
+import io.otedama.gateway.csv.WrittenValue;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
@@ -19,8 +17,6 @@ import java.util.regex.Pattern;
 final class WrittenQuantities {
     static final String SI_PREFIXES = "kMGTPEZ";
 
-    private static final Pattern QUANTITY =
-            Pattern.compile("(?i)([-+]?)([.,]?\\d(?:[\\d.,' ]{0,40}\\d)?(?:E[-+]?\\d{1,2})?) ?([^\\d.,]{0,20})");
     private static final Pattern HASHRATE_UNIT =
             Pattern.compile("(?i)([" + SI_PREFIXES + "]?) ?(?:h(?:ash(?:es)?)?(?:/?s|ps)?)?");
     private static final Pattern PREFIX_ALONE = Pattern.compile("(?i)([" + SI_PREFIXES + "]?)");
@@ -77,34 +73,8 @@ final class WrittenQuantities {
      * @param example a valid text, for the error message
      */
     static Quantity parse(String text, boolean usesDecimalComma, String example) {
-        Matcher matcher = QUANTITY.matcher(plain(text));
-        if (!matcher.matches()) {
-            throw invalid(text, "does not begin with a number", "Write it like " + example);
-        }
-        String digits = matcher.group(2);
-        if (WrittenAmounts.isAmbiguous(digits, usesDecimalComma)) {
-            throw invalid(
-                    text,
-                    "is ambiguous: its separator may mark thousands or decimals",
-                    "Write it without a thousands separator, or with another number of decimals");
-        }
-        BigDecimal number = WrittenAmounts.decimal(digits, usesDecimalComma || WrittenAmounts.hasDecimalComma(digits))
-                .orElseThrow(() -> invalid(text, "is not a number", "Write it like " + example));
-        return new Quantity(
-                text,
-                matcher.group(1).equals("-") ? number.negate() : number,
-                matcher.group(3).strip());
-    }
-
-    /** Returns whether the text begins with a number that is valid only with a decimal comma. */
-    static boolean hasDecimalComma(String text) {
-        Matcher matcher = QUANTITY.matcher(plain(text));
-        return matcher.matches() && WrittenAmounts.hasDecimalComma(matcher.group(2));
-    }
-
-    private static String plain(String text) {
-        return WrittenNumber.stripSeparators(
-                text.replaceAll("\\h+", " ").replace('\u2212', '-').strip());
+        WrittenValue value = WrittenValue.parse(text, usesDecimalComma, example);
+        return new Quantity(text, value.number(), value.unit());
     }
 
     static double hashrate(String text) {
@@ -136,6 +106,6 @@ final class WrittenQuantities {
     }
 
     static ConfigurationException invalid(String text, String problem, String remedy) {
-        return new ConfigurationException("", "'" + RepeatLog.clean(text) + "' " + problem, remedy);
+        return WrittenValue.invalid(text, problem, remedy);
     }
 }

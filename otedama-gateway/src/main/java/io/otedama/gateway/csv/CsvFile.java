@@ -1,4 +1,4 @@
-package io.otedama.pool.data.simulate;
+package io.otedama.gateway.csv;
 
 import de.siegmar.fastcsv.reader.CommentStrategy;
 import de.siegmar.fastcsv.reader.CsvParseException;
@@ -8,6 +8,7 @@ import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.BoundedFile;
+import io.otedama.security.RepeatLog;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -29,30 +30,34 @@ import java.util.stream.Stream;
  * tabs, with any line ending. Empty rows and lines that begin with {@code #} are skipped. Every error is a {@link
  * ConfigurationException} that names the file and the line.
  */
-final class CsvFile {
-    private static final int MAX_BYTES = 16 * BoundedFile.MIB;
+public final class CsvFile {
+    /** The size of the largest file. */
+    public static final int MAX_BYTES = 16 * BoundedFile.MIB;
+
     private static final Pattern EXCEL_SEPARATOR_LINE = Pattern.compile("(?i)\\A\"?sep=.\"?");
     private static final Pattern HEADING = Pattern.compile("([^(\\[]*)(?:[(\\[](.*)[)\\]])?", Pattern.DOTALL);
     private static final Pattern BLANK_EDGES =
             Pattern.compile("^[\\h\u200b\ufeff]++|(?<![\\h\u200b\ufeff])[\\h\u200b\ufeff]++$");
 
-    private final Path file;
+    private final String file;
     private final char separator;
     private final Row headings;
     private final List<Row> rows;
+    private final List<Long> commentLines;
 
     /** @param line counted from 1 */
-    record Row(long line, List<String> cells) {
+    public record Row(long line, List<String> cells) {
         /** Returns an empty text for a cell beyond the end of the row. */
-        String cell(Column column) {
+        public String cell(Column column) {
             return column.index() < cells.size() ? cells.get(column.index()) : "";
         }
     }
 
     /** @param unit what the heading has in brackets, as in {@code hashrate (TH/s)}; empty if nothing */
-    record Column(int index, String name, String unit) {}
+    public record Column(int index, String name, String unit) {}
 
-    private CsvFile(Path file, char separator, List<Row> allRows) {
+    private CsvFile(String file, char separator, List<Row> allRows, List<Long> commentLines) {
+        this.commentLines = commentLines;
         this.file = file;
         this.separator = separator;
         this.headings = allRows.get(0);
@@ -60,22 +65,38 @@ final class CsvFile {
     }
 
     /** @param maxRows besides the heading */
-    static CsvFile read(Path file, int maxRows) {
-        String text = EXCEL_SEPARATOR_LINE.matcher(decode(file)).replaceFirst("");
+    public static CsvFile read(Path file, int maxRows) {
+        return read(file.toString(), content(file), maxRows, "Combine some of them");
+    }
+
+    /**
+     * Reads a file that is already in memory.
+     *
+     * @param file what error messages call it
+     * @param sizeRemedy what to do about more than {@code maxRows} rows
+     */
+    public static CsvFile read(String file, byte[] content, int maxRows, String sizeRemedy) {
+        String text = EXCEL_SEPARATOR_LINE.matcher(decode(file, content)).replaceFirst("");
         char separator = separator(text);
         List<Row> rows = new ArrayList<>();
+        List<Long> commentLines = new ArrayList<>();
         try {
             Iterator<CsvRecord> records = CsvReader.builder()
                     .fieldSeparator(separator)
-                    .commentStrategy(CommentStrategy.SKIP)
+                    .commentStrategy(CommentStrategy.READ)
                     .allowExtraFields(true)
                     .allowMissingFields(true)
-                    .allowExtraCharsAfterClosingQuote(true)
                     .trimWhitespacesAroundQuotes(true)
                     .ofCsvRecord(text)
                     .iterator();
             while (records.hasNext() && rows.size() <= maxRows + 1) {
                 CsvRecord record = records.next();
+                if (record.isComment()) {
+                    if (!rows.isEmpty() && commentLines.size() < SavedText.MAX_PROBLEMS) {
+                        commentLines.add(record.getStartingLineNumber());
+                    }
+                    continue;
+                }
                 List<String> cells = record.getFields().stream()
                         .map(cell -> BLANK_EDGES.matcher(cell).replaceAll(""))
                         .toList();
@@ -84,26 +105,32 @@ final class CsvFile {
                 }
             }
         } catch (CsvParseException e) {
-            throw problem(file, "is not a CSV file", "Check its quotes, or save it again as CSV");
+            String place = rows.isEmpty()
+                    ? ""
+                    : " after line " + rows.get(rows.size() - 1).line();
+            throw problem(file, "is not a CSV file" + place, "Check its quotes, or save it again as CSV");
         }
         if (rows.size() < 2) {
             throw problem(file, "has no rows below its heading", "Check that this is the right file");
         }
         if (rows.size() > maxRows + 1) {
-            throw problem(file, "has more than " + maxRows + " rows", "Combine some of them");
+            throw problem(file, "has more than " + maxRows + " rows", sizeRemedy);
         }
-        return new CsvFile(file, separator, rows);
+        return new CsvFile(file, separator, rows, commentLines);
     }
 
-    private static String decode(Path file) {
-        byte[] bytes;
+    /** Returns the bytes of a file of at most {@link #MAX_BYTES}. */
+    public static byte[] content(Path file) {
         try {
-            bytes = BoundedFile.read(file, MAX_BYTES);
+            return BoundedFile.read(file, MAX_BYTES);
         } catch (BoundedFile.TooLargeException e) {
-            throw problem(file, e.problem(), "Check that this is the right file");
+            throw problem(file.toString(), e.problem(), "Check that this is the right file");
         } catch (IOException e) {
-            throw problem(file, Files.exists(file) ? "cannot be read" : "does not exist", "Name a CSV file");
+            throw problem(file.toString(), Files.exists(file) ? "cannot be read" : "does not exist", "Name a CSV file");
         }
+    }
+
+    private static String decode(String file, byte[] bytes) {
         String text = SavedText.decode(bytes);
         if (text.indexOf('\0') >= 0) {
             throw problem(file, "is not a text file", "Save the sheet as CSV");
@@ -124,7 +151,7 @@ final class CsvFile {
     }
 
     /** Returns the columns that have a heading. Their names are in lower case. */
-    List<Column> columns() {
+    public List<Column> columns() {
         return IntStream.range(0, headings.cells().size())
                 .filter(index -> !headings.cells().get(index).isEmpty())
                 .mapToObj(index -> {
@@ -140,7 +167,7 @@ final class CsvFile {
     }
 
     /** Returns the column that has one of these names. */
-    Optional<Column> column(String... names) {
+    public Optional<Column> column(String... names) {
         List<Column> found = columns().stream()
                 .filter(column -> List.of(names).contains(column.name()))
                 .toList();
@@ -150,20 +177,20 @@ final class CsvFile {
         return found.stream().findFirst();
     }
 
-    ConfigurationException headingProblem(String problem, String remedy) {
+    public ConfigurationException headingProblem(String problem, String remedy) {
         return problem(file, "line " + headings.line() + " " + problem, remedy);
     }
 
     /** Returns whether the numbers in these columns have a decimal comma, as they do where semicolons separate cells. */
-    boolean usesDecimalComma(List<Column> columns) {
+    public boolean usesDecimalComma(List<Column> columns) {
         return separator == ';'
                 || rows.stream()
                         .flatMap(row -> columns.stream().map(row::cell))
-                        .anyMatch(WrittenQuantities::hasDecimalComma);
+                        .anyMatch(WrittenValue::hasDecimalComma);
     }
 
     /** Converts every row, or reports those that the parser rejects. */
-    <T> List<T> map(Function<Row, T> parser) {
+    public <T> List<T> map(Function<Row, T> parser) {
         List<T> values = new ArrayList<>();
         List<ConfigProblem> problems = new ArrayList<>();
         for (Iterator<Row> each = rows.iterator(); each.hasNext() && problems.size() < SavedText.MAX_PROBLEMS; ) {
@@ -172,15 +199,33 @@ final class CsvFile {
                 requireHeadings(row);
                 values.add(parser.apply(row));
             } catch (ConfigurationException e) {
-                e.problems()
-                        .forEach(found -> problems.add(new ConfigProblem(
-                                "", file + " line " + row.line() + ": " + found.problem(), found.remedy())));
+                e.problems().forEach(found -> problems.add(located(row.line(), found)));
             }
         }
         if (!problems.isEmpty()) {
             throw new ConfigurationException(problems);
         }
         return values;
+    }
+
+    /** Returns a problem with its place in this file. The problem's key is the heading of its column, or empty. */
+    ConfigProblem located(long line, ConfigProblem found) {
+        String column = found.key().isEmpty() ? "" : ", column " + found.key();
+        return new ConfigProblem("", file + " line " + line + column + ": " + found.problem(), found.remedy());
+    }
+
+    /** Rejects comments below the heading, for a file in which a skipped row would be a silent loss. */
+    void requireNoComments(String remedy) {
+        if (!commentLines.isEmpty()) {
+            throw new ConfigurationException(commentLines.stream()
+                    .map(line -> located(line, new ConfigProblem("", "begins with #", remedy)))
+                    .toList());
+        }
+    }
+
+    /** Returns a column's heading as the file spells it, safe to print. */
+    String heading(Column column) {
+        return RepeatLog.clean(headings.cell(column));
     }
 
     /** An unquoted decimal comma splits a number in two, and would otherwise lose its decimals without a sign. */
@@ -190,13 +235,13 @@ final class CsvFile {
             boolean hasHeading = index < headings.cells().size()
                     && !headings.cells().get(index).isEmpty();
             if (!hasHeading && !cell.isEmpty() && index > 0) {
-                throw WrittenQuantities.invalid(
+                throw WrittenValue.invalid(
                         cell, "is in a column without a heading", "Use a decimal point in numbers, or add the heading");
             }
         }
     }
 
-    private static ConfigurationException problem(Path file, String problem, String remedy) {
+    private static ConfigurationException problem(String file, String problem, String remedy) {
         return new ConfigurationException("", file + " " + problem, remedy);
     }
 }

@@ -1,0 +1,60 @@
+package io.otedama.gateway.csv;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.internal.WrittenDecimals;
+import io.otedama.security.RepeatLog;
+import java.math.BigDecimal;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A number and the unit that follows it, as people and spreadsheets write them.
+ *
+ * @param unit empty if there is none
+ */
+public record WrittenValue(BigDecimal number, String unit) {
+    private static final Pattern QUANTITY =
+            Pattern.compile("(?i)([-+]?)([.,]?\\d(?:[\\d.,' ]{0,40}\\d)?(?:E[-+]?\\d{1,2})?) ?([^\\d.,]{0,20})");
+
+    /**
+     * Splits a text into its number and its unit.
+     *
+     * @param usesDecimalComma whether other numbers from the same source have a decimal comma
+     * @param example a valid text, for the error message
+     * @throws ConfigurationException without a key, if the text is no number or an ambiguous one
+     */
+    public static WrittenValue parse(String text, boolean usesDecimalComma, String example) {
+        Matcher matcher = QUANTITY.matcher(plain(text));
+        if (!matcher.matches()) {
+            throw invalid(text, "does not begin with a number", "Write it like " + example);
+        }
+        String digits = matcher.group(2);
+        if (WrittenDecimals.isAmbiguous(digits, usesDecimalComma)) {
+            throw invalid(
+                    text,
+                    "is ambiguous: its separator may mark thousands or decimals",
+                    "Write it without a thousands separator, or with another number of decimals");
+        }
+        BigDecimal number = WrittenDecimals.decimal(digits, usesDecimalComma || WrittenDecimals.hasDecimalComma(digits))
+                .orElseThrow(() -> invalid(text, "is not a number", "Write it like " + example));
+        return new WrittenValue(
+                matcher.group(1).equals("-") ? number.negate() : number,
+                matcher.group(3).strip());
+    }
+
+    /** Returns whether the text begins with a number that is valid only with a decimal comma. */
+    static boolean hasDecimalComma(String text) {
+        Matcher matcher = QUANTITY.matcher(plain(text));
+        return matcher.matches() && WrittenDecimals.hasDecimalComma(matcher.group(2));
+    }
+
+    private static String plain(String text) {
+        return WrittenDecimals.stripUnderscores(
+                text.replaceAll("\\h+", " ").replace('\u2212', '-').strip());
+    }
+
+    /** Returns an error without a key that quotes the text. */
+    public static ConfigurationException invalid(String text, String problem, String remedy) {
+        return new ConfigurationException("", "'" + RepeatLog.clean(text) + "' " + problem, remedy);
+    }
+}
