@@ -92,10 +92,15 @@ public final class Pool implements AutoCloseable {
     public PoolSnapshot snapshot() {
         return started()
                 .statistics()
-                .snapshot(
-                        state(),
-                        lifecycle.settings().clock.epochMillis(),
-                        logins -> WorkerSnapshots.combine(logins, WorkerSnapshot::account));
+                .snapshot(state(), lifecycle.settings().clock.epochMillis(), WorkerSnapshots::combine);
+    }
+
+    /** Visits the workers of a {@link #snapshot} in no particular order, without waiting for the ledger. */
+    @Internal
+    public void forEachWorker(Consumer<WorkerSnapshot> visitor) {
+        started()
+                .statistics()
+                .forEachWorker(lifecycle.settings().clock.epochMillis(), WorkerSnapshots::combine, visitor);
     }
 
     /**

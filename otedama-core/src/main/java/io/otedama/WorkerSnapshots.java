@@ -27,6 +27,11 @@ final class WorkerSnapshots {
 
     private WorkerSnapshots() {}
 
+    /** Returns one snapshot per worker name and account on the primary chain. */
+    static List<WorkerSnapshot> combine(List<WorkerSnapshot> logins) {
+        return combine(logins, WorkerSnapshot::account);
+    }
+
     /** Returns one snapshot per worker name and account. */
     static List<WorkerSnapshot> combine(List<WorkerSnapshot> logins, Function<WorkerSnapshot, String> accountOf) {
         return logins.stream()

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.account.Account;
+import io.otedama.account.AccountPolicy;
+import io.otedama.account.Logins;
 import io.otedama.accounting.Accounting;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolEvent.WorkerResumed;
@@ -65,6 +67,23 @@ class AccountLoginsTest {
             assertThat(worker.name()).isEqualTo("alice.rig");
             assertThat(worker.onChain(NMC)).containsExactly(worker);
         });
+    }
+
+    @Test
+    void aVisitOfTheWorkersCombinesTheirLoginsAsASnapshotDoes() {
+        rig.start(builder -> builder.merge(AccountsRig.namecoin())
+                .accounts(AccountPolicy.defaults().withLogins(Logins.BOTH)));
+        rig.accounts().put(ALICE).join();
+        String rigName = FakeAddresses.of(7) + ".rig";
+        engine.miner("alice.rig");
+        engine.miner(rigName);
+        assertThat(new FakeMiner(engine.frontEnd, rigName, NMC + "=" + FOREIGN).worker.name())
+                .contains(NMC + "=");
+
+        List<String> visited = new ArrayList<>();
+        engine.pool.forEachWorker(worker -> visited.add(worker.name()));
+
+        assertThat(visited).containsExactlyInAnyOrder("alice.rig", rigName);
     }
 
     @Test

@@ -1,32 +1,54 @@
-// The operator's page of one customer account: its settings, pending address changes, settlements and watcher link.
+// The operator's page of one customer account: its balances and workers, settings, pending address changes, settlements and watcher link.
 import { ACCOUNT_ACTION, accountAddressAlert, accountFacts, accountPath, editAccountButton, forCoin, putAccount, withAccountPreview } from "./account-form.js";
 import { amount, isPositive, sum, toBaseUnits } from "./amounts.js";
-import { post, remove } from "./api.js";
+import { get, post, remove } from "./api.js";
 import { actionButton } from "./ask.js";
 import { shownOnce } from "./credentials.js";
 import { h, redraw } from "./dom.js";
 import { factList, withDryRun } from "./dry-run.js";
 import { amountField } from "./fields.js";
-import { minerHref, sanitize } from "./format.js";
+import { hashrate, integer, minerHref, sanitize } from "./format.js";
 import { coinPath } from "./lists.js";
-import { load, loading, section, sectionWithControls } from "./parts.js";
+import { figures, load, loading, section, sectionWithControls } from "./parts.js";
 
 const REFRESH_MS = 15_000;
 
 export function accountPanels(context, name) {
   const coins = context.coins().filter(Boolean);
   const body = h("div", { class: "column" }, loading());
+  const tiles = figures("Balances and workers", "boxed");
   // Returns nothing, so that a dialog does not wait for it.
   const refresh = () => {
-    load(context, body, accountPath(name), (account) => redraw(body, account, () => [
-      coins.map((coin) => pendingChange(account, coin, coins, refresh)),
-      settingsPanel(account, coins, refresh),
-      settlementPanel(account, coins, refresh),
-      watcherPanel(account, refresh)]));
+    load(context, body, accountPath(name), async ({ stats, ...account }, isLatest) => {
+      // The figures change all the time, and must not redraw the buttons.
+      redraw(body, [account, stats !== null], () => [
+        coins.map((coin) => pendingChange(account, coin, coins, refresh)),
+        stats && sectionWithControls("Balance and workers", h("a", { href: minerHref(account.name) }, "Workers, charts and statement"), tiles.node),
+        settingsPanel(account, coins, refresh),
+        settlementPanel(account, coins, refresh),
+        watcherPanel(account, refresh)]);
+      if (stats) {
+        const byCoin = await Promise.all(coins.map(async (coin) => (coin.merged ? (await get(coinPath(accountPath(name), coin), context.signal)).stats : stats)));
+        if (isLatest()) {
+          tiles.show(statsTiles(byCoin, coins));
+        }
+      }
+    });
   };
   refresh();
   context.every(REFRESH_MS, refresh);
   return body;
+}
+
+/** The address of a merge-mined coin has its workers in that coin only. */
+function statsTiles(byCoin, coins) {
+  const workers = byCoin.find((stats) => stats?.onlineWorkers + stats?.offlineWorkers > 0) ?? byCoin[0];
+  return [
+    ...coins.map((coin, index) => ["payable-" + index, "Unpaid balance", amount(byCoin[index]?.payable, coin),
+      isPositive(byCoin[index]?.immature) ? "+ " + amount(byCoin[index].immature, coin) + " immature" : ""]),
+    ["hashrate", "Hashrate", hashrate(workers?.hashrate), "5-minute average"],
+    ["online", "Workers online", integer(workers?.onlineWorkers), ""],
+    ["offline", "Workers offline", integer(workers?.offlineWorkers), "disconnected, idle or rejected"]];
 }
 
 function pendingChange(account, coin, coins, refresh) {
@@ -52,7 +74,7 @@ function settingsPanel(account, coins, refresh) {
   const closeButton = account.closed
     ? changeButton("Reopen", "reopen-account", "Its miners can log in again.", { closed: false })
     : changeButton("Close the account", "close-account", "Disconnects its miners and rejects their logins. Its balance is still paid, and you can reopen it.", { closed: true });
-  return sectionWithControls("Settings", h("a", { href: minerHref(name) }, "Hashrate, balance and statement"), accountFacts(account, coins),
+  return section("Settings", accountFacts(account, coins),
     h("p", { class: "toolbar" }, editAccountButton(account, coins, refresh), holdButton, !account.address && closeButton));
 }
 

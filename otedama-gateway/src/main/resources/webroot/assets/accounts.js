@@ -1,41 +1,76 @@
-// The Operator page's list of customer accounts.
+// The console's list of customer accounts. The pool sorts and filters it.
 import { accountHref, createAccountButton } from "./account-form.js";
-import { accountStatuses, feeLabel, scheduleLabel } from "./account-settings.js";
-import { get, post, query } from "./api.js";
+import { importButton } from "./account-import.js";
+import { accountStatuses, feeLabel } from "./account-settings.js";
+import { coins } from "./amounts.js";
+import { download, get, hasScope, post, query } from "./api.js";
 import { actionButton } from "./ask.js";
 import { debounce, h, redraw, setText } from "./dom.js";
-import { badge, count, NONE, safeName, sanitize, shortHash } from "./format.js";
+import { badge, count, hashrate, integer, NONE, safeName, sanitize, shortHash } from "./format.js";
+import { coinPath } from "./lists.js";
 import { sectionWithControls } from "./parts.js";
 import { PagedTable } from "./table.js";
 
 const PATH = "admin/accounts";
-const ROWS = 10;
 const REFRESH_MS = 30_000;
 const SEARCH_DEBOUNCE_MS = 250;
+/** A sign-up service's key sees settings, but no balances or workers. */
+const STATS = "admin:read";
 
-const COLUMNS = [
-  { label: "Account", spot: "a", wide: true, cell: (account) => safeName(account.name, accountHref(account.name), account.address ? shortHash(account.name) : account.name) },
-  { label: "Status", spot: "g", cell: (account) => [accountStatuses(account).map(badge), Object.keys(account.addressChanges).length > 0 && badge("ADDRESS_CHANGE")] },
-  { label: "Paid in", spot: "c", hint: true, cell: paidCoins },
-  { label: "Schedule", cell: scheduleLabel },
-  { label: "Fee", spot: "b", number: true, cell: feeLabel },
+/** `[value, label, scope]` */
+const FILTERS = [
+  ["all", "All accounts"],
+  ["offline", "With offline workers", STATS],
+  ["mining", "Mining", STATS],
+  ["not-mining", "Not mining", STATS],
+  ["unpaid", "With an unpaid balance", STATS],
+  ["held", "Payouts on hold"],
+  ["address-change", "Address change pending"],
+  ["closed", "Closed"],
 ];
+
+function columns() {
+  const figure = { scope: STATS, number: true, initialOrder: "desc" };
+  return [
+    { label: "Account", spot: "a", wide: true, sort: "name", cell: (account) => safeName(account.name, accountHref(account.name), account.address ? shortHash(account.name) : account.name) },
+    { label: "Status", spot: "e", cell: (account) => [accountStatuses(account).map(badge), Object.keys(account.addressChanges).length > 0 && badge("ADDRESS_CHANGE")] },
+    { label: "Paid in", cell: paidCoins },
+    { ...figure, label: "Hashrate", spot: "b", sort: "hashrate", cell: ({ stats }) => hashrate(stats?.hashrate) },
+    { ...figure, label: "Online", cell: ({ stats }) => integer(stats?.onlineWorkers) },
+    { ...figure, label: "Offline", spot: "d", hint: true, sort: "offline", cell: ({ stats }) => offlineCount(stats?.offlineWorkers) },
+    { ...figure, label: "Unpaid", spot: "c", hint: true, sort: "balance", cell: ({ stats, coin }) => coins(stats?.payable, coin) },
+    { label: "Fee", spot: "f", hint: true, number: true, cell: (account) => (account.feeBasisPoints === null ? "default" : feeLabel(account)) },
+  ];
+}
+
+function offlineCount(workers) {
+  return workers > 0 ? h("span", { class: "badge", "data-tone": "bad" }, integer(workers)) : integer(workers);
+}
 
 /** The coins for which the account has payout addresses. */
 function paidCoins({ payouts }) {
   return sanitize(Object.keys(payouts).filter((ticker) => payouts[ticker].payTo.length > 0).join(", ")) || NONE;
 }
 
+/** `choices` are `[value, label]`. */
+function selector(id, label, choices, onSelect) {
+  const select = h("select", { id, change: () => onSelect(choices[select.selectedIndex][0]) }, choices.map(([value, text]) => h("option", { value }, text)));
+  return h("span", { class: "account-choice" }, h("label", { for: id }, label), select);
+}
+
 export function accountsPanel(context) {
+  const allCoins = context.coins().filter(Boolean);
+  let selectedCoin = allCoins[0];
   const suspension = h("div", { class: "alerts" });
-  const total = h("span", { class: "quiet" });
+  const total = h("span", { class: "quiet", id: "account-total", role: "status" });
   const read = async (parameters, cursor, signal) => {
-    const page = await get(query(PATH, { ...parameters, cursor }), signal);
-    setText(total, count(page.total, "account"));
+    const coin = selectedCoin;
+    const page = await get(query(coinPath(PATH, coin), { ...parameters, cursor }), signal);
+    setText(total, (page.matched === page.total ? "" : integer(page.matched) + " of ") + count(page.total, "account"));
     redraw(suspension, page.transfersSuspended, () => page.transfersSuspended && suspensionAlert(() => table.load()));
-    return page;
+    return { ...page, items: page.items.map((account) => ({ ...account, coin })) };
   };
-  const table = new PagedTable(context, { caption: "List of accounts", columns: COLUMNS, empty: "No accounts yet.", limit: ROWS, sizes: false, read });
+  const table = new PagedTable(context, { caption: "List of accounts", columns: columns(), empty: "No accounts to show.", sort: "name", order: "asc", read });
   const search = debounce(SEARCH_DEBOUNCE_MS, (text) => table.setParameters({ search: text.trim() }));
   const input = h("input", { id: "account-search", type: "search", placeholder: "Name or payout address", autocomplete: "off", spellcheck: "false", maxlength: "128", input: () => search(input.value) });
   // A short name can be part of thousands of others, so it can be opened directly.
@@ -45,10 +80,21 @@ export function accountsPanel(context) {
       location.hash = accountHref(input.value.trim());
     }
   };
+  const filter = selector("account-filter", "Show", FILTERS.filter(([, , scope]) => !scope || hasScope(scope)), (value) => table.setParameters({ filter: value }));
+  const coinChoice = allCoins.length > 1 && hasScope(STATS) && selector("account-coin", "Coin", allCoins.map((coin, index) => [index, sanitize(coin.ticker)]), (index) => {
+    selectedCoin = allCoins[index];
+    table.setParameters({});
+  });
+  const exportList = () => download(query(coinPath(PATH, selectedCoin), { ...table.parameters, limit: null, format: "csv" }), "accounts.csv").catch((problem) => context.showError(problem));
   table.load();
   context.every(REFRESH_MS, () => table.refresh());
-  return sectionWithControls("Accounts", createAccountButton(context), suspension,
-    h("form", { class: "toolbar account-search", role: "search", submit }, h("label", { for: input.id }, "Search"), input, h("button", { type: "submit" }, "Open"), total),
+  const actions = h("div", { class: "account-actions" },
+    h("button", { type: "button", id: "account-export", title: "Saves the settings of the listed accounts as CSV", click: exportList }, "Export"),
+    importButton(context, () => table.load()), createAccountButton(context));
+  return sectionWithControls("Accounts", actions, suspension,
+    h("div", { class: "account-filters" },
+      h("form", { class: "toolbar account-search", role: "search", submit }, h("label", { for: input.id }, "Search"), input, h("button", { type: "submit" }, "Open")),
+      filter, coinChoice, total),
     table.node);
 }
 

@@ -128,8 +128,8 @@ export async function getAs(credential, path, signal) {
   }
 }
 
-export function post(path, body = {}) {
-  return request(path, { method: "POST", body: toJson(body) });
+export function post(path, body = {}, timeoutMs = TIMEOUT_MS) {
+  return request(path, { method: "POST", body: toJson(body), timeoutMs });
 }
 
 export function put(path, body) {
@@ -153,14 +153,14 @@ async function readJson(response) {
   return response.status === 204 ? null : parseJson(await response.text());
 }
 
-async function request(path, { method = "GET", body, credential = token(), signal, readBody = readJson }) {
+async function request(path, { method = "GET", body, credential = token(), signal, readBody = readJson, timeoutMs = TIMEOUT_MS }) {
   signal?.throwIfAborted();
   const headers = { Accept: "application/json", ...(body && { "Content-Type": "application/json" }) };
   if (credential) {
     headers.Authorization = "Bearer " + credential;
   }
   const controller = new AbortController();
-  const timer = setTimeout(() => controller.abort(), TIMEOUT_MS);
+  const timer = setTimeout(() => controller.abort(), timeoutMs);
   const abort = () => controller.abort();
   signal?.addEventListener("abort", abort);
   try {
@@ -174,7 +174,7 @@ async function request(path, { method = "GET", body, credential = token(), signa
       throw failure;
     }
     throw controller.signal.aborted
-      ? new Problem(0, "Timeout", "The pool did not respond within " + TIMEOUT_MS / 1000 + " seconds.")
+      ? new Problem(0, "Timeout", "The pool did not respond within " + timeoutMs / 1000 + " seconds.")
       : new Problem(0, "Offline", "The pool is unreachable." + (method === "GET" ? " Retrying…" : ""));
   } finally {
     clearTimeout(timer);

@@ -131,6 +131,11 @@ public final class UnpaidTransfers {
         return byAddress;
     }
 
+    /** Adds what each named account has waiting at its addresses to an array that is indexed by account number. */
+    public void addWaitingTo(long[] bySource) {
+        waiting.values().forEach(parts -> parts.forEach((source, amount) -> bySource[source] += amount));
+    }
+
     void write(StateWriter out) {
         out.putAll(
                 waiting,

@@ -16,8 +16,12 @@ import io.otedama.metrics.MetricsSnapshot;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -85,6 +89,30 @@ public final class PoolStatistics {
                 metrics.counters(),
                 metrics.latencies(),
                 health.components());
+    }
+
+    /**
+     * Visits the workers of a {@link #snapshot} in no particular order, at a fraction of its cost: only those that have
+     * logged in with merged-mining addresses are collected and combined.
+     */
+    public void forEachWorker(
+            long nowMillis, UnaryOperator<List<WorkerSnapshot>> combineLogins, Consumer<WorkerSnapshot> visitor) {
+        Set<String> withAddresses = new HashSet<>();
+        workers.forEach(worker -> {
+            // The login of a registered name drops its addresses.
+            if (!worker.isRegistered() && !worker.displayName().equals(worker.name())) {
+                withAddresses.add(worker.displayName());
+            }
+        });
+        List<WorkerSnapshot> logins = new ArrayList<>();
+        workers.forEach(worker -> {
+            if (!withAddresses.isEmpty() && withAddresses.contains(worker.displayName())) {
+                logins.add(login(worker, nowMillis));
+            } else {
+                visitor.accept(login(worker, nowMillis));
+            }
+        });
+        combineLogins.apply(logins).forEach(visitor);
     }
 
     private static WorkerSnapshot login(Worker worker, long nowMillis) {

@@ -159,6 +159,15 @@ public final class Ledger {
         return cell < balances.length ? balances[cell] : 0;
     }
 
+    /** Returns a copy of one balance of every account, indexed by account number. */
+    public long[] balances(Bucket bucket) {
+        long[] copy = new long[accounts.size()];
+        for (int account = 0; account < copy.length; account++) {
+            copy[account] = balance(account, bucket);
+        }
+        return copy;
+    }
+
     /** Returns the number of entries committed so far. */
     public long entries() {
         return entries;

@@ -9,6 +9,7 @@ import io.otedama.error.AddressException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.ledger.AccountTable;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,10 +23,13 @@ import java.util.regex.Pattern;
 final class AccountValidation {
     private static final Pattern NAME = Pattern.compile("[a-z0-9_-]{1," + Account.MAX_NAME_CHARS + "}");
 
-    /** Shorter names are not tried as an address on every known chain, which is slow. */
+    /** No Bitcoin-like address is shorter. Shorter names are not tried as one, because a failed attempt is slow. */
     private static final int MIN_ADDRESS_CHARS = 25;
 
     private final AccountScope scope;
+
+    /** Parsed once for all accounts of an import. */
+    private final Map<String, List<Address>> poolAddressesByTicker = new HashMap<>();
 
     AccountValidation(AccountScope scope) {
         this.scope = scope;
@@ -34,6 +38,8 @@ final class AccountValidation {
     /** Returns the canonical spelling of a name that is an address of a mined chain; otherwise empty. */
     Optional<String> asAddress(String name) {
         return scope.coins().stream()
+                .filter(coin -> name.length() >= MIN_ADDRESS_CHARS
+                        || coin.chain().addressFormat().isPresent())
                 .flatMap(coin -> Address.tryParse(name, coin.chain()).stream())
                 .map(Address::canonical)
                 .findFirst();
@@ -128,8 +134,7 @@ final class AccountValidation {
     }
 
     /** Returns the parts in the order of their addresses, so that a different order is not a change of address. */
-    private static List<Payout.Part> parts(
-            ConfigChecks checks, String key, List<Payout.Part> parts, AccountScope.Coin coin) {
+    private List<Payout.Part> parts(ConfigChecks checks, String key, List<Payout.Part> parts, AccountScope.Coin coin) {
         checks.require(
                 coin.hasWallet(),
                 key,
@@ -159,7 +164,7 @@ final class AccountValidation {
         return canonical;
     }
 
-    private static String address(ConfigChecks checks, String key, String text, AccountScope.Coin coin) {
+    private String address(ConfigChecks checks, String key, String text, AccountScope.Coin coin) {
         Address address;
         try {
             address = Address.parse(text.strip(), coin.chain());
@@ -170,9 +175,7 @@ final class AccountValidation {
                     "Use an address of " + coin.chain().name());
             return text;
         }
-        boolean isPools = coin.poolAddresses().stream()
-                .flatMap(own -> Address.tryParse(own, coin.chain()).stream())
-                .anyMatch(own -> haveSameKeys(own, address, coin.chain()));
+        boolean isPools = poolAddresses(coin).stream().anyMatch(own -> haveSameKeys(own, address, coin.chain()));
         checks.require(
                 !isPools,
                 key,
@@ -181,9 +184,17 @@ final class AccountValidation {
         return address.canonical();
     }
 
+    private List<Address> poolAddresses(AccountScope.Coin coin) {
+        return poolAddressesByTicker.computeIfAbsent(
+                coin.ticker(),
+                ticker -> coin.poolAddresses().stream()
+                        .flatMap(own -> Address.tryParse(own, coin.chain()).stream())
+                        .toList());
+    }
+
     private static boolean haveSameKeys(Address first, Address second, Network chain) {
         return chain.addressFormat()
                 .map(format -> format.haveSameKeys(first.script(), second.script()))
-                .orElseGet(() -> first.canonical().equals(second.canonical()));
+                .orElseGet(() -> Arrays.equals(first.script(), second.script()));
     }
 }

@@ -8,6 +8,7 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.pipeline.BackupWait;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
 /** Runs the operator's actions and reports on one coin's ledger. Thread-safe. */
 public final class OperatorLedger {
@@ -65,6 +66,11 @@ public final class OperatorLedger {
                 .exceptionally(reportedByHealth -> null)
                 .thenCompose(funds -> ledger.gate()
                         .query(accounting -> LedgerReports.finances(accounting).withWallet(funds)));
+    }
+
+    /** Visits every account that has an unpaid balance, on the caller's thread. Waits for the ledger. */
+    public void forEachUnpaidBalance(BiConsumer<String, UnpaidBalance> visitor) {
+        UnpaidBalance.forEach(ledger.gate(), visitor);
     }
 
     /** Returns what upstream pools have paid and what they have yet to pay for, without blocking. */

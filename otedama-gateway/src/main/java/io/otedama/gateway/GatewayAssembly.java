@@ -21,6 +21,7 @@ import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RequestLimit;
 import io.otedama.gateway.http.RequestPools;
 import io.otedama.gateway.http.StaticPages;
+import io.otedama.gateway.route.AccountListRoutes;
 import io.otedama.gateway.route.AccountRoutes;
 import io.otedama.gateway.route.ControlRoutes;
 import io.otedama.gateway.route.FundsRoutes;
@@ -171,6 +172,7 @@ final class GatewayAssembly implements AutoCloseable {
                         new FundsRoutes(pool).routes(),
                         ledgerFeed.routes(),
                         new RegionRoutes(pool).routes(),
+                        new AccountListRoutes(pool, parts.clock()).routes(),
                         new AccountRoutes(pool, parts.clock()).routes(),
                         new KeyRoutes(pool, authenticator, parts.clock()).routes(),
                         new MetaRoutes(events, new HealthProbe(pool, parts.clock()), metrics, config.access()).routes())

@@ -248,6 +248,15 @@ class OpenApiTest {
     private static void accountCases() {
         String accounts = "/api/v1/admin/accounts";
         get(accounts);
+        get(accounts, accounts + "?format=csv", 200);
+        // The file is "name,fee\nbob,1%".
+        addCase(
+                "POST",
+                accounts + "/import",
+                accounts + "/import",
+                "{\"file\":\"bmFtZSxmZWUKYm9iLDEl\",\"dryRun\":true}",
+                200);
+        addCase("POST", accounts + "/import", accounts + "/import", "{\"file\":\"\"}", 400);
         get(accounts + "/{name}", accounts + "/nobody", 404);
         addCase("PUT", accounts + "/{name}", accounts + "/carol", "{\"version\":0,\"dryRun\":true}", 200);
         addCase("PUT", accounts + "/{name}", accounts + "/carol", "{\"version\":1}", 409);

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -130,6 +131,12 @@ final class RigSource implements PoolSource {
                 s.counters(),
                 s.latencies(),
                 s.health());
+    }
+
+    @Override
+    public void forEachWorker(Consumer<WorkerSnapshot> visitor) {
+        pool.forEachWorker(visitor);
+        extraWorkers.forEach(visitor);
     }
 
     @Override

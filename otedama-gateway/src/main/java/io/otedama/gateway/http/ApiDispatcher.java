@@ -141,7 +141,7 @@ final class ApiDispatcher {
     }
 
     /** Returns the bearer credential. Health probes are served whatever their Authorization header contains. */
-    private static @Nullable String credential(HttpServerRequest request, boolean probe) {
+    static @Nullable String credential(HttpServerRequest request, boolean probe) {
         String header = request.getHeader("Authorization");
         if (header == null || header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
             return null;

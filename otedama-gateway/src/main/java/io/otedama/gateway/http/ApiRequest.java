@@ -1,6 +1,7 @@
 package io.otedama.gateway.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.view.CoinList;
@@ -11,6 +12,7 @@ import io.otedama.internal.Calls;
 import io.otedama.spi.PoolQuery;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -252,6 +254,20 @@ public record ApiRequest(
             amounts.put(entry.getKey(), amount.longValue());
         }
         return amounts;
+    }
+
+    /** Returns the uploaded file, and removes it from the body, which is logged afterwards. */
+    public byte[] takeBodyFile() {
+        JsonNode file = body instanceof ObjectNode fields ? fields.remove(ApiRoute.FILE) : null;
+        byte[] content = Optional.ofNullable(file)
+                .filter(JsonNode::isTextual)
+                .flatMap(text -> Calls.parsed(() -> Base64.getDecoder().decode(text.textValue())))
+                .orElseThrow(() -> badRequest(
+                        "the body needs '" + ApiRoute.FILE + "': the file's bytes in Base64, without line breaks"));
+        if (content.length > Uploads.MAX_FILE_BYTES) {
+            throw new ProblemException(ProblemType.BODY_TOO_LARGE, Uploads.TOO_LARGE);
+        }
+        return content;
     }
 
     public boolean hasBodyField(String name) {

@@ -19,6 +19,9 @@ public record ApiRoute(
     /** The query parameter that selects a coin. */
     public static final String COIN = "coin";
 
+    /** The body field that holds a file in Base64. A route that has it accepts a larger body; see {@link Uploads}. */
+    public static final String FILE = "file";
+
     private static final Pattern PARAMETER = Pattern.compile("\\{([a-zA-Z]+)}");
 
     /** Handles a request on a worker thread; may block on the query store. */

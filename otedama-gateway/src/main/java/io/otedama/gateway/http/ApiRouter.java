@@ -43,12 +43,19 @@ public final class ApiRouter {
                 }
             });
         }
+        Uploads uploads = new Uploads(apiContext);
         for (ApiRoute route : routes) {
+            boolean takesFile = route.keys().contains(ApiRoute.FILE);
+            if (takesFile) {
+                router.route(HttpMethod.valueOf(route.method()), route.routerPath())
+                        .handler(context -> uploads.admit(context, route));
+            }
             Route mounted = router.route(HttpMethod.valueOf(route.method()), route.routerPath());
             if (route.isRead()) {
                 mounted.method(HttpMethod.HEAD).handler(ApiRouter::requireNoBody);
             } else {
-                mounted.handler(BodyHandler.create(false).setBodyLimit(HttpLimits.MAX_BODY_BYTES));
+                mounted.handler(BodyHandler.create(false)
+                        .setBodyLimit(takesFile ? Uploads.MAX_BODY_BYTES : HttpLimits.MAX_BODY_BYTES));
             }
             mounted.handler(context -> dispatcher.handle(context, route)).failureHandler(ApiRouter::handleFailure);
         }

@@ -3,14 +3,14 @@ package io.otedama.gateway.route;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.Accounts;
 import io.otedama.account.Account;
-import io.otedama.account.AccountDirectory;
-import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StaleVersionException;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.auth.Watchers;
+import io.otedama.gateway.csv.AccountImport;
+import io.otedama.gateway.csv.ImportSummary;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
@@ -19,9 +19,9 @@ import io.otedama.gateway.http.ProblemException.FieldError;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.view.AccountView;
-import io.otedama.gateway.view.Cursor;
-import io.otedama.gateway.view.Page;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.operator.AccountOutcome;
+import io.otedama.operator.ImportAccountsAction;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.operator.PutAccountsAction;
@@ -29,21 +29,20 @@ import io.otedama.operator.ResumeTransfersAction;
 import io.otedama.operator.SettlementAction;
 import io.otedama.operator.WatcherAction;
 import io.otedama.spi.PoolClock;
-import io.otedama.spi.PoolQuery;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Routes for customer accounts and their watcher links. Settling moves a balance in the ledger, and resuming vouches for
+ * Routes that change customer accounts and their watcher links. Settling moves a balance in the ledger, and resuming vouches for
  * every address after a restore, so these two need {@code admin:write} rather than the sign-up service's scope.
  */
 public final class AccountRoutes {
-    private static final String ACCOUNTS = "/api/v1/admin/accounts";
-    private static final String ACCOUNT = ACCOUNTS + "/{name}";
+    static final String ACCOUNTS = "/api/v1/admin/accounts";
+    static final String ACCOUNT = ACCOUNTS + "/{name}";
+
+    private static final String NEEDS_ADMIN = "has mined or been paid here, so changing its settings needs admin:write";
 
     private final PoolSource pool;
     private final PoolClock clock;
@@ -58,16 +57,14 @@ public final class AccountRoutes {
                 .toList();
         return List.of(
                 ApiRoute.get("/api/v1/watcher", Permission.OWN_ACCOUNT, AccountRoutes::watched),
-                ApiRoute.get(ACCOUNTS, Permission.ACCOUNTS_READ, this::list)
-                        .withQueryParameters("search")
-                        .paginated(),
-                ApiRoute.get(ACCOUNT, Permission.ACCOUNTS_READ, request -> view(existing(request))),
                 ApiRoute.put(ACCOUNT, putKeys, this::put).requiring(Permission.ACCOUNTS_WRITE),
                 ApiRoute.post(ACCOUNT + "/watcher", List.of(), this::newWatcher).requiring(Permission.ACCOUNTS_WRITE),
                 ApiRoute.delete(ACCOUNT + "/watcher", this::revokeWatcher).requiring(Permission.ACCOUNTS_WRITE),
                 ApiRoute.post(ACCOUNT + "/settle", List.of("total", "dryRun"), this::settle)
                         .withCoins(),
-                // No route posts to an account's own path, so an account may be called "resume".
+                // No route posts to an account's own path, so an account may be called "import" or "resume".
+                ApiRoute.post(ACCOUNTS + "/import", List.of(ApiRoute.FILE, "dryRun"), this::importFile)
+                        .requiring(Permission.ACCOUNTS_WRITE),
                 ApiRoute.post(ACCOUNTS + "/resume", List.of("dryRun"), this::resume));
     }
 
@@ -77,47 +74,6 @@ public final class AccountRoutes {
     private static Watched watched(ApiRequest request) {
         return new Watched(request.access()
                 .canonicalName(Objects.requireNonNull(request.caller().subject())));
-    }
-
-    /**
-     * A page of accounts.
-     *
-     * @param total the number of all accounts, whatever was searched for
-     * @param transfersSuspended whether a restore has suspended the payouts of named accounts
-     */
-    record AccountPage(List<AccountView> items, @Nullable String next, int total, boolean transfersSuspended) {}
-
-    private AccountPage list(ApiRequest request) {
-        Accounts accounts = accounts();
-        int limit = request.limit();
-        String cursor = request.cursor();
-        String after = cursor == null
-                ? ""
-                : ApiRequest.page(() -> Cursor.parts(cursor, 1).get(0));
-        String search = request.text("search").orElse("").toLowerCase(Locale.ROOT);
-        Stream<RegisteredAccount> rows =
-                following(accounts.customers(), after).filter(account -> matches(account, search));
-        Page<AccountView> page =
-                Page.first(rows, limit, last -> Cursor.of(last.name())).map(this::view);
-        return new AccountPage(
-                page.items(), page.next(), accounts.count(), ledger().preview(new ResumeTransfersAction()));
-    }
-
-    /** Returns the accounts after a name, without passing over those before it. */
-    private static Stream<RegisteredAccount> following(AccountDirectory customers, String after) {
-        return Stream.iterate(
-                        customers.page(after, PoolQuery.MAX_PAGE),
-                        page -> !page.isEmpty(),
-                        page -> customers.page(page.get(page.size() - 1).name(), PoolQuery.MAX_PAGE))
-                .flatMap(List::stream);
-    }
-
-    private static boolean matches(RegisteredAccount account, String search) {
-        Stream<String> addresses = account.settings().payouts().values().stream()
-                .flatMap(payout -> payout.payTo().stream())
-                .map(Payout.Part::address);
-        return Stream.concat(Stream.of(account.name()), addresses)
-                .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(search));
     }
 
     /**
@@ -133,7 +89,7 @@ public final class AccountRoutes {
                 .filter(number -> number >= 0)
                 .orElseThrow(() ->
                         BodyFields.invalid("version", "must be the version that you read, or 0 to create the account"));
-        Account stored = accounts().find(name).orElse(Account.named(name));
+        Account stored = accounts(pool).find(name).orElse(Account.named(name));
         Account changed = AccountPatch.apply(Objects.requireNonNull(request.body()), stored);
         // The omitted settings were taken from the stored version, so the change must not replace a later one.
         if (version > stored.version()) {
@@ -142,36 +98,78 @@ public final class AccountRoutes {
         List<Account> accounts = List.of(changed.withVersion(version));
         try {
             PutAccountsAction action = new PutAccountsAction(accounts, request.bodyFlag("adopt"));
-            if (!request.caller().has(Scope.ADMIN_WRITE)) {
-                requireNoMinersAddress(request, action);
+            if (!request.caller().has(Scope.ADMIN_WRITE)
+                    && changesMinersAddress(
+                            request,
+                            translated(() -> ledger(pool).preview(action))
+                                    .accounts()
+                                    .get(0))) {
+                throw new ProblemException(ProblemType.FORBIDDEN, "This address " + NEEDS_ADMIN);
             }
-            PutAccountsAction.Result result =
-                    perform(request, ledger(), action).accounts().get(0);
+            AccountOutcome result =
+                    perform(request, ledger(pool), action).accounts().get(0);
             return Reply.ok(new Stored(view(result.account()), result.isChanged()));
         } catch (ProblemException e) {
             throw e.type() == ProblemType.BAD_REQUEST && canBeAdopted(accounts) ? nameInLedger() : e;
         }
     }
 
-    /** An address that mines has signed up for nothing, so its fee and its payouts are not a sign-up service's to change. */
-    private void requireNoMinersAddress(ApiRequest request, PutAccountsAction action) {
-        // The preview has the canonical spelling.
-        PutAccountsAction.Result plan =
-                translated(() -> ledger().preview(action)).accounts().get(0);
-        String name = plan.account().name();
-        if (plan.isChanged()
+    /**
+     * An address that mines has signed up for nothing, so its fee and its payouts are not a sign-up service's to change.
+     *
+     * @param plan a preview, which has the canonical spelling
+     */
+    private static boolean changesMinersAddress(ApiRequest request, AccountOutcome plan) {
+        return plan.isChanged()
                 && plan.account().isAddress()
                 && request.coins().all().stream()
-                        .anyMatch(coin -> coin.miner(name).isPresent())) {
-            throw new ProblemException(
-                    ProblemType.FORBIDDEN,
-                    "This address has mined or been paid here, so changing its settings needs admin:write");
+                        .anyMatch(coin -> coin.miner(plan.account().name()).isPresent());
+    }
+
+    private Reply importFile(ApiRequest request) {
+        OperatorLedger ledger = ledger(pool);
+        boolean isDryRun = request.bodyFlag("dryRun");
+        try {
+            AccountImport file = new AccountImport(
+                    "the file",
+                    request.takeBodyFile(),
+                    request.coins().own().name().ticker());
+            try {
+                ImportAccountsAction action = file.action();
+                if (!request.caller().has(Scope.ADMIN_WRITE)) {
+                    requireNoMinersAddress(request, action);
+                }
+                ImportSummary summary = ImportSummary.of(isDryRun ? ledger.preview(action) : ledger.apply(action));
+                return Reply.ok(summary)
+                        .auditNote(summary.created() + " accounts created, " + summary.changed() + " changed, "
+                                + summary.addressChanges() + " with other payout addresses");
+            } catch (ConfigurationException e) {
+                throw file.located(e);
+            }
+        } catch (ConfigurationException e) {
+            throw ProblemException.invalid(e.problems().stream()
+                    .map(problem -> new FieldError(ApiRoute.FILE, problem.problem() + ". " + problem.remedy()))
+                    .toList());
+        }
+    }
+
+    private void requireNoMinersAddress(ApiRequest request, ImportAccountsAction action) {
+        ImportAccountsAction listingAll =
+                new ImportAccountsAction(action.rows(), action.rows().size());
+        for (ImportAccountsAction.Change change :
+                ledger(pool).preview(listingAll).changes()) {
+            if (changesMinersAddress(request, change.after())) {
+                throw new ProblemException(
+                        ProblemType.FORBIDDEN,
+                        "The address in line " + change.line() + " " + NEEDS_ADMIN
+                                + ". Delete that row, or use another key");
+            }
         }
     }
 
     private boolean canBeAdopted(List<Account> accounts) {
         try {
-            ledger().preview(new PutAccountsAction(accounts, true));
+            ledger(pool).preview(new PutAccountsAction(accounts, true));
             return true;
         } catch (ConfigurationException invalidAnyway) {
             return false;
@@ -194,14 +192,14 @@ public final class AccountRoutes {
 
     private Reply newWatcher(ApiRequest request) {
         String secret = WatcherAction.newSecret();
-        WatcherAction action = new WatcherAction(existing(request).name(), WatcherAction.hash(secret));
-        RegisteredAccount account = perform(request, ledger(), action);
+        WatcherAction action = new WatcherAction(existing(pool, request).name(), WatcherAction.hash(secret));
+        RegisteredAccount account = perform(request, ledger(pool), action);
         return Reply.created(new WatcherLink(
                 account.name(), account.version(), secret, "/#/watch/" + secret, Watchers.PREFIX + secret));
     }
 
     private Reply revokeWatcher(ApiRequest request) {
-        perform(request, ledger(), new WatcherAction(existing(request).name(), ""));
+        perform(request, ledger(pool), new WatcherAction(existing(pool, request).name(), ""));
         return Reply.noContent();
     }
 
@@ -211,15 +209,15 @@ public final class AccountRoutes {
                 .orElseThrow(() -> BodyFields.invalid(
                         "total", "must be the total ever settled for this account and coin, in base units"));
         OperatorLedger ledger = LedgerRoutes.coinOf(pool, request).treasury().operatorLedger();
-        return Reply.ok(
-                perform(request, ledger, new SettlementAction(existing(request).name(), total)));
+        return Reply.ok(perform(
+                request, ledger, new SettlementAction(existing(pool, request).name(), total)));
     }
 
     /** The result of resuming transfers. */
     record Resumed(boolean wasSuspended) {}
 
     private Reply resume(ApiRequest request) {
-        return Reply.ok(new Resumed(perform(request, ledger(), new ResumeTransfersAction())));
+        return Reply.ok(new Resumed(perform(request, ledger(pool), new ResumeTransfersAction())));
     }
 
     private static <R> R perform(ApiRequest request, OperatorLedger ledger, OperatorAction<R> action) {
@@ -249,8 +247,8 @@ public final class AccountRoutes {
                 .toList());
     }
 
-    private RegisteredAccount existing(ApiRequest request) {
-        return accounts()
+    static RegisteredAccount existing(PoolSource pool, ApiRequest request) {
+        return accounts(pool)
                 .registered(request.param("name"))
                 .orElseThrow(() -> ApiRequest.notFound("No such account is registered"));
     }
@@ -259,12 +257,12 @@ public final class AccountRoutes {
         return AccountView.of(account, clock.epochMillis());
     }
 
-    private Accounts accounts() {
+    static Accounts accounts(PoolSource pool) {
         return pool.accounts().orElseThrow(ApiRequest::notStarted);
     }
 
     /** Returns the primary coin's ledger, which holds the accounts of all coins. */
-    private OperatorLedger ledger() {
+    static OperatorLedger ledger(PoolSource pool) {
         return pool.coins().stream()
                 .findFirst()
                 .orElseThrow(ApiRequest::notStarted)

@@ -12,6 +12,7 @@ import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
 import io.otedama.RegionStatus;
+import io.otedama.WorkerSnapshot;
 import io.otedama.annotation.Internal;
 import io.otedama.event.PoolListener;
 import io.otedama.payment.PayoutRun;
@@ -24,6 +25,7 @@ import io.otedama.spi.TrialStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,14 @@ public interface PoolSource {
      * @throws IllegalStateException if the pool has not started
      */
     PoolSnapshot snapshot();
+
+    /** Visits the workers of a {@link #snapshot} in no particular order, which is cheaper for a pool in this JVM. */
+    @Internal
+    default void forEachWorker(Consumer<WorkerSnapshot> visitor) {
+        engine().ifPresentOrElse(
+                        pool -> pool.forEachWorker(visitor),
+                        () -> snapshot().workers().forEach(visitor));
+    }
 
     /** Returns the pool if it runs in this JVM. The default methods below delegate to it. */
     default Optional<Pool> engine() {

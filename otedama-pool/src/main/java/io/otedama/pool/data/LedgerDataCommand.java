@@ -57,6 +57,11 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
         return fail(ExitCode.LEDGER_MISMATCH, "the ledger differs: " + difference);
     }
 
+    /** Rejects {@code --coin}, for a command that covers all coins. */
+    protected final void requireNoCoin() {
+        coinOption.requireUnset();
+    }
+
     /** Returns the selected coin. */
     protected final OfflineCoin coin() {
         return coin;

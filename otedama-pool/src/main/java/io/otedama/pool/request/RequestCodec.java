@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * different versions never apply a part of an action. Thread-safe.
  */
 final class RequestCodec {
-    /** Enough for the longest list that {@code payout paid} reads. */
-    static final int MAX_BYTES = 32 * BoundedFile.MIB;
+    /** Enough for the longest lists that {@code payout paid} and {@code account import} read. */
+    static final int MAX_BYTES = 64 * BoundedFile.MIB;
 
     /** Precedes the name of an action to preview. An older pool takes that for an unknown action, and applies nothing. */
     private static final String PREVIEW = "preview ";

@@ -28,6 +28,7 @@ import io.otedama.account.Settlement;
 import io.otedama.chain.Hash256;
 import io.otedama.operator.AcceptRegionLossAction;
 import io.otedama.operator.AccountEdit;
+import io.otedama.operator.AccountOutcome;
 import io.otedama.operator.AccountPayoutQuery;
 import io.otedama.operator.AssignmentAction;
 import io.otedama.operator.BackUpAction;
@@ -41,6 +42,7 @@ import io.otedama.operator.EditAccountAction;
 import io.otedama.operator.FeeBumpAction;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.IgnoreSendsAction;
+import io.otedama.operator.ImportAccountsAction;
 import io.otedama.operator.OperatorAction;
 import io.otedama.operator.PayoutHoldAction;
 import io.otedama.operator.PutAccountsAction;
@@ -111,7 +113,7 @@ class RequestCodecTest {
             ALICE, false, Map.of("BTC", new AddressChange(Payout.to("c").payTo(), 7)), "hash");
 
     private static final PutAccountsAction.Report PUT_REPORT =
-            new PutAccountsAction.Report(List.of(new PutAccountsAction.Result(STORED, true, List.of("BTC"))));
+            new PutAccountsAction.Report(List.of(new AccountOutcome(STORED, true, List.of("BTC"))));
 
     private static final Map<OperatorAction<?>, Object> ACCOUNT_SAMPLES = Map.of(
             new PutAccountsAction(List.of(ALICE, Account.named("bob")), true),
@@ -128,6 +130,21 @@ class RequestCodecTest {
                             true,
                             null)),
             PUT_REPORT,
+            new ImportAccountsAction(
+                    List.of(new ImportAccountsAction.Row(
+                            2,
+                            "alice",
+                            3,
+                            true,
+                            List.of(new AccountEdit("BTC", null, null, null, Schedule.DAILY, null, false)))),
+                    5),
+            new ImportAccountsAction.Report(
+                    1,
+                    2,
+                    3,
+                    4,
+                    List.of(new ImportAccountsAction.Change(
+                            2, ALICE, PUT_REPORT.accounts().get(0)))),
             new AccountPayoutQuery("alice"),
             new AccountPayout("alice", 1, 2, 3, 4, 5, 6, Map.of("a", 5L), null, Reason.HELD, 7L),
             new WatcherAction("alice", "hash"),

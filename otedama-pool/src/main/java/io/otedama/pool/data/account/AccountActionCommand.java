@@ -36,8 +36,13 @@ abstract class AccountActionCommand<R> extends ActionCommand<R> {
                 output().printMessage(
                                 "no settings file was read. If the pool has a wallet, name its file with --config");
             }
-            throw Problems.renamed(e, AccountActionCommand::optionOf);
+            throw inUsersTerms(e);
         }
+    }
+
+    /** Restates the rejection of an account's fields in terms of this command's input. */
+    protected ConfigurationException inUsersTerms(ConfigurationException rejection) {
+        return Problems.renamed(rejection, AccountActionCommand::optionOf);
     }
 
     /** Translates the key of an invalid account field, such as {@code payouts.BTC.payTo[0].address}. */

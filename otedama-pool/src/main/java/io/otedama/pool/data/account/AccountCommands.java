@@ -12,6 +12,8 @@ import picocli.CommandLine.Command;
             AccountShowCommand.class,
             AccountCreateCommand.class,
             AccountSetCommand.class,
+            AccountExportCommand.class,
+            AccountImportCommand.class,
             AccountSettleCommand.class,
             AccountWatcherCommand.class,
             AccountResumeCommand.class

@@ -4,6 +4,7 @@ import io.otedama.OfflineLedger;
 import io.otedama.account.Account;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.chain.CoinUnit;
+import io.otedama.gateway.csv.AccountNotation;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.data.LedgerDataCommand;
@@ -41,13 +42,13 @@ final class AccountListCommand extends LedgerDataCommand {
                     settings.name(),
                     AccountText.status(settings)
                             + (account.pendingChange(ticker, nowMillis).isPresent() ? ", delayed" : ""),
-                    AccountText.fee(settings),
-                    AccountText.word(settings.schedule()),
+                    AccountNotation.fee(settings),
+                    AccountNotation.word(settings.schedule()),
                     unit.format(balance.immature()),
                     unit.format(balance.payable()),
                     account.isAddress()
                             ? "itself"
-                            : AccountText.addresses(settings.payout(ticker).payTo()));
+                            : AccountNotation.addresses(settings.payout(ticker).payTo()));
         }
         return table;
     }

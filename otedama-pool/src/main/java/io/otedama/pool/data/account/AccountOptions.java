@@ -1,9 +1,13 @@
 package io.otedama.pool.data.account;
 
+import static io.otedama.gateway.csv.AccountNotation.NONE;
+import static io.otedama.gateway.csv.AccountNotation.POOL;
+
 import io.otedama.account.Payout;
 import io.otedama.account.Schedule;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.gateway.csv.AccountNotation;
 import io.otedama.operator.AccountEdit;
 import io.otedama.operator.AccountEdit.OwnValue;
 import io.otedama.pool.input.BaseUnits;
@@ -22,8 +26,6 @@ import picocli.CommandLine.TypeConversionException;
  * here, because the pool would report them in basis points, which these options do not accept.
  */
 final class AccountOptions {
-    private static final String POOL = "pool";
-    private static final String NONE = "none";
 
     /** A bare number is not accepted, because the settings read it as basis points and people as a percentage. */
     private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,2})?) ?%");
@@ -83,7 +85,7 @@ final class AccountOptions {
         int sum = parts.stream().mapToInt(Payout.Part::basisPoints).sum();
         if (sum != Payout.WHOLE) {
             throw new ConfigurationException(
-                    "--pay-to", "has parts that add up to " + AccountText.percent(sum), "Make them add up to 100%");
+                    "--pay-to", "has parts that add up to " + AccountNotation.percent(sum), "Make them add up to 100%");
         }
         return parts;
     }
@@ -137,7 +139,7 @@ final class AccountOptions {
         public Schedule convert(String text) {
             String word = text.strip().replace('_', '-');
             return Stream.of(Schedule.values())
-                    .filter(schedule -> AccountText.word(schedule).equalsIgnoreCase(word))
+                    .filter(schedule -> AccountNotation.word(schedule).equalsIgnoreCase(word))
                     .findFirst()
                     .orElseThrow(() -> new TypeConversionException(
                             "'" + text + "' is not a schedule. Write every-run, daily, weekly or monthly"));

@@ -1,18 +1,16 @@
 package io.otedama.pool.data.account;
 
+import static io.otedama.gateway.csv.AccountNotation.addresses;
+import static io.otedama.gateway.csv.AccountNotation.fee;
+import static io.otedama.gateway.csv.AccountNotation.word;
+
 import io.otedama.account.Account;
-import io.otedama.account.Payout;
 import io.otedama.account.RegisteredAccount;
-import io.otedama.account.Schedule;
 import io.otedama.chain.CoinUnit;
 import io.otedama.pool.console.TextTable;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Formats an account's settings for people, in the notation of the options that set them. */
 final class AccountText {
@@ -45,26 +43,5 @@ final class AccountText {
 
     static String status(Account account) {
         return (account.closed() ? "closed" : "open") + (account.held() ? ", held" : "");
-    }
-
-    static String fee(Account account) {
-        return account.feeBasisPoints() == null ? "pool" : percent(account.feeBasisPoints());
-    }
-
-    static String word(Schedule schedule) {
-        return schedule.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    static String addresses(List<Payout.Part> parts) {
-        if (parts.size() <= 1) {
-            return parts.isEmpty() ? "none" : parts.get(0).address();
-        }
-        return parts.stream()
-                .map(part -> part.address() + "=" + percent(part.basisPoints()))
-                .collect(Collectors.joining(" "));
-    }
-
-    static String percent(int basisPoints) {
-        return BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString() + "%";
     }
 }

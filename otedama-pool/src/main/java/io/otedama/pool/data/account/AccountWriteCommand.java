@@ -2,6 +2,7 @@ package io.otedama.pool.data.account;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.chain.Network;
+import io.otedama.operator.AccountOutcome;
 import io.otedama.operator.PutAccountsAction;
 import io.otedama.spi.PoolClock;
 import picocli.CommandLine.Mixin;
@@ -21,7 +22,7 @@ abstract class AccountWriteCommand extends AccountActionCommand<PutAccountsActio
 
     @Override
     protected final void print(PutAccountsAction.Report report, Network chain) {
-        PutAccountsAction.Result result = report.accounts().get(0);
+        AccountOutcome result = report.accounts().get(0);
         long now = PoolClock.system().epochMillis();
         if (isJson()) {
             output().json(new Stored(AccountJson.of(result.account(), now), result.isChanged()));

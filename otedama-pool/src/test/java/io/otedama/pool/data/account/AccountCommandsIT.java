@@ -83,6 +83,7 @@ class AccountCommandsIT {
     @Test
     void aStoppedPoolChecksChangesAgainstItsSettingsFile() throws IOException {
         manageAccounts();
+        exportAndImport();
 
         location = "--data=" + data;
         assertFails(ExitCode.CONFIGURATION, "name its file with --config", "set alice --pay-to " + HOSTS);
@@ -95,10 +96,43 @@ class AccountCommandsIT {
             pool.awaitPort();
             location = "--data=" + data;
             manageAccounts();
+            exportAndImport();
         } finally {
             SafeClose.close(pool);
         }
         assertThat(new DataCommands(data).run("ledger", "verify").exitCode()).isZero();
+    }
+
+    private void exportAndImport() throws IOException {
+        Path file = directory.resolve("accounts.csv");
+        List<String> export = lines("export");
+        Files.write(file, export);
+        assertThat(export).hasSize(3).endsWith("bob,3,pool,every-run,no,no,none,pool");
+        assertThat(lines("import " + file)).containsExactly("import: created=0 changed=0 unchanged=2 addressChanges=0");
+
+        String edited = "\ufeffname;version;fee;pay to\r\nbob;3;1,5 %;" + HERS + "\r\n'007;;;\r\n";
+        Files.writeString(file, edited + "carol;;;" + POOL_ADDRESS);
+        assertFails(
+                ExitCode.CONFIGURATION, file + " line 4, column pay to: is the pool's own address", "import " + file);
+        Files.writeString(file, edited + "carol;;2;");
+        assertFails(
+                ExitCode.CONFIGURATION,
+                "FILE: " + file + " line 4, column fee: '2' is not a percentage",
+                "import " + file);
+        Files.writeString(file, edited);
+        assertThat(lines("import " + file + " --dry-run"))
+                .map(String::strip)
+                .contains(
+                        "2 bob fee pool 1.5%",
+                        "3 007 account created", "import: created=1 changed=1 unchanged=0 addressChanges=1");
+        assertThat(lines("export")).isEqualTo(export);
+
+        long before = System.currentTimeMillis();
+        assertThat(json("import " + file).at("/changes/0/delayedUntil/" + BTC).asLong() - DELAY.toMillis())
+                .isBetween(before, System.currentTimeMillis());
+        assertThat(json("import " + file).path("unchanged").asInt()).isEqualTo(2);
+        assertThat(lines("export"))
+                .contains("'007,1,pool,every-run,no,no,none,pool", "bob,4,1.5%,every-run,no,no," + HERS + ",pool");
     }
 
     private void manageAccounts() throws IOException {
@@ -167,7 +201,10 @@ class AccountCommandsIT {
             {"set alice --pay-to bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", "Use an address of bitcoin-regtest"},
             {"set alice --coin DOGE --threshold 5", "has never merge-mined 'DOGE'"},
             {"settle alice --total -1", "--total: is -1"},
-            {"resume --coin " + BTC, "covers every coin"}
+            {"resume --coin " + BTC, "covers every coin"},
+            {"export --coin " + BTC, "covers every coin"},
+            {"export --json", "an export is CSV"},
+            {"import missing.csv", "missing.csv does not exist"}
         }) {
             assertFails(ExitCode.CONFIGURATION, example[1], example[0]);
         }
@@ -193,6 +230,14 @@ class AccountCommandsIT {
                         .at("/payouts/NMC/payTo/0/address")
                         .asText())
                 .isEqualTo(HERS);
+
+        List<String> export = lines("export");
+        assertThat(export.get(0)).endsWith("pay to (NMC),threshold (NMC)");
+        Path file = Files.writeString(
+                directory.resolve("accounts.csv"), String.join("\n", export).replace(HERS + ",pool", HERS + ",2 NMC"));
+        assertThat(json("import " + file).at("/changes/0/settings").toString())
+                .isEqualTo(
+                        "[{'column':'threshold (NMC)','before':'pool','after':'2.00000000 NMC'}]".replace('\'', '"'));
 
         append(MergedRecord.of(NAMECOIN, PaymentNoteRecord.restored(0)));
         assertThat(lines("resume --dry-run")).containsExactly("transfers: wasSuspended=true");

@@ -1,0 +1,133 @@
+package io.otedama.operator;
+
+import io.otedama.account.Account;
+import io.otedama.account.AddressChange;
+import io.otedama.account.Payout;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Customers;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.StaleVersionException;
+import io.otedama.event.PoolEvent;
+import io.otedama.spi.AccountRecord;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The rules for every change of an account's settings: computes the next version of each account, and writes it. */
+final class AccountChanges {
+    /** How many accounts the ledger's thread looks up or stores at a time, so that shares never wait behind more. */
+    private static final int BATCH = 1_000;
+
+    private final AccountScope scope;
+    private final AccountValidation validation;
+    private final Customers customers;
+    private final Set<String> knownNames = new HashSet<>();
+    private final long nowMillis;
+    private final boolean isRestored;
+
+    /** @param names those of all accounts that will be planned */
+    AccountChanges(CoinLedger ledger, List<String> names) {
+        this.customers = ledger.customers();
+        this.scope = ledger.accountScope();
+        this.validation = new AccountValidation(scope);
+        this.nowMillis = ledger.clock().epochMillis();
+        this.isRestored = scope.isSuspendedAfterRestore();
+        for (List<String> batch : batches(
+                names.stream().filter(name -> customers.find(name) == null).toList())) {
+            scope.coins().forEach(coin -> knownNames.addAll(coin.gate().ask(accounting -> knownTo(accounting, batch))));
+        }
+    }
+
+    private static List<String> knownTo(Accounting accounting, List<String> names) {
+        return names.stream()
+                .filter(name -> accounting.accounts().find(name) >= 0)
+                .toList();
+    }
+
+    /** Returns the stored account of a name or of an address in any spelling; a blank one at version 0 if there is none. */
+    RegisteredAccount stored(String requestedName) {
+        Optional<String> address = validation.asAddress(requestedName);
+        String name = address.orElse(requestedName);
+        RegisteredAccount existing = customers.find(name);
+        return existing != null
+                ? existing
+                : new RegisteredAccount(Account.named(name), address.isPresent(), Map.of(), "");
+    }
+
+    /** Returns whether creating this {@link #stored} account would take over a name that the ledger already knows. */
+    boolean needsAdoption(RegisteredAccount stored) {
+        return stored.version() == 0 && !stored.isAddress() && knownNames.contains(stored.name());
+    }
+
+    /** Returns the account as it would be stored. */
+    AccountOutcome plan(Account requested, boolean adopt) {
+        return plan(stored(requested.name()), requested, adopt);
+    }
+
+    /** Like {@link #plan(Account, boolean)}, for a caller that has looked up the {@link #stored} account. */
+    AccountOutcome plan(RegisteredAccount stored, Account requested, boolean adopt) {
+        boolean exists = stored.version() > 0;
+        Account next = validation.validate(requested, stored.settings(), stored.isAddress());
+        if (exists && next.withVersion(stored.version()).equals(stored.settings())) {
+            return new AccountOutcome(stored, false, List.of());
+        }
+        if (next.version() != stored.version()) {
+            throw new StaleVersionException(stored.name(), next.version(), stored.version());
+        }
+        boolean adopts = needsAdoption(stored);
+        if (adopts && !adopt) {
+            throw new ConfigurationException(
+                    "name",
+                    "is already in the ledger, and may have a balance",
+                    "Choose another name. If this customer owns those earnings, adopt the name instead");
+        }
+        boolean hasHistory = exists || adopts;
+        Map<String, AddressChange> changes =
+                hasHistory ? AddressDelays.after(stored, next, nowMillis, scope.addressDelay(), isRestored) : Map.of();
+        return new AccountOutcome(
+                new RegisteredAccount(
+                        next.withVersion(stored.version() + 1), stored.isAddress(), changes, stored.watcherHash()),
+                true,
+                hasHistory ? AddressDelays.changedCoins(stored.settings(), next) : List.of());
+    }
+
+    /** Writes the changed accounts and publishes their events. A failure can leave only the first ones written. */
+    static void write(CoinLedger ledger, List<AccountOutcome> results) {
+        for (List<AccountOutcome> batch :
+                batches(results.stream().filter(AccountOutcome::isChanged).toList())) {
+            long now = ledger.clock().epochMillis();
+            ledger.writeAll(batch.stream()
+                    .map(result -> AccountRecord.of(now, result.account(), result.changedPayTo()))
+                    .toList());
+            batch.stream()
+                    .flatMap(result -> eventsOf(result, now))
+                    .forEach(ledger.accountScope().events());
+        }
+    }
+
+    private static Stream<PoolEvent> eventsOf(AccountOutcome result, long nowMillis) {
+        RegisteredAccount account = result.account();
+        return result.changedPayTo().stream()
+                .map(ticker -> new PoolEvent.PayoutAddressChanged(
+                        nowMillis,
+                        account.name(),
+                        ticker,
+                        account.settings().payout(ticker).payTo().stream()
+                                .map(Payout.Part::address)
+                                .toList(),
+                        account.pendingChange(ticker, nowMillis)
+                                .map(AddressChange::effectiveMillis)
+                                .orElse(nowMillis)));
+    }
+
+    private static <T> List<List<T>> batches(List<T> all) {
+        return IntStream.iterate(0, first -> first < all.size(), first -> first + BATCH)
+                .mapToObj(first -> all.subList(first, Math.min(first + BATCH, all.size())))
+                .toList();
+    }
+}

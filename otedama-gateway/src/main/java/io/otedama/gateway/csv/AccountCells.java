@@ -1,0 +1,152 @@
+package io.otedama.gateway.csv;
+
+import static io.otedama.gateway.csv.WrittenValue.invalid;
+
+import io.otedama.account.Payout;
+import io.otedama.account.Schedule;
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
+import io.otedama.operator.AccountEdit.OwnValue;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Parses the cells of a file of accounts. Every method throws a {@link io.otedama.error.ConfigurationException} without a
+ * key for a text that it cannot read.
+ *
+ * @param usesDecimalComma whether the file's numbers have a decimal comma
+ */
+record AccountCells(boolean usesDecimalComma) {
+    /** What a spreadsheet makes of a name such as 1e5, or of a long customer number. */
+    private static final Pattern REFORMATTED = Pattern.compile("\\d[\\d.,]*E[-+]\\d+");
+
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,18})(?:[.,]0{1,2})?");
+    private static final Pattern ADDRESS = Pattern.compile("[^\\s\\h=;,%]++");
+    private static final Pattern PART = Pattern.compile("\\G(" + ADDRESS + ")\\h*+=([^%=]++%)[\\s\\h;,]*+");
+    private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
+
+    /** Accounts store tickers in upper case, which a chain's definition need not use. */
+    static CoinUnit unitOf(String ticker) {
+        return CoinUnit.of(Network.known().stream()
+                .filter(chain -> chain.rules().ticker().equalsIgnoreCase(ticker))
+                .findFirst());
+    }
+
+    static String name(String text) {
+        if (REFORMATTED.matcher(text).matches()) {
+            throw invalid(
+                    text,
+                    "is a name that the spreadsheet has turned into a number",
+                    "Format the column as text, and enter the name again");
+        }
+        return text;
+    }
+
+    static long version(String text) {
+        Matcher digits = VERSION.matcher(text);
+        if (!digits.matches()) {
+            throw invalid(text, "is not a version", "Keep the exported number, or leave it empty for a new account");
+        }
+        return Long.parseLong(digits.group(1));
+    }
+
+    static boolean flag(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "yes", "true", "1" -> true;
+            case "no", "false", "0" -> false;
+            default -> throw invalid(text, "is neither yes nor no", "Write yes or no");
+        };
+    }
+
+    static Schedule schedule(String text) {
+        String word = text.replaceAll("[\\h_]", "-");
+        return Stream.of(Schedule.values())
+                .filter(schedule -> AccountNotation.word(schedule).equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(() -> invalid(text, "is not a schedule", "Write every-run, daily, weekly or monthly"));
+    }
+
+    /** @param headingUnit the unit of a number without one; empty if the heading has none */
+    OwnValue fee(String text, String headingUnit) {
+        return new OwnValue(
+                text.equalsIgnoreCase(AccountNotation.POOL) ? null : Long.valueOf(basisPoints(text, headingUnit)));
+    }
+
+    /** The sign is required, because a spreadsheet saves 2% as 0.02 once the cell has lost its format. */
+    private int basisPoints(String text, String headingUnit) {
+        WrittenValue value = WrittenValue.parse(text, usesDecimalComma, "3.5%");
+        BigDecimal percent = value.number();
+        String unit = value.unit().isEmpty() ? headingUnit : value.unit();
+        if (!unit.equals("%") && !(unit.isEmpty() && percent.signum() == 0)) {
+            throw invalid(text, "is not a percentage", "Write it with a percent sign, such as 3.5%");
+        }
+        if (percent.signum() < 0
+                || percent.compareTo(HUNDRED) > 0
+                || percent.stripTrailingZeros().scale() > 2) {
+            throw invalid(text, "is not a valid percentage", "Write 0% to 100%, with at most two decimals");
+        }
+        return percent.movePointRight(2).intValueExact();
+    }
+
+    /** @param isCoinInHeading whether the heading says that a bare number is in coins. The API and options count base units */
+    OwnValue threshold(String text, String ticker, CoinUnit unit, boolean isCoinInHeading) {
+        if (text.equalsIgnoreCase(AccountNotation.POOL)) {
+            return new OwnValue(null);
+        }
+        String example = "0.005 " + ticker;
+        int suffix = text.length() - ticker.length();
+        boolean hasTicker = suffix > 0 && text.regionMatches(true, suffix, ticker, 0, ticker.length());
+        WrittenValue value =
+                WrittenValue.parse(hasTicker ? text.substring(0, suffix) : text, usesDecimalComma, example);
+        if (!value.unit().isEmpty() || !(hasTicker || isCoinInHeading)) {
+            throw invalid(
+                    text, "is not an amount in " + ticker, "Write it in coins with the ticker, such as " + example);
+        }
+        if (value.number().signum() <= 0) {
+            throw invalid(
+                    text,
+                    "is not above zero",
+                    "Write an amount such as " + example + ", or pool for the pool's threshold");
+        }
+        try {
+            return new OwnValue(unit.toBaseUnits(value.number()));
+        } catch (ArithmeticException e) {
+            throw invalid(
+                    text,
+                    "is too large, or has more than " + unit.decimals() + " decimals",
+                    "Write it like " + example);
+        }
+    }
+
+    List<Payout.Part> payTo(String text) {
+        if (text.equalsIgnoreCase(AccountNotation.NONE)) {
+            return List.of();
+        }
+        if (ADDRESS.matcher(text).matches()) {
+            return Payout.to(text).payTo();
+        }
+        List<Payout.Part> parts = new ArrayList<>();
+        Matcher part = PART.matcher(text);
+        int end = 0;
+        while (parts.size() <= Payout.MAX_ADDRESSES && part.find()) {
+            parts.add(new Payout.Part(part.group(1), basisPoints(part.group(2), "")));
+            end = part.end();
+        }
+        if (end < text.length() || parts.size() > Payout.MAX_ADDRESSES) {
+            throw invalid(
+                    text,
+                    "is neither an address nor a split",
+                    "Write one address, none, or up to " + Payout.MAX_ADDRESSES + " parts like ADDRESS=90% OTHER=10%");
+        }
+        int sum = parts.stream().mapToInt(Payout.Part::basisPoints).sum();
+        if (sum != Payout.WHOLE) {
+            throw invalid(text, "has parts that add up to " + AccountNotation.percent(sum), "Make them add up to 100%");
+        }
+        return parts;
+    }
+}

@@ -1,0 +1,192 @@
+package io.otedama.gateway.csv;
+
+import io.otedama.chain.CoinUnit;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.gateway.csv.CsvFile.Column;
+import io.otedama.gateway.csv.CsvFile.Row;
+import io.otedama.operator.AccountEdit;
+import io.otedama.operator.ImportAccountsAction;
+import io.otedama.security.RepeatLog;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A CSV file of accounts, read into the action that imports it. An empty cell or a missing column keeps that setting. Every
+ * error is a {@link ConfigurationException} that names the file, the line and the column.
+ */
+public final class AccountImport {
+    /** The most accounts in one file. */
+    public static final int MAX_ROWS = 100_000;
+
+    /** The most changes that a report lists. It counts all of them. */
+    public static final int MAX_LISTED = 10_000;
+
+    private static final String HEADING_REMEDY =
+            "Begin the file with a heading row that has name and any of version, fee,"
+                    + " schedule, held, closed, pay to (TICKER), threshold (TICKER) and adopt. Remove other columns";
+
+    /** The key of a row that the action has rejected, such as {@code 12:payouts.BTC.payTo[0].address}. */
+    private static final Pattern REJECTED = Pattern.compile("(\\d+):(?:payouts\\.([^.]+)\\.?)?(\\w*).*");
+
+    private final CsvFile csv;
+    private final String primaryTicker;
+    private final Map<Key, Column> columns = new HashMap<>();
+
+    /** By upper-case ticker, the primary coin first. */
+    private final Map<String, CoinUnit> coins = new LinkedHashMap<>();
+
+    private final AccountCells cells;
+    private final List<ImportAccountsAction.Row> rows;
+
+    /** @param ticker empty unless the field is per coin */
+    private record Key(AccountField field, String ticker) {}
+
+    /**
+     * Reads a file.
+     *
+     * @param file what error messages call it
+     * @param primaryTicker the coin of the columns whose heading names none
+     */
+    public AccountImport(String file, byte[] content, String primaryTicker) {
+        this.csv = CsvFile.read(file, content, MAX_ROWS, "Split it, and import each part");
+        this.primaryTicker = primaryTicker.toUpperCase(Locale.ROOT);
+        coins.put(this.primaryTicker, AccountCells.unitOf(primaryTicker));
+        if (csv.columns().stream()
+                .noneMatch(column -> AccountField.named(column.name()).orElse(null) == AccountField.NAME)) {
+            throw csv.headingProblem("has no column name", HEADING_REMEDY);
+        }
+        csv.columns().forEach(this::addColumn);
+        csv.requireNoComments("No account name does. Correct the name, or delete the row");
+        this.cells = new AccountCells(csv.usesDecimalComma(columns.entrySet().stream()
+                .filter(column -> column.getKey().field() == AccountField.FEE
+                        || column.getKey().field() == AccountField.THRESHOLD)
+                .map(Map.Entry::getValue)
+                .toList()));
+        this.rows = csv.map(row -> new RowReader(row).read());
+    }
+
+    /** An unknown column is an error, because it may be a misspelled setting, or balances that would silently be lost. */
+    private void addColumn(Column column) {
+        AccountField field = AccountField.named(column.name())
+                .orElseThrow(() ->
+                        csv.headingProblem("has the unknown column '" + csv.heading(column) + "'", HEADING_REMEDY));
+        String ticker = "";
+        if (field.isPerCoin()) {
+            ticker = column.unit().isEmpty()
+                    ? primaryTicker
+                    : RepeatLog.clean(column.unit()).toUpperCase(Locale.ROOT);
+            coins.computeIfAbsent(ticker, AccountCells::unitOf);
+        }
+        if (columns.put(new Key(field, ticker), column) != null) {
+            throw csv.headingProblem("has more than one column " + csv.heading(column), "Remove or rename the others");
+        }
+    }
+
+    /** Returns the action whose report lists up to {@link #MAX_LISTED} changes. */
+    public ImportAccountsAction action() {
+        return new ImportAccountsAction(rows, MAX_LISTED);
+    }
+
+    /** Restates the action's rejection of rows with their lines and columns. Other problems stay as they are. */
+    public ConfigurationException located(ConfigurationException rejection) {
+        return new ConfigurationException(
+                rejection.problems().stream().map(this::located).toList());
+    }
+
+    private ConfigProblem located(ConfigProblem problem) {
+        Matcher key = REJECTED.matcher(problem.key());
+        if (!key.matches()) {
+            return problem;
+        }
+        AccountField field = AccountField.named(key.group(3)).orElse(null);
+        String ticker = key.group(2);
+        // A rule about a coin as a whole, or about the addresses of all coins, concerns each such column.
+        List<String> headings = columns.entrySet().stream()
+                .filter(column -> field == null || column.getKey().field() == field)
+                .filter(column -> ticker == null || column.getKey().ticker().equals(ticker))
+                .map(column -> csv.heading(column.getValue()))
+                .sorted()
+                .toList();
+        return csv.located(
+                Long.parseLong(key.group(1)),
+                new ConfigProblem(String.join(" or ", headings), problem.problem(), problem.remedy()));
+    }
+
+    /** Reads one row, and reports all of its invalid cells together. */
+    private final class RowReader {
+        private final Row row;
+        private final List<ConfigProblem> problems = new ArrayList<>();
+
+        RowReader(Row row) {
+            this.row = row;
+        }
+
+        ImportAccountsAction.Row read() {
+            String name = cell(AccountField.NAME, "", AccountCells::name);
+            if (name == null && problems.isEmpty()) {
+                problems.add(new ConfigProblem(
+                        csv.heading(Objects.requireNonNull(columns.get(new Key(AccountField.NAME, "")))),
+                        "is empty",
+                        "Enter the account's name, or delete the row"));
+            }
+            Long version = cell(AccountField.VERSION, "", AccountCells::version);
+            Boolean adopt = cell(AccountField.ADOPT, "", AccountCells::flag);
+            List<AccountEdit> edits = new ArrayList<>();
+            coins.forEach((ticker, unit) -> edits.add(edit(ticker, unit)));
+            if (name == null || !problems.isEmpty()) {
+                throw new ConfigurationException(problems);
+            }
+            return new ImportAccountsAction.Row(
+                    row.line(), name, version == null ? 0 : version, adopt != null && adopt, edits);
+        }
+
+        /** The settings that all coins share are part of the primary coin's edit. */
+        private AccountEdit edit(String ticker, CoinUnit unit) {
+            boolean isPrimary = ticker.equals(primaryTicker);
+            boolean isCoinInHeading =
+                    !headingUnit(AccountField.THRESHOLD, ticker).isEmpty();
+            return new AccountEdit(
+                    ticker,
+                    isPrimary
+                            ? cell(AccountField.FEE, "", text -> cells.fee(text, headingUnit(AccountField.FEE, "")))
+                            : null,
+                    cell(AccountField.PAY_TO, ticker, cells::payTo),
+                    cell(AccountField.THRESHOLD, ticker, text -> cells.threshold(text, ticker, unit, isCoinInHeading)),
+                    isPrimary ? cell(AccountField.SCHEDULE, "", AccountCells::schedule) : null,
+                    isPrimary ? cell(AccountField.HELD, "", AccountCells::flag) : null,
+                    isPrimary ? cell(AccountField.CLOSED, "", AccountCells::flag) : null);
+        }
+
+        private String headingUnit(AccountField field, String ticker) {
+            Column column = columns.get(new Key(field, ticker));
+            return column == null ? "" : column.unit();
+        }
+
+        /** Returns null for a cell that is missing, empty or invalid. */
+        private <T> @Nullable T cell(AccountField field, String ticker, Function<String, T> parser) {
+            Column column = columns.get(new Key(field, ticker));
+            String text = column == null ? "" : SpreadsheetText.unescape(row.cell(column));
+            if (column == null || text.isEmpty()) {
+                return null;
+            }
+            try {
+                return parser.apply(text);
+            } catch (ConfigurationException e) {
+                e.problems()
+                        .forEach(found ->
+                                problems.add(new ConfigProblem(csv.heading(column), found.problem(), found.remedy())));
+                return null;
+            }
+        }
+    }
+}

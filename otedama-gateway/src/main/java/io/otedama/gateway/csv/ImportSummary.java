@@ -1,0 +1,69 @@
+package io.otedama.gateway.csv;
+
+import io.otedama.account.Account;
+import io.otedama.account.AddressChange;
+import io.otedama.account.RegisteredAccount;
+import io.otedama.chain.CoinUnit;
+import io.otedama.operator.ImportAccountsAction;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an import changes, in the notation of its file. The API returns it, and the command prints it.
+ *
+ * @see ImportAccountsAction.Report
+ */
+public record ImportSummary(int created, int changed, int unchanged, int addressChanges, List<Change> changes) {
+    /**
+     * The change of one account.
+     *
+     * @param settings those that change; for a new account, those that are not the default
+     * @param delayedUntil the end of each address delay that this change starts, in epoch milliseconds by ticker
+     */
+    public record Change(
+            long line, String name, boolean created, List<Setting> settings, Map<String, Long> delayedUntil) {}
+
+    /** @param before null for a new account */
+    public record Setting(String column, @Nullable String before, String after) {}
+
+    public static ImportSummary of(ImportAccountsAction.Report report) {
+        Map<String, CoinUnit> units = new HashMap<>();
+        return new ImportSummary(
+                report.created(),
+                report.changed(),
+                report.unchanged(),
+                report.addressChanges(),
+                report.changes().stream()
+                        .map(change -> describe(change, ticker -> units.computeIfAbsent(ticker, AccountCells::unitOf)))
+                        .toList());
+    }
+
+    private static Change describe(ImportAccountsAction.Change change, Function<String, CoinUnit> units) {
+        RegisteredAccount account = change.after().account();
+        boolean isNew = change.before() == null;
+        Account before = Objects.requireNonNullElse(change.before(), Account.named(account.name()));
+        Map<String, CoinUnit> coins = new TreeMap<>();
+        Stream.of(before, account.settings())
+                .flatMap(settings -> settings.payouts().keySet().stream())
+                .forEach(ticker -> coins.put(ticker, units.apply(ticker)));
+        Map<String, String> previous = AccountExport.cells(before.withVersion(account.version()), coins);
+        List<Setting> settings = AccountExport.cells(account.settings(), coins).entrySet().stream()
+                .filter(cell -> !cell.getValue().equals(previous.get(cell.getKey())))
+                .map(cell -> new Setting(cell.getKey(), isNew ? null : previous.get(cell.getKey()), cell.getValue()))
+                .toList();
+        Map<String, Long> delays = new TreeMap<>();
+        for (String ticker : change.after().changedPayTo()) {
+            AddressChange delay = account.addressChanges().get(ticker);
+            if (delay != null) {
+                delays.put(ticker, delay.effectiveMillis());
+            }
+        }
+        return new Change(change.line(), account.name(), isNew, settings, delays);
+    }
+}
