@@ -8,6 +8,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.payout.BlockWeights;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockRecord;
@@ -162,12 +163,9 @@ public final class RecoveredRewards {
     }
 
     private Optional<RewardDivision> byWeights(long amount, PayoutTerms terms) {
-        return Optional.of(RewardDivision.of(
-                        amount,
-                        PendingWeights.weights(state.schemes, state.weigher::forecast),
-                        terms,
-                        state.ownFees,
-                        state.accounts))
+        BlockWeights weights = PendingWeights.weights(state.schemes, state.weigher::forecast);
+        RewardDivision divided = RewardDivision.of(amount, weights, terms, state.ownFees, state.accounts);
+        return Optional.of(state.schemes.isHybrid() ? divided.withoutFeeOnReserve(amount, weights, terms) : divided)
                 .filter(division -> division.parts().accounts().anyMatch(state.accounts::isMiner));
     }
 

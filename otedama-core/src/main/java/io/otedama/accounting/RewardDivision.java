@@ -3,6 +3,7 @@ package io.otedama.accounting;
 import io.otedama.ledger.AccountTable;
 import io.otedama.payout.BlockWeights;
 import io.otedama.payout.PayoutTerms;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.function.LongFunction;
 
@@ -32,5 +33,15 @@ record RewardDivision(long fee, long donation, AccountAmounts parts) {
     static RewardDivision toReserve(long amount, PayoutTerms terms) {
         long donation = PayoutTerms.part(amount, terms.donationBasisPoints());
         return new RewardDivision(0, donation, AccountAmounts.NONE.plus(AccountTable.RESERVE, amount - donation));
+    }
+
+    /** Returns the fee on the reserve's part to the reserve. A hybrid has withheld it from the price of each share. */
+    RewardDivision withoutFeeOnReserve(long amount, BlockWeights weights, PayoutTerms terms) {
+        long retained = BigInteger.valueOf(amount)
+                .multiply(weights.retained())
+                .divide(weights.total())
+                .longValueExact();
+        long refund = Math.min(fee, PayoutTerms.part(retained, terms.feeBasisPoints()));
+        return new RewardDivision(fee - refund, donation, parts.plus(AccountTable.RESERVE, refund));
     }
 }

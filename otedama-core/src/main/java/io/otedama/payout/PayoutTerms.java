@@ -158,15 +158,25 @@ public record PayoutTerms(
 
     /**
      * Whether both count shares identically: the same scheme with equivalent parameters, whether explicit or default.
-     * Fee, donation, direct payment and the deposit in the reserve are ignored here.
+     * Fee, donation and direct payment apply to blocks and are ignored here, as is the deposit of a {@linkplain
+     * PayoutBook#isHybrid hybrid}.
      *
      * @throws ConfigurationException if one of the schemes is unknown or rejects its parameters
      */
     public boolean countsLike(PayoutTerms other) {
-        return scheme.equals(other.scheme)
-                && readParameters()
-                        .countingParameters()
-                        .equals(other.readParameters().countingParameters());
+        return scheme.equals(other.scheme) && countingParameters().equals(other.countingParameters());
+    }
+
+    private Map<String, String> countingParameters() {
+        SchemeParameters read = readParameters();
+        return isHybrid() ? read.withoutDeposit() : read.effectiveParameters();
+    }
+
+    /** Whether the pool pays per share, and also gives miners a part of each block, as in PPS+. */
+    @Internal
+    public boolean isHybrid() {
+        PayoutBook book = openBook();
+        return book.bearsRisk() && book.isHybrid();
     }
 
     /** Whether the pool pays per share regardless of the blocks that it finds, as in PPS. */

@@ -152,8 +152,8 @@ public final class SchemeParameters {
         return effective;
     }
 
-    /** Returns the effective parameters that affect how shares count. Equivalent settings give equal maps. */
-    Map<String, String> countingParameters() {
+    /** Returns the effective parameters, except the one that {@link #deposit} has read. */
+    Map<String, String> withoutDeposit() {
         Map<String, String> counting = new TreeMap<>(effective);
         if (hasDeposit) {
             counting.remove(DEPOSIT);

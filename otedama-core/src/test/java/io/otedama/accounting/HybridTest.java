@@ -92,6 +92,14 @@ class HybridTest {
     }
 
     @Test
+    void onlyAHybridCountsAlikeWithAnotherDeposit() {
+        assertThat(Stream.of("hybrid", "pps", "fpps")
+                        .filter(scheme -> PayoutTerms.parse(scheme + ":reserve=1")
+                                .countsLike(PayoutTerms.parse(scheme + ":reserve=2"))))
+                .containsExactly("hybrid");
+    }
+
+    @Test
     void pauseCreditsTheSharesAndKeepsTheWindow() {
         start(TERMS);
         rig.changeTerms("");
@@ -139,6 +147,6 @@ class HybridTest {
                         .longValueExact())
                 .isCloseTo(54_000, within(1L));
         assertThat(rig.accounting.recoveredRewards().preview(SUBSIDY + FEES))
-                .contains(Map.of("alice", 54_000L, "bob", 36_000L, "pool:reserve", 900_000L, "pool:fee", 110_000L));
+                .contains(Map.of("alice", 54_000L, "bob", 36_000L, "pool:reserve", SUBSIDY, "pool:fee", 10_000L));
     }
 }
