@@ -64,8 +64,8 @@ final class CreditTally implements PostingListener {
         return byName;
     }
 
-    /** Returns how far the reserve fell below its level at the start of the period. */
-    long drawdown() {
-        return -lowestReserve;
+    /** Returns how far the reserve fell below its level at the start of the period, counting what it still owes for shares. */
+    long drawdown(Accounting accounting) {
+        return -Math.min(lowestReserve, reserve - accounting.schemes().unsettled());
     }
 }

@@ -8,6 +8,7 @@ import io.otedama.error.JournalException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.snapshot.StoredSnapshots;
+import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
@@ -149,6 +150,9 @@ public final class PayoutReplay {
         }
         if (hasLateBlocks) {
             notes.add("Blocks that were recorded late are divided as of their record, not as of when they were found.");
+        }
+        if (recorded.blocks().list().stream().anyMatch(block -> block.status() == Status.LOST)) {
+            notes.add("Blocks that left the chain after they had matured still count, also in the recorded credits.");
         }
         List<ReplayReport.Scheme> schemes = new ArrayList<>();
         shadows.forEach((name, shadow) -> schemes.add(new ReplayReport.Scheme(name, shadow.reserveNeeded())));

@@ -184,7 +184,7 @@ final class ShadowLedger implements AutoCloseable {
     }
 
     long reserveNeeded() {
-        return tally.drawdown();
+        return tally.drawdown(accounting);
     }
 
     @Override

@@ -101,6 +101,26 @@ class PayoutReplayTest {
     }
 
     @Test
+    void reserveMustAlsoCoverTheSharesSinceTheLastTip() {
+        rig.job(BITS, REWARD);
+        rig.share("alice", BLOCK_WORK);
+
+        assertThat(replay(rig.journal, "pps:fee=10%").schemes().get(0).reserveNeeded())
+                .isEqualTo(900_000);
+    }
+
+    @Test
+    void saysThatABlockWhichWasLostAfterMaturityStillCounts() {
+        rig.job(BITS, REWARD);
+        find(1, "alice", 1, Status.IN_CHAIN, Status.MATURE, Status.LOST);
+
+        ReplayReport report = replay(rig.journal, "prop");
+
+        assertThat(simulated(report)).isEqualTo(Map.of("alice", REWARD));
+        assertThat(report.notes()).anyMatch(note -> note.contains("after they had matured"));
+    }
+
+    @Test
     void prunedJournalIsReplayedFromItsOldestSnapshot() {
         rig.changeTerms("prop");
         rig.fee("bob", 5_000);
