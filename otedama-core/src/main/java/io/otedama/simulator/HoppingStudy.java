@@ -123,6 +123,18 @@ final class HoppingStudy {
         for (int run = 0; run < extra.length; run++) {
             extra[run] = earned[run] - meanPresence * steady[run] - (presence[run] - meanPresence) * meanSteady;
         }
-        return Runs.gain(extra, steady);
+        Estimate gain = Runs.gain(extra, steady);
+        return isRarelyPaid(candidate.account(), runs) || isRarelyPaid(STEADY, runs)
+                ? Estimate.around(gain.value(), Double.POSITIVE_INFINITY)
+                : gain;
+    }
+
+    /** A miner whose pay is a rare event, as under solo, looks like a sure loser in runs that happen to lack it. */
+    private static boolean isRarelyPaid(int account, Runs runs) {
+        long paid = Statistics.countPositive(runs.ofAccount(account, Account::earned));
+        return paid
+                < Math.min(
+                        Statistics.MIN_EVENTS,
+                        Statistics.countPositive(runs.ofAccount(account, Account::expectedValue)));
     }
 }

@@ -267,7 +267,7 @@ public final class PayoutSimulation {
 
     private SchemeReport report(String payout, SchemeRunner runner, List<String> notes) {
         PayoutTerms terms = runner.terms();
-        Strategies strategic = strategies ? strategies(runner) : null;
+        Strategies strategic = strategies ? strategies(payout, runner, notes) : null;
         PopulationStudy population = new PopulationStudy(runner);
         notes.addAll(population.notes(payout));
         SchemeReport.Planning planning = runner.call(() -> RetentionProbe.measure(runner.scenario(), terms));
@@ -282,10 +282,14 @@ public final class PayoutSimulation {
                 strategic);
     }
 
-    private static Strategies strategies(SchemeRunner runner) {
-        SchemeReport.Withholding withholding = WithholdingStudy.run(runner);
+    private static Strategies strategies(String payout, SchemeRunner runner, List<String> notes) {
+        SchemeReport.Withholding withholding = WithholdingStudy.run(runner, notes);
         HoppingStudy hopping = new HoppingStudy(runner);
-        return new Strategies(hopping.best(), hopping.hoppers(), withholding);
+        List<SchemeReport.Hopper> hoppers = hopping.hoppers();
+        if (hoppers.stream().anyMatch(hopper -> Double.isInfinite(hopper.gain().high()))) {
+            notes.add("Under " + payout + ", too few runs paid a hopper to measure its gain. Use more runs or days.");
+        }
+        return new Strategies(hopping.best(), hoppers, withholding);
     }
 
     private SimulationReport.Setting setting(Scenario validated) {

@@ -45,6 +45,9 @@ final class PoolRun {
     /** A block that gives the participants less than this part of its reward no longer pays for their shares. */
     private static final double NEGLIGIBLE_PART = 1e-6;
 
+    /** A share's work is a whole number. Below this, the fraction is carried over, because rounding would bias the earnings. */
+    private static final double FEW_HASHES = 1e6;
+
     private final Scenario scenario;
     private final NetworkSchedule network;
     private final SimulatedLedger ledger;
@@ -74,6 +77,7 @@ final class PoolRun {
 
         private long foundRewards;
         private long earnedByLastDay;
+        private double carriedHashes;
         private long shareMillis;
         private @Nullable ShareTarget share;
 
@@ -83,9 +87,15 @@ final class PoolRun {
         }
 
         private ShareTarget shareOf(long millis) {
+            double hashes = participant.hashrate() * millis / MILLIS_PER_SECOND;
+            if (hashes < FEW_HASHES) {
+                double whole = Math.max(1, Math.rint(hashes + carriedHashes));
+                carriedHashes += hashes - whole;
+                return SimulatedLedger.shareOf(whole);
+            }
             if (share == null || millis != shareMillis) {
                 shareMillis = millis;
-                share = SimulatedLedger.shareOf(participant.hashrate() * millis / MILLIS_PER_SECOND);
+                share = SimulatedLedger.shareOf(hashes);
             }
             return share;
         }

@@ -1,6 +1,8 @@
 package io.otedama.simulator;
 
 import static io.otedama.simulator.NetworkSchedule.DAY_MILLIS;
+import static io.otedama.simulator.Statistics.MIN_EVENTS;
+import static io.otedama.simulator.Statistics.isCommon;
 
 import io.otedama.simulator.RunOutcome.Account;
 import io.otedama.simulator.RunOutcome.Sample;
@@ -13,8 +15,6 @@ import java.util.stream.IntStream;
 
 /** Runs the scenario's miners, all of them honest, and estimates what they and the operator get. */
 final class PopulationStudy {
-    /** With fewer runs in which something happens, neither a regression on it nor a normal interval can be trusted. */
-    private static final int MIN_EVENTS = 10;
 
     private final SchemeRunner runner;
     private final Scenario scenario;
@@ -36,10 +36,6 @@ final class PopulationStudy {
 
     private static long millis(double days) {
         return Math.round(days * DAY_MILLIS);
-    }
-
-    private static boolean isCommon(double[] values) {
-        return Arrays.stream(values).filter(value -> value > 0).count() >= MIN_EVENTS;
     }
 
     List<SchemeReport.Miner> miners() {
@@ -85,7 +81,14 @@ final class PopulationStudy {
                 Statistics.spread(runs.of(run -> run.reserve().change()), luck),
                 bands(Sample::reserveChange, 1),
                 Statistics.mean(runs.of(RunOutcome::firstBlockPart), List.of()),
-                drawsOnReserve ? ReserveRisk.of(runs, runner.terms().deposit(), scenario.orphanRate()) : null);
+                drawsOnReserve
+                        ? ReserveRisk.of(runs, runner.terms().deposit(), scenario.orphanRate(), !isFillingHybrid())
+                        : null);
+    }
+
+    /** Until its window is full, a hybrid's blocks add more to the reserve than they ever will again. */
+    private boolean isFillingHybrid() {
+        return !scenario.established() && runner.terms().isHybrid();
     }
 
     private List<Band> bands(ToLongFunction<Sample> value, double unit) {
@@ -117,6 +120,11 @@ final class PopulationStudy {
         if (rarelyPaid > 0) {
             notes.add("Under " + payout + ", " + rarelyPaid + " of the miners earned something in fewer than "
                     + MIN_EVENTS + " runs, so the intervals of their means are too narrow. Use more runs or days.");
+        }
+        if (isFillingHybrid()) {
+            notes.add("Under " + payout
+                    + ", a new pool's reserve also keeps what the window cannot hand out yet. Simulate an"
+                    + " established pool to get the reserve for all time.");
         }
         if (runs.outcomes().stream().anyMatch(RunOutcome::isCutOff)) {
             notes.add("Under " + payout + ", shares still counted " + PoolRun.MAX_TAIL_BLOCKS

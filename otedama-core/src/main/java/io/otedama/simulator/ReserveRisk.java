@@ -16,17 +16,19 @@ final class ReserveRisk {
     private static final double MIN_MARGIN = 1e-6;
 
     private static final int BISECTIONS = 100;
+    private static final Estimate UNKNOWN = new Estimate(Double.POSITIVE_INFINITY, 0, Double.POSITIVE_INFINITY);
 
     private ReserveRisk() {}
 
-    static SchemeReport.Risk of(Runs runs, long deposit, double orphanRate) {
+    /** @param hasLastingIncome whether later blocks will add to the reserve what those of the runs did */
+    static SchemeReport.Risk of(Runs runs, long deposit, double orphanRate, boolean hasLastingIncome) {
         long ruined =
                 runs.outcomes().stream().filter(run -> run.reserve().isRuined()).count();
         return new SchemeReport.Risk(
                 deposit,
                 Statistics.proportion(ruined, runs.count()),
                 Statistics.quantile(runs.of(run -> run.reserve().drawdown()), 1 - ACCEPTED_RISK),
-                forever(runs, orphanRate));
+                hasLastingIncome ? forever(runs, orphanRate) : UNKNOWN);
     }
 
     private static Estimate forever(Runs runs, double orphanRate) {
@@ -36,7 +38,7 @@ final class ReserveRisk {
                 runs.of(run -> run.reserve().spending()),
                 runs.of(run -> run.reserve().blockWork() * (1 - orphanRate)));
         if (income.value() <= 0) {
-            return new Estimate(Double.POSITIVE_INFINITY, 0, Double.POSITIVE_INFINITY);
+            return UNKNOWN;
         }
         // Weighing each block by its size allows for rewards that vary.
         double size = Statistics.average(runs.of(run -> run.reserve().squaredIncome())) / Statistics.average(incomes);

@@ -227,6 +227,12 @@ final class ScenarioBuilder {
         double fastestMillis = scenario.blockMillis(network.minBlockWork());
         double steps = (double) network.endMillis() / scenario.stepMillis(fastestMillis) + network.feeChanges();
         double shares = steps * scenario.miners().size();
+        double smallestShare = scenario.miners().stream()
+                        .mapToDouble(SimulatedMiner::hashrate)
+                        .min()
+                        .orElseThrow()
+                * scenario.stepMillis(fastestMillis)
+                / Scenario.MILLIS_PER_SECOND;
         if (scenario.hashrate() > network.networkHashrate()) {
             checks.add(
                     "hashrate",
@@ -246,6 +252,11 @@ final class ScenarioBuilder {
                     "days",
                     format("makes a run of %.3g shares, and the limit is %.0e", shares, MAX_SHARES_PER_RUN),
                     "Use fewer days, fewer miners, longer steps or a difficulty that falls less");
+        } else if (smallestShare < 1) {
+            checks.add(
+                    "difficulty",
+                    "leaves the smallest miner less than one hash in a step",
+                    "Check the units of the difficulty and the miners' hashrates, or use longer steps");
         }
     }
 

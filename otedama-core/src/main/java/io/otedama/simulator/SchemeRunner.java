@@ -82,6 +82,12 @@ record SchemeRunner(Scenario scenario, PayoutTerms terms, long seed, int runs, i
                 && limit.problems().get(0).key().equals(SimulatedLedger.MEMORY_KEY)) {
             return limit;
         }
+        if (failure instanceof OutOfMemoryError) {
+            return new PoolException(
+                    "the simulation of " + terms.scheme() + " ran out of memory " + when + " with seed " + seed
+                            + ". Use fewer threads or runs, or raise the heap with -Xmx",
+                    failure);
+        }
         String scheme = Providers.describe(PayoutSchemes.byName(terms.scheme()));
         return new PoolException(
                 "payout scheme " + terms.scheme() + " (" + scheme + ") failed " + when + " with seed " + seed + ": "

@@ -6,6 +6,9 @@ import java.util.List;
 
 /** Estimates with 95 % confidence intervals, from one value per run. */
 final class Statistics {
+    /** With fewer runs in which something happens, neither a regression on it nor a normal interval can be trusted. */
+    static final int MIN_EVENTS = 10;
+
     /** The 97.5th percentile of the standard normal distribution. */
     private static final double Z = 1.959963984540054;
 
@@ -15,6 +18,15 @@ final class Statistics {
     private static final double EPSILON = 1e-9;
 
     private Statistics() {}
+
+    /** Returns whether at least {@link #MIN_EVENTS} of the values are positive. */
+    static boolean isCommon(double[] values) {
+        return countPositive(values) >= MIN_EVENTS;
+    }
+
+    static long countPositive(double[] values) {
+        return Arrays.stream(values).filter(value -> value > 0).count();
+    }
 
     /**
      * Estimates a mean. The controls are other results of the same runs whose true mean is zero, such as the pool's luck.

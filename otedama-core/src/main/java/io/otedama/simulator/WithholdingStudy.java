@@ -12,8 +12,13 @@ final class WithholdingStudy {
 
     private WithholdingStudy() {}
 
-    static Withholding run(SchemeRunner runner) {
+    /** @param notes receives a sentence if the results mean little */
+    static Withholding run(SchemeRunner runner, List<String> notes) {
         Runs honest = run(runner, false);
+        if (!Statistics.isCommon(honest.ofAccount(WITHHOLDER, account -> account.hasFoundBlock() ? 1 : 0))) {
+            notes.add("Fewer than " + Statistics.MIN_EVENTS + " runs have a withheld block, so the intervals for block"
+                    + " withholding are too narrow. Use more runs or days.");
+        }
         Runs attacked = run(runner, true);
         double[] operatorChange = Statistics.combine(operatorIncome(attacked), -1, operatorIncome(honest));
         return new Withholding(

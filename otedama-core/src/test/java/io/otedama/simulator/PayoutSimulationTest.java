@@ -14,6 +14,7 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
 import io.otedama.payout.CreditedShare;
+import io.otedama.payout.HybridScheme;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutScheme;
 import io.otedama.payout.SchemeContext;
@@ -23,6 +24,7 @@ import io.otedama.testkit.Tags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -241,6 +243,47 @@ class PayoutSimulationTest {
     }
 
     @Test
+    void gainThatRestsOnAFewBlocksHasNoInterval() {
+        SimulationReport report =
+                pool().days(100).strategies(true).payout("solo").run();
+        SchemeReport.Strategies strategies =
+                Objects.requireNonNull(report.schemes().get(0).strategies());
+
+        assertThat(strategies.hoppers().stream().flatMap(hopper -> hopper.trials().stream()))
+                .as("solo mining cannot be hopped")
+                .allMatch(trial -> trial.gain().includes(0));
+        assertThat(report.notes())
+                .anyMatch(note -> note.contains("too few runs paid a hopper"))
+                .anyMatch(note -> note.contains("runs have a withheld block"));
+    }
+
+    @Test
+    void sharesOfAFewHashesAreNotRoundedAway() {
+        SchemeReport report = first(pool().hashrate(2).difficulty(2e-5).days(1).payout("pps"));
+
+        assertThat(report.miners())
+                .allSatisfy(miner -> assertThat(miner.earnings().mean().value()).isCloseTo(1, within(0.005)));
+    }
+
+    /** Blocks also leave in the reserve what the window cannot hand out yet, which is no lasting income. */
+    @Test
+    void hybridNeedsAFullWindowForItsLastingReserve() {
+        PayoutSimulation hybrid =
+                pool().fees(SUBSIDY / 10).payoutScheme(new HybridScheme()).payout("hybrid:fee=2%");
+
+        SimulationReport young = hybrid.run();
+
+        assertThat(reserveForever(young.schemes().get(0)).value()).isInfinite();
+        assertThat(young.notes()).anyMatch(note -> note.contains("established pool"));
+        assertThat(reserveForever(first(hybrid.established(true))).value() / SUBSIDY)
+                .isCloseTo(170.4, within(0.5));
+    }
+
+    private static Estimate reserveForever(SchemeReport report) {
+        return Objects.requireNonNull(report.operator().risk()).reserveForever();
+    }
+
+    @Test
     void schemeThatThrowsIsNamedWithTheSeed() {
         PayoutScheme broken = new Scheme(
                 "broken",
@@ -254,6 +297,17 @@ class PayoutSimulationTest {
                 .isExactlyInstanceOf(PoolException.class)
                 .hasMessageContainingAll("payout scheme broken", "in run 1 with seed 77", "long overflow")
                 .hasCauseInstanceOf(ArithmeticException.class);
+    }
+
+    @Test
+    void fullHeapIsNotBlamedOnTheScheme() {
+        PayoutScheme large = new Scheme(
+                "large",
+                context -> new FirstMinerBook(share -> {
+                    throw new OutOfMemoryError("Java heap space");
+                }));
+
+        assertThatThrownBy(pool().payoutScheme(large).payout("large")::run).hasMessageContainingAll("large", "-Xmx");
     }
 
     @Test
@@ -305,6 +359,7 @@ class PayoutSimulationTest {
                 invalid("miners", pool -> pool.miners(List.of())),
                 invalid("miners", pool -> pool.miners(List.of(SimulatedMiner.steady("idle", 0)))),
                 invalid("miners", pool -> pool.miners(List.of(new SimulatedMiner("too late", 1, 400, 500)))),
+                invalid("difficulty", pool -> pool.hashrate(1).difficulty(1e-6).days(1)),
                 invalid("threads", pool -> pool.threads(0)));
     }
 

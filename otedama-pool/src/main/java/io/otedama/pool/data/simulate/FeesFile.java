@@ -25,7 +25,10 @@ final class FeesFile {
             throw csv.headingProblem("gives the fees in " + fees.unit(), "Convert them to " + ticker + " per block");
         }
         boolean usesDecimalComma = csv.usesDecimalComma(List.of(fees));
-        return csv.map(row -> WrittenQuantities.parse(row.cell(fees), usesDecimalComma, "0.05")
-                .coins(chain));
+        return csv.map(row -> {
+            SummaryRows.reject(row);
+            return WrittenQuantities.parse(row.cell(fees), usesDecimalComma, "0.05")
+                    .coins(chain);
+        });
     }
 }

@@ -70,12 +70,13 @@ final class MinersFile {
     }
 
     private SimulatedMiner miner(Row row) {
+        SummaryRows.reject(row);
         String minerName = row.cell(name);
         if (minerName.isEmpty()
                 || minerName.length() > MAX_NAME_CHARS
-                || minerName.lines().count() > 1) {
+                || minerName.chars().anyMatch(Character::isISOControl)) {
             throw WrittenQuantities.invalid(
-                    minerName, "is not a name", "Give one line of 1 to " + MAX_NAME_CHARS + " characters");
+                    minerName, "is not a name", "Give one line of 1 to " + MAX_NAME_CHARS + " printable characters");
         }
         if (!names.add(minerName)) {
             throw WrittenQuantities.invalid(minerName, "is listed twice", "Give each miner its own name");

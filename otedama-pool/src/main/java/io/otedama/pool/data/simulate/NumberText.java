@@ -83,6 +83,9 @@ record NumberText(CoinUnit unit, String ticker) {
     }
 
     static Cell gain(Estimate gain) {
+        if (Double.isInfinite(gain.high())) {
+            return Cell.of("?");
+        }
         Cell cell = cell(gain, NumberText::percent);
         return gain.includes(0) ? new Cell("not shown", cell.interval()) : cell;
     }

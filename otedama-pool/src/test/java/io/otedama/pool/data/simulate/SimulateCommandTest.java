@@ -210,6 +210,10 @@ class SimulateCommandTest {
                 Arguments.of("--miners", "name,hashrate\n\"a,5P\nb,3P", "line 2"),
                 Arguments.of("--miners", "name,hashrate\n" + "a,5P\n".repeat(1_001), "more than 1000 rows"),
                 Arguments.of("--miners", "PK\3\4\0\0", "Save the sheet as CSV"),
+                Arguments.of("--miners", "name,hashrate\na,5P\nb,3P\nTotal,8P", "line 4: 'Total' marks a summary"),
+                Arguments.of("--miners", "name,hashrate\n\33[32ma,5P", "is not a name"),
+                Arguments.of(
+                        "--fees", "date,fees\n2026-01-01,0.05\nAverage:,0.05", "line 3: 'Average:' marks a summary"),
                 Arguments.of("--fees", "", "has no rows"),
                 Arguments.of("--fees", "date,fees\n2026-01-01,0,05", "line 2: '05' is in a column without a heading"),
                 Arguments.of("--fees", "date,fees\n2026-01-01,#N/A", "line 2: '#N/A'"),
