@@ -93,7 +93,7 @@ function unconfirmedPayments({ items, error }, coin, commandButton) {
       { label: "Transaction", cell: (payment) => copyableHash(payment.txid, "transaction ID", coin, "transaction") },
       { label: "Amount", spot: "b", number: true, cell: (payment) => coins(payment.sent, coin) },
       { label: "Time", spot: "d", number: true, cell: (payment) => time(payment.decidedAt) },
-      { label: "Actions", spot: "g", number: true, cell: buttons },
+      { label: "Actions", scope: "admin:write", spot: "g", number: true, cell: buttons },
     ],
   });
   table.show(items);

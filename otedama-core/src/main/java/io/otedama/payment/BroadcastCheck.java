@@ -163,7 +163,7 @@ final class BroadcastCheck {
         }
         List<WalletReceipt> receipts = lostReceipts.find();
         if (!receipts.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.LOST_RECEIPTS, LostReceipts.explain(receipts));
+            throw new PaymentsHeldException(Obstacle.LOST_RECEIPTS, lostReceipts.explain(receipts));
         }
         List<WalletSend> unknown = sends.find();
         List<Hash256> missing = missingPayments.find(sends.listed());

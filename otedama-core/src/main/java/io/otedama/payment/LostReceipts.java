@@ -1,7 +1,9 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Earnings;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.WalletReceipt;
 import java.util.ArrayList;
@@ -97,11 +99,13 @@ final class LostReceipts {
         return chosen;
     }
 
-    static String explain(List<WalletReceipt> lost) {
+    String explain(List<WalletReceipt> lost) {
+        Network chain = ledger.network();
         WalletReceipt first = lost.get(0);
         return "payouts are on hold: a reorganisation removed " + lost.size()
-                + " booked upstream payment(s), starting with " + first.txid() + " of " + first.amount()
-                + " base units. Payouts resume when it is confirmed again; `payout ignore TXID` pays the miners at the"
+                + " booked upstream payment(s), starting with " + first.txid() + " of "
+                + CoinUnit.of(chain).format(first.amount(), chain.rules().ticker())
+                + ". Payouts resume when it is confirmed again; `payout ignore TXID` pays the miners at the"
                 + " pool's expense";
     }
 }

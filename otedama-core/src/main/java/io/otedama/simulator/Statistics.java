@@ -46,7 +46,11 @@ final class Statistics {
                 used.add(independent);
             }
         }
-        return Estimate.around(average(adjusted), margin(adjusted, used.size()));
+        // The slopes are estimates too, and their error counts as far as the controls' averages lie from zero.
+        double leverage = used.stream()
+                .mapToDouble(control -> average(control) * average(control) / covariance(control, control))
+                .sum();
+        return Estimate.around(average(adjusted), margin(adjusted, used.size()) * Math.sqrt(1 + leverage));
     }
 
     private static double[] without(double[] values, double[] control) {

@@ -76,7 +76,7 @@ class PayoutSimulationTest {
         SchemeReport report = first(pool().payout("pplns:fee=2%").growth(0.03).orphans(0.1));
 
         assertThat(report.miner("joiner").earnings().mean())
-                .isEqualTo(new Estimate(1.0788739793180924, 0.735100521850506, 1.4226474367856787));
+                .isEqualTo(new Estimate(1.0788739793180924, 0.6959075546416917, 1.461840403994493));
     }
 
     @Test

@@ -33,6 +33,15 @@ class StatisticsTest {
         assertThat(mean.high()).isCloseTo(7, within(1e-9));
     }
 
+    /** The regression line is 1.3 + 0.9 x with a residual variance of 1.9 / 3, so its intercept has the variance 1.9 / 3 * 1.1. */
+    @Test
+    void controlledMeanHasTheIntervalOfARegressionsIntercept() {
+        Estimate mean = Statistics.mean(new double[] {2, 3, 5, 4, 6}, List.of(oneTo(5)));
+
+        assertThat(mean.value()).isCloseTo(1.3, within(1e-9));
+        assertThat(mean.high() - mean.value()).isCloseTo(3.182 * Math.sqrt(1.9 / 3 * 1.1), within(0.03));
+    }
+
     @Test
     void medianOfAHundredLiesBetweenThe40thAndThe61st() {
         assertThat(Statistics.quantile(oneTo(100), 0.5)).isEqualTo(new Estimate(50, 40, 61));
