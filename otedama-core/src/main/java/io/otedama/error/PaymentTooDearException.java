@@ -14,13 +14,17 @@ public class PaymentTooDearException extends PaymentRefusedException {
      * @param maxFee the fee that the plan allows, in base units
      */
     public PaymentTooDearException(long fee, long maxFee) {
-        this(fee, maxFee, amount -> amount + " base units");
+        super(describe(fee + " base units", Long.toString(maxFee)));
     }
 
     /** @param coins formats base units for the message */
     public PaymentTooDearException(long fee, long maxFee, LongFunction<String> coins) {
-        super("the payment needs a fee of " + coins.apply(fee) + ", more than the " + coins.apply(maxFee)
-                + " allowed; wait for lower fees or raise maxFee");
+        super(describe(coins.apply(fee), coins.apply(maxFee)));
+    }
+
+    private static String describe(String fee, String maxFee) {
+        return "the payment needs a fee of " + fee + ", more than the " + maxFee
+                + " allowed; wait for lower fees or raise maxFee";
     }
 
     /**

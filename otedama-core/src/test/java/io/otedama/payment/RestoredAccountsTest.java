@@ -546,7 +546,7 @@ class RestoredAccountsTest {
         assertThat(settle(10_000)).isEqualTo(10_000);
         rig.backUp();
         assertThat(List.of(settle(30_000), settle(20_000), settle(30_000))).containsExactly(20_000L, 0L, 0L);
-        assertThatThrownBy(() -> settle(50_001)).hasMessageContaining("at most 50000");
+        assertThatThrownBy(() -> settle(50_001)).hasMessageContaining("at most 0.00050000 BTC (50000 base units)");
         rig.restore();
         rig.round();
 

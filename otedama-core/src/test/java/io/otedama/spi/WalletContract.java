@@ -253,7 +253,7 @@ public abstract class WalletContract {
                 new TransactionPlan(outputs, FeeRate.fixed(50_000 * fixture.scale()), FeePayer.WALLET, 1_000);
         assertThatThrownBy(() -> wallet().prepare(expensive))
                 .isInstanceOf(WalletException.class)
-                .hasMessageContaining("more than the 1000 allowed");
+                .hasMessageFindingMatch("more than the (1000|0\\.0*10* \\w+) allowed"); // In base units or in coins.
         assertFails(Reason.REFUSED, () -> prepare(1)); // A dust output.
         assertFails(Reason.REFUSED, () -> wallet().prepare(plan(FeePayer.OUTPUTS, 5, 100_000)));
         assertThat(wallet().spendable()).isEqualTo(before);
