@@ -42,5 +42,5 @@ export function activityPage(context) {
   table.load();
   context.every(REFRESH_MS, () => table.refresh());
   return section("Activity", filters, h("div", { class: "activity" }, table.node),
-    h("p", { class: "quiet" }, "Changes that were requested of this server, newest first. Requests appear as they were sent, so their amounts are in base units."));
+    h("p", { class: "quiet" }, "Changes that were requested of this server, newest first. HTTP requests appear as they were sent, so their amounts are in base units."));
 }

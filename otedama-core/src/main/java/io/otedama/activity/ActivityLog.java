@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -79,10 +80,15 @@ public final class ActivityLog {
 
     /** Records a change, and makes it. */
     public <T> T record(Change change, Supplier<T> work) {
+        return record(change, work, result -> "");
+    }
+
+    /** Like {@link #record(Change, Supplier)}, with a note about the result. */
+    public <T> T record(Change change, Supplier<T> work, Function<T, String> note) {
         Scope scope = scope();
         Recording recording = scope.log.begin(scope.actor, change);
         T result = recording.make(work);
-        recording.end(Outcome.DONE, "");
+        recording.end(Outcome.DONE, note.apply(result));
         return result;
     }
 

@@ -48,7 +48,7 @@ final class LiveControl implements PoolControl {
     @Override
     public Ban ban(String network, Duration duration, String reason) {
         return activity.record(
-                new Change("Ban", network + " for " + duration + ": " + reason),
+                new Change("Ban", network + " for " + duration.toSeconds() + " s: " + reason),
                 () -> bans.ban(network, duration, reason));
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.operator;
 
 import io.otedama.accounting.BookedServer;
+import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.spi.RegionNoteRecord;
 import io.otedama.spi.RegionNoteRecord.Span;
@@ -17,6 +18,11 @@ public record AcceptRegionLossAction(String server) implements OperatorAction<Ac
      * the start is 0 if nothing of the server was booked before.
      */
     public record Report(String server, long fromMillis, long untilMillis) {}
+
+    @Override
+    public String describeArguments(Network chain) {
+        return "server=" + server;
+    }
 
     @Override
     public Report preview(CoinLedger ledger) {

@@ -4,6 +4,8 @@ import io.otedama.Assignment;
 import io.otedama.ReceiptStatement;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.Earnings;
+import io.otedama.activity.Details;
+import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.AssignmentRecord;
@@ -13,6 +15,18 @@ import java.util.List;
 
 /** Distributes an unassigned upstream payment according to the work done in a range of days. */
 public record AssignmentAction(Assignment assignment) implements OperatorAction<ReceiptStatement> {
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("transaction", assignment.txid())
+                .add("address", assignment.address())
+                .add("from", assignment.from())
+                .add("to", assignment.to())
+                .add("reason", assignment.reason())
+                .flag("additional", assignment.additional())
+                .toString();
+    }
+
     @Override
     public ReceiptStatement preview(CoinLedger ledger) {
         return ledger.gate().ask(accounting -> check(accounting, new CoinText(ledger.chain())));

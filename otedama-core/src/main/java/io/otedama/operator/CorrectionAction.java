@@ -2,7 +2,9 @@ package io.otedama.operator;
 
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
+import io.otedama.activity.Details;
 import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
 import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
 import io.otedama.spi.CorrectionRecord;
@@ -18,6 +20,19 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
     @Override
     public boolean countsEachTime() {
         return correction.reference() == null;
+    }
+
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("from", correction.from())
+                .add("to", correction.to())
+                .amount("amount", correction.amount(), chain)
+                .flag("whole balance", correction.amount() == null)
+                .add("reason", correction.reason())
+                .flag("additional", correction.additional())
+                .add("reference", correction.reference())
+                .toString();
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.otedama.operator;
 import io.otedama.Deposit;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CorrectionReferences;
+import io.otedama.activity.Details;
+import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -17,6 +19,16 @@ public record DepositAction(Deposit deposit) implements OperatorAction<Deposit.R
     @Override
     public boolean countsEachTime() {
         return deposit.reference() == null;
+    }
+
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("to", deposit.account())
+                .amount("amount", deposit.amount(), chain)
+                .add("reason", deposit.reason())
+                .add("reference", deposit.reference())
+                .toString();
     }
 
     @Override

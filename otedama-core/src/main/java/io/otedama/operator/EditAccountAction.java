@@ -2,6 +2,7 @@ package io.otedama.operator;
 
 import io.otedama.account.Account;
 import io.otedama.account.RegisteredAccount;
+import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record EditAccountAction(String account, @Nullable Long version, AccountEdit edit)
         implements OperatorAction<PutAccountsAction.Report> {
+
+    @Override
+    public String describeArguments(Network chain) {
+        return AccountDetails.of(account, edit);
+    }
 
     @Override
     public PutAccountsAction.Report preview(CoinLedger ledger) {

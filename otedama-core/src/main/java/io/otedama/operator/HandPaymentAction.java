@@ -1,6 +1,8 @@
 package io.otedama.operator;
 
+import io.otedama.activity.Details;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.internal.FutureResults;
 import io.otedama.payment.HandPayments;
 import io.otedama.payment.PayoutRun;
@@ -23,6 +25,15 @@ public record HandPaymentAction(Hash256 txid, Map<String, Long> paid, long deduc
     /** Keeps the order of the accounts, which decides who bears a rounding remainder of the fee. */
     public HandPaymentAction {
         paid = Collections.unmodifiableMap(new LinkedHashMap<>(paid));
+    }
+
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("transaction", txid)
+                .amount("deducted fee", deductedFee == 0 ? null : deductedFee, chain)
+                .amounts("paid", paid, chain)
+                .toString();
     }
 
     @Override

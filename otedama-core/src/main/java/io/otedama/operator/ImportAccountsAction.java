@@ -2,6 +2,8 @@ package io.otedama.operator;
 
 import io.otedama.account.Account;
 import io.otedama.account.RegisteredAccount;
+import io.otedama.activity.Details;
+import io.otedama.chain.Network;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
@@ -48,6 +50,21 @@ public record ImportAccountsAction(List<Row> rows, int maxListed)
     /** Copies the list. */
     public ImportAccountsAction {
         rows = List.copyOf(rows);
+    }
+
+    @Override
+    public String describeArguments(Network chain) {
+        return "rows=" + rows.size();
+    }
+
+    @Override
+    public String describeResult(Report report) {
+        int count = report.created() + report.changed();
+        List<String> names = report.changes().stream()
+                .map(change -> change.after().account().name())
+                .toList();
+        return report.created() + " accounts created, " + report.changed() + " changed, " + report.addressChanges()
+                + " with other payout addresses" + (names.isEmpty() ? "" : ": " + Details.list(names, count));
     }
 
     @Override

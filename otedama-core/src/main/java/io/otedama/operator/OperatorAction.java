@@ -1,5 +1,7 @@
 package io.otedama.operator;
 
+import io.otedama.chain.Network;
+
 /**
  * A manual ledger entry together with its rules, for a running and for a stopped pool. Run it through an {@code
  * OperatorLedger}. If the ledger does not permit the entry, both methods throw {@link io.otedama.error.PoolException}
@@ -27,9 +29,13 @@ public interface OperatorAction<R> {
         return true;
     }
 
-    /** Returns the arguments for the activity log. An action with a secret or a long list must leave that out. */
-    default String describeArguments() {
-        String text = toString();
-        return text.endsWith("]") ? text.substring(text.indexOf('[') + 1, text.length() - 1) : "";
+    /** Returns the arguments for the activity log, with amounts in coins and without secrets. */
+    default String describeArguments(Network chain) {
+        return "";
+    }
+
+    /** Returns what the action has done for the activity log, if its arguments do not show that. */
+    default String describeResult(R report) {
+        return "";
     }
 }

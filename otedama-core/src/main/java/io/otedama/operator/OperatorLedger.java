@@ -63,7 +63,7 @@ public final class OperatorLedger {
 
     private <R> R write(OperatorAction<R> action) {
         return action.makesChanges()
-                ? activity.record(describe(action), () -> writeInTurn(action))
+                ? activity.record(describe(action), () -> writeInTurn(action), action::describeResult)
                 : writeInTurn(action);
     }
 
@@ -75,7 +75,7 @@ public final class OperatorLedger {
                         .matcher(words)
                         .replaceAll(capital -> " " + capital.group().toLowerCase(Locale.ROOT)),
                 ledger.chain().rules().ticker(),
-                action.describeArguments());
+                action.describeArguments(ledger.chain()));
     }
 
     private <R> R writeInTurn(OperatorAction<R> action) {

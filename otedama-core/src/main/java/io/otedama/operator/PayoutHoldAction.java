@@ -1,6 +1,8 @@
 package io.otedama.operator;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.activity.Details;
+import io.otedama.chain.Network;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.PaymentNoteRecord;
 
@@ -11,6 +13,14 @@ import io.otedama.spi.PaymentNoteRecord;
  * @param reason why they are paused; may be empty
  */
 public record PayoutHoldAction(boolean held, String reason) implements OperatorAction<Boolean> {
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("payouts", held ? "paused" : "resumed")
+                .add("reason", reason)
+                .toString();
+    }
+
     @Override
     public Boolean preview(CoinLedger ledger) {
         JournalFormat.require(!held || ledger.gate().ask(Accounting::tracksFunds), "lasting holds");

@@ -1,6 +1,8 @@
 package io.otedama.operator;
 
 import io.otedama.account.Account;
+import io.otedama.activity.Details;
+import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import java.util.ArrayList;
@@ -34,9 +36,8 @@ public record PutAccountsAction(List<Account> accounts, boolean adopt)
     }
 
     @Override
-    public String describeArguments() {
-        return accounts.size() + " account(s), adopt=" + adopt + ": "
-                + accounts.subList(0, Math.min(accounts.size(), 20));
+    public String describeArguments(Network chain) {
+        return (adopt ? "adopt " : "") + Details.list(accounts, AccountDetails::of);
     }
 
     @Override

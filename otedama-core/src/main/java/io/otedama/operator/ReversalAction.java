@@ -2,6 +2,8 @@ package io.otedama.operator;
 
 import io.otedama.Reversal;
 import io.otedama.accounting.Accounting;
+import io.otedama.activity.Details;
+import io.otedama.chain.Network;
 import io.otedama.coin.ReversalPlan;
 import io.otedama.coin.UnpaidCredits;
 import io.otedama.error.PoolException;
@@ -15,6 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes back the unpaid credits of a lost block. Replays the journal from before the block matured. */
 public record ReversalAction(Reversal reversal) implements OperatorAction<Reversal.Report> {
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("block", reversal.block())
+                .add("reason", reversal.reason())
+                .toString();
+    }
+
     @Override
     public Reversal.Report preview(CoinLedger ledger) {
         return report(plan(ledger), null);

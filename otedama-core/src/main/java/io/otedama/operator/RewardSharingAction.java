@@ -5,6 +5,7 @@ import io.otedama.RewardSharing.Method;
 import io.otedama.Withdrawal;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.RecoveredRewards.Reward;
+import io.otedama.activity.Details;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
@@ -24,6 +25,16 @@ public record RewardSharingAction(RewardSharing sharing) implements OperatorActi
 
     /** @param listed the operator's list, by the names under which the ledger keeps those accounts */
     private record Plan(List<Reward> rewards, Map<String, Long> listed, Map<String, Long> credits, long alreadyPaid) {}
+
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("block", sharing.block())
+                .add("method", sharing.method())
+                .add("reason", sharing.reason())
+                .amounts("amounts", sharing.amounts(), chain)
+                .toString();
+    }
 
     @Override
     public RewardSharing.Report preview(CoinLedger ledger) {

@@ -3,7 +3,9 @@ package io.otedama.operator;
 import io.otedama.account.RegisteredAccount;
 import io.otedama.account.Settlement;
 import io.otedama.accounting.Accounting;
+import io.otedama.activity.Details;
 import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.FutureResults;
@@ -20,6 +22,14 @@ public record SettlementAction(String account, long total) implements OperatorAc
     /** Validates the total. */
     public SettlementAction {
         new ConfigChecks("").atLeast("total", total, 0).throwIfAny();
+    }
+
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("account", account)
+                .amount("total", total, chain)
+                .toString();
     }
 
     @Override

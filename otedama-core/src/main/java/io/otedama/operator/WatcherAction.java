@@ -1,6 +1,7 @@
 package io.otedama.operator;
 
 import io.otedama.account.RegisteredAccount;
+import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.spi.AccountRecord;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ public record WatcherAction(String account, String secretHash) implements Operat
     }
 
     @Override
-    public String describeArguments() {
+    public String describeArguments(Network chain) {
         return "account=" + account + (secretHash.isEmpty() ? ", link revoked" : ", new link");
     }
 

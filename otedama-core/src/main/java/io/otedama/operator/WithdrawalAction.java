@@ -3,6 +3,8 @@ package io.otedama.operator;
 import io.otedama.Withdrawal;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CorrectionReferences;
+import io.otedama.activity.Details;
+import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -13,6 +15,16 @@ public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<
     @Override
     public boolean countsEachTime() {
         return withdrawal.reference() == null;
+    }
+
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("from", withdrawal.account())
+                .amount("amount", withdrawal.amount(), chain)
+                .add("reason", withdrawal.reason())
+                .add("reference", withdrawal.reference())
+                .toString();
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.otedama.operator;
 import io.otedama.EarningsReport;
 import io.otedama.WriteOff;
 import io.otedama.accounting.Accounting;
+import io.otedama.activity.Details;
+import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.spi.WriteOffRecord;
 import java.time.LocalDate;
@@ -11,6 +13,16 @@ import java.util.stream.Collectors;
 
 /** Writes off days of work that an upstream pool will never pay for. */
 public record WriteOffAction(WriteOff writeOff) implements OperatorAction<WriteOff.Report> {
+    @Override
+    public String describeArguments(Network chain) {
+        return new Details()
+                .add("address", writeOff.address())
+                .add("from", writeOff.from())
+                .add("to", writeOff.to())
+                .add("reason", writeOff.reason())
+                .toString();
+    }
+
     @Override
     public WriteOff.Report preview(CoinLedger ledger) {
         return ledger.gate().ask(this::check);

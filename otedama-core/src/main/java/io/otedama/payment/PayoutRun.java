@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Change;
+import io.otedama.activity.Details;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -463,7 +464,12 @@ public final class PayoutRun implements PoolComponent {
      */
     public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions, List<Charge> charges) {
         return activity.recordAsync(
-                change("Book wallet transactions", "transactions=" + transactions + ", charges=" + charges),
+                change(
+                        "Book wallet transactions",
+                        new Details()
+                                .add("transactions", Details.list(transactions, Hash256::toString))
+                                .add("charges", Details.list(charges, this::describe))
+                                .toString()),
                 () -> submitDecision(() -> decisions.book(List.copyOf(transactions), List.copyOf(charges))));
     }
 
@@ -488,7 +494,12 @@ public final class PayoutRun implements PoolComponent {
      */
     public CompletableFuture<PayoutStatus> ignoreSends(List<Hash256> transactions, String reason) {
         return activity.recordAsync(
-                change("Ignore wallet transactions", "transactions=" + transactions + ", reason=" + reason),
+                change(
+                        "Ignore wallet transactions",
+                        new Details()
+                                .add("transactions", Details.list(transactions, Hash256::toString))
+                                .add("reason", reason)
+                                .toString()),
                 () -> submitDecision(() -> decisions.ignore(List.copyOf(transactions), reason)));
     }
 
@@ -505,6 +516,14 @@ public final class PayoutRun implements PoolComponent {
             var unused = refresh();
             return status();
         });
+    }
+
+    private String describe(Charge charge) {
+        Long amount = charge.amount();
+        return charge.address() + " to " + charge.account()
+                + (amount == null
+                        ? ""
+                        : " " + Details.coins(amount, context.ledger().network()));
     }
 
     private Change change(String action, String details) {

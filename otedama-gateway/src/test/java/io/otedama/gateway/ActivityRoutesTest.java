@@ -1,17 +1,27 @@
 package io.otedama.gateway;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.Correction;
+import io.otedama.Deposit;
+import io.otedama.Treasury;
+import io.otedama.Withdrawal;
 import io.otedama.account.Account;
+import io.otedama.account.Payout;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.operator.AccountEdit;
+import io.otedama.operator.EditAccountAction;
+import io.otedama.operator.ImportAccountsAction;
 import io.otedama.operator.WatcherAction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -95,6 +105,50 @@ class ActivityRoutesTest {
                         "KEY|first admin key|Creates an API key|DONE");
         assertThat(stored())
                 .doesNotContain(secret.substring(secret.length() - 12), token.substring(token.length() - 12));
+    }
+
+    @Test
+    void importIsRecordedWithItsAccountsButNotItsFile() throws IOException {
+        String accounts = Base64.getEncoder().encodeToString("name,fee\ncarol,1%\ndave,2%\n".getBytes(UTF_8));
+        String wrongFile = Base64.getEncoder().encodeToString("minerPassword: hunter2\n".getBytes(UTF_8));
+        rig.admin("POST", ADMIN + "accounts/import", "{\"dryRun\":true,\"file\":\"" + accounts + "\"}");
+        rig.admin("POST", ADMIN + "accounts/import", "{\"file\":\"" + wrongFile + "\"}");
+        rig.admin("POST", ADMIN + "accounts/import", "{\"file\":\"" + accounts + "\"}");
+
+        assertThat(stored()).doesNotContain(accounts, wrongFile);
+        assertThat(lines("", "outcome")).containsExactly("DONE", "FAILED");
+        assertThat(lines("?search=dave", "details", "note"))
+                .containsExactly("POST /api/v1/admin/accounts/import|"
+                        + "2 accounts created, 0 changed, 0 with other payout addresses: carol, dave");
+    }
+
+    @Test
+    void javaChangesAreDescribedInWordsAndCoins() {
+        Account carol = Account.named("carol")
+                .withFee(350)
+                .withPayout(
+                        "BTC",
+                        Payout.to(RigPool.ALICE, 9_000).and(RigPool.BOB, 1_000).withThreshold(500_000));
+        pool.pool.accounts().put(carol).join();
+        Treasury treasury = pool.pool.coins().get(0).treasury();
+        treasury.deposit(new Deposit("pool:fee", 150_000_000, "float", null));
+        pool.pool.corrections().orElseThrow().write(new Correction("pool:fee", "carol", 5L, "refund", false, null));
+        treasury.withdraw(new Withdrawal("pool:fee", 50_000_000, "rent", "may"));
+        AccountEdit hold = new AccountEdit("BTC", new AccountEdit.OwnValue(null), null, null, null, true, null);
+        treasury.operatorLedger()
+                .apply(new ImportAccountsAction(
+                        List.of(new ImportAccountsAction.Row(2, "carol", 1, false, List.of(hold))), 10));
+        treasury.operatorLedger().apply(new EditAccountAction("carol", null, hold));
+
+        assertThat(lines("", "details", "note"))
+                .containsExactly(
+                        "BTC: account=carol, fee=pool, held=yes|",
+                        "BTC: rows=1|0 accounts created, 1 changed, 0 with other payout addresses: carol",
+                        "BTC: from=pool:fee, amount=0.5 BTC, reason=rent, reference=may|",
+                        "BTC: from=pool:fee, to=carol, amount=0.00000005 BTC, reason=refund|",
+                        "BTC: to=pool:fee, amount=1.5 BTC, reason=float|",
+                        "BTC: carol (fee=3.5%, pay to (BTC)=" + RigPool.ALICE + " 90% and " + RigPool.BOB
+                                + " 10%, threshold=0.005 BTC)|");
     }
 
     private String stored() throws IOException {

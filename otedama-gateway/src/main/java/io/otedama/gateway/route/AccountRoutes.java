@@ -139,10 +139,8 @@ public final class AccountRoutes {
                 if (!request.caller().has(Scope.ADMIN_WRITE)) {
                     requireNoMinersAddress(request, action);
                 }
-                ImportSummary summary = ImportSummary.of(isDryRun ? ledger.preview(action) : ledger.apply(action));
-                return Reply.ok(summary)
-                        .auditNote(summary.created() + " accounts created, " + summary.changed() + " changed, "
-                                + summary.addressChanges() + " with other payout addresses");
+                ImportAccountsAction.Report report = isDryRun ? ledger.preview(action) : ledger.apply(action);
+                return Reply.ok(ImportSummary.of(report)).auditNote(isDryRun ? "" : action.describeResult(report));
             } catch (ConfigurationException e) {
                 throw file.located(e);
             }

@@ -2,6 +2,7 @@ package io.otedama.gateway.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.activity.ActivityEntry.Outcome;
 import io.otedama.activity.ActivityLog;
 import io.otedama.activity.Change;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the requests that may change something in the activity log. The gateway passes every route through it, and the
@@ -78,9 +80,16 @@ public final class ActivityRecorder {
         }
         String query = new TreeMap<>(request.query())
                 .entrySet().stream().map(Object::toString).collect(Collectors.joining("&"));
-        JsonNode body = request.body();
+        JsonNode body = withoutFile(request.body());
         return route.method() + " " + path + (query.isEmpty() ? "" : "?" + query)
                 + (body == null || body.isEmpty() ? "" : " " + body);
+    }
+
+    /** An upload is large, may be the wrong file, and is in Base64, where no secret can be recognised. */
+    private static @Nullable JsonNode withoutFile(@Nullable JsonNode body) {
+        return body instanceof ObjectNode fields
+                ? fields.objectNode().<ObjectNode>setAll(fields).without(ApiRoute.FILE)
+                : body;
     }
 
     /** The first sentence of each operation's summary, read on first use. */
